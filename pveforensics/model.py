@@ -722,6 +722,14 @@ class Precondition(Struct, frozen=True):
     """The command or text of the step that this check replaces in a report."""
 
 
+class Purpose(enum.StrEnum):
+    """What a step is for."""
+
+    NOW = "now"  # It ends an outage or protects data, or it checks a state that the logs leave open.
+    DIAGNOSE = "diagnose"
+    PREVENT = "prevent"
+
+
 class AdvisedStep(Struct, frozen=True):
     """One thing to do after reading the report, how urgent it is, and the ids of all findings that ask for it."""
 
@@ -729,6 +737,8 @@ class AdvisedStep(Struct, frozen=True):
     haste: str
     findings: tuple[str, ...]
     immediate: bool = False
+    purpose: str = ""
+    """A `Purpose`. It is empty until the steps are ordered, and in older reports."""
 
 
 class Measure(Struct, frozen=True):

@@ -252,6 +252,7 @@ class AdvisedStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     findings: list[str] = []
     remedy: Remedy
     immediate: bool = False
+    purpose: str = ""
 
 
 class Measure(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -10,14 +10,17 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.findings.purposes import assign_purposes
 from pveforensics.findings.same_steps import is_protective, merge_equal_steps
 from pveforensics.grouping import group_by_key
-from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, GuestState
+from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, GuestState, Purpose, Status
 from pveforensics.rulepack.vocabulary import HASTES
 
 MOST_IMMEDIATE = 3
 
 _STEP_ORDER = {"hold": 0, "look": 1, "press": 2, "later": 3}
+_PREVENTION_ORDER = {"later": 0, "press": 1}
+_PURPOSE_ORDER: dict[str, int] = {purpose: position for position, purpose in enumerate(Purpose)}
 _RECOVERY_ORDER = {"node": 0, "guest": 1}
 _NOT_FAILURES = frozenset({"misconfiguration", "evidence_gap", "planned_shutdown"})
 _URGENCY = {haste: position for position, haste in enumerate(HASTES)}
@@ -48,28 +51,47 @@ class _StepRank(NamedTuple):
 
 
 def order_actions(
-    steps: Sequence[AdvisedStep], findings: Sequence[Finding], leading: Collection[str], at_end: AtEnd
+    steps: Sequence[AdvisedStep],
+    findings: Sequence[Finding],
+    leading: Collection[str],
+    at_end: AtEnd,
+    status: Status = Status.UNKNOWN,
 ) -> tuple[AdvisedStep, ...]:
-    """Return all steps without duplicates, the immediate ones first.
+    """Return all steps with their purposes and without duplicates, those of the first screen (`immediate`) first.
 
-    `leading` holds the ids of the findings of the incident that leads the report. At most three actions and one
-    caution are immediate. The other steps follow for the leading incident, for ongoing failures, and then newest first.
+    `leading` holds the ids of the findings of the incident that leads the report, and `status` is that incident's.
+    The other steps follow by purpose: for the leading incident, for ongoing failures, and then newest first.
     """
-    ranking = _StepRanking(steps, findings, leading, at_end)
+    ranking = _StepRanking(steps, findings, leading, at_end, status)
     ordered = sorted(map(ranking.put_main_finding_first, steps), key=ranking.rank)
     node_names = {node.name for node in at_end.nodes}
     merged = merge_equal_steps(ordered, findings, node_names, ranking.scope)
+    merged = assign_purposes(merged, {finding.id: finding for finding in findings}, at_end, ranking.is_current)
+    if status in (Status.ONGOING, Status.UNKNOWN):
+        merged = _with_step_for_now(merged, ranking)
     candidates = sorted(
         filter(ranking.may_be_immediate, merged), key=lambda step: (not is_protective(step), ranking.urgency(step))
     )
-    actions = _choose_actions([step for step in candidates if not _is_caution(step)], ranking.rules)
-    caution = _choose_caution([step for step in candidates if _is_caution(step)], ranking)
-    immediate = [*_put_checks_first(actions), *caution]
-    others = _put_checks_first([step for step in merged if step not in immediate])
+    actions = _choose_for_each_purpose([step for step in candidates if not _is_caution(step)], ranking.rules)
+    cautions = [step for step in candidates if _is_caution(step) and _is_caution_relevant(step, actions)]
+    immediate = _by_purpose([*_put_checks_first(actions), *_choose_caution(cautions, ranking)])
+    others = _by_purpose(_put_checks_first([step for step in merged if step not in immediate]))
     return (
         *(replace(step, immediate=True) for step in immediate),
         *(replace(step, immediate=False) for step in others),
     )
+
+
+def _by_purpose(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
+    return sorted(steps, key=lambda step: _PURPOSE_ORDER[step.purpose])
+
+
+def _with_step_for_now(steps: list[AdvisedStep], ranking: "_StepRanking") -> list[AdvisedStep]:
+    """Return the steps of an incident without a logged recovery. If none is for now, its first check becomes that."""
+    if any(step.purpose == Purpose.NOW and not _is_caution(step) for step in filter(ranking.may_be_immediate, steps)):
+        return steps
+    first = next((step for step in steps if step.purpose == Purpose.DIAGNOSE and ranking.shows_state(step)), None)
+    return [replace(step, purpose=Purpose.NOW) if step is first else step for step in steps]
 
 
 def _put_checks_first(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
@@ -92,8 +114,14 @@ class _StepRanking:
     """Ranks steps by what their findings mean at the end of the logs."""
 
     def __init__(
-        self, steps: Sequence[AdvisedStep], findings: Sequence[Finding], leading: Collection[str], at_end: AtEnd
+        self,
+        steps: Sequence[AdvisedStep],
+        findings: Sequence[Finding],
+        leading: Collection[str],
+        at_end: AtEnd,
+        status: Status,
     ) -> None:
+        self._has_recovered = status is Status.RECOVERED
         self._findings = {finding.id: finding for finding in findings}
         self.rules = {finding.id: finding.rule for finding in findings}
         self._ongoing = frozenset(at_end.ongoing)
@@ -144,7 +172,7 @@ class _StepRanking:
         least medium severity. The required urgency is higher if the step competes with a leading incident.
         """
         name = _main_finding(step)
-        if name in self._leading:
+        if name in self._leading or (step.remedy.restores and step.haste == "off"):
             return True
         if name in self._ongoing:
             return self.urgency(step) <= _URGENCY["unprotected"] or not self._leading
@@ -154,6 +182,28 @@ class _StepRanking:
         matters = finding.criticality.rank >= Criticality.MEDIUM.rank or finding.class_ == "planned_shutdown"
         least_urgent = "doubtful" if self._leading else "unprotected"
         return matters and self.urgency(step) <= _URGENCY[least_urgent]
+
+    def is_current(self, step: AdvisedStep, finding: Finding) -> bool:
+        """Return whether the problem behind a step may persist, and matters enough to act on it now."""
+        is_minor = finding.criticality.rank < Criticality.MEDIUM.rank
+        if finding.class_ == "task_failure" and finding.id not in self._leading:
+            return finding.id in self._ongoing and not is_minor
+        if finding.id in self._ongoing:
+            return True
+        if self._has_ended(finding, step.haste):
+            return False
+        if finding.id not in self._leading:
+            return finding.end is None and (not is_minor or finding.class_ == "planned_shutdown")
+        # A running node can still need a reboot, and a risk outlasts the incident that it caused.
+        return not self._has_recovered or step.remedy.while_same_boot or finding.class_ == "misconfiguration"
+
+    def shows_state(self, step: AdvisedStep) -> bool:
+        """Return whether a step checks a lasting problem of the leading incident. A past event has no state to check."""
+        name = _main_finding(step)
+        reads_the_past = "--until" in step.remedy.command
+        if step.remedy.step != "look" or reads_the_past or name not in self._leading:
+            return False
+        return self._findings[name].course is not Course.EVENT
 
     def is_about_data_loss(self, step: AdvisedStep) -> bool:
         """Return whether the step, or any other remedy of its findings, prevents a loss of data."""
@@ -254,16 +304,33 @@ def _is_caution(step: AdvisedStep) -> bool:
     return step.remedy.step == "hold" and not step.remedy.command
 
 
-def _choose_actions(candidates: Sequence[AdvisedStep], rules: dict[str, str]) -> list[AdvisedStep]:
-    """Return the most urgent actions. A second check of one rule only fills a slot that would stay empty."""
-    chosen: list[AdvisedStep] = []
+def _choose_for_each_purpose(candidates: Sequence[AdvisedStep], rules: dict[str, str]) -> list[AdvisedStep]:
+    """Return the most urgent steps for now, and one step for each other purpose. Further checks fill empty slots."""
+    by_purpose = group_by_key((step.purpose, step) for step in candidates)
+    chosen = _choose_actions(by_purpose[Purpose.NOW], rules, [], MOST_IMMEDIATE)
+    # A measure says more than the check that leads to it.
+    measures = sorted(by_purpose[Purpose.PREVENT], key=lambda step: _PREVENTION_ORDER.get(step.remedy.step, 2))
+    for steps in (by_purpose[Purpose.DIAGNOSE], measures):
+        chosen = _choose_actions(steps, rules, chosen, len(chosen) + 1)
+    chosen = _choose_actions(by_purpose[Purpose.DIAGNOSE] or measures, rules, chosen, MOST_IMMEDIATE)
+    # Only what saves data precedes the return of a node, because the other steps may need that node.
+    return sorted(
+        chosen, key=lambda step: (step.haste != "overwritten", step.remedy.restores != "node", candidates.index(step))
+    )
+
+
+def _choose_actions(
+    candidates: Sequence[AdvisedStep], rules: dict[str, str], earlier: Sequence[AdvisedStep], most: int
+) -> list[AdvisedStep]:
+    """Add the most urgent actions to the earlier ones. A second check of one rule only fills a slot that stays empty."""
+    chosen = list(earlier)
     for allows_more_checks in (False, True):
         for step in candidates:
-            if len(chosen) == MOST_IMMEDIATE:
+            if len(chosen) >= most:
                 break
             if _can_join_chosen(step, chosen) and (allows_more_checks or not _is_second_check(step, chosen, rules)):
                 chosen.append(step)
-    return sorted(chosen, key=candidates.index)
+    return chosen
 
 
 def _can_join_chosen(step: AdvisedStep, chosen: Sequence[AdvisedStep]) -> bool:
@@ -295,6 +362,12 @@ def _is_second_check(step: AdvisedStep, chosen: Sequence[AdvisedStep], rules: di
         return False
     checked = {rules.get(_main_finding(each)) for each in chosen if each.remedy.step == "look"}
     return step.remedy.step == "look" and rules.get(_main_finding(step)) in checked
+
+
+def _is_caution_relevant(caution: AdvisedStep, actions: Sequence[AdvisedStep]) -> bool:
+    """Return whether a caution is for now, or belongs to one of the actions. Otherwise, it would stand alone."""
+    related = (step for step in actions if not set(step.findings).isdisjoint(caution.findings))
+    return caution.purpose == Purpose.NOW or any(step.purpose == caution.purpose for step in related)
 
 
 def _choose_caution(candidates: Sequence[AdvisedStep], ranking: _StepRanking) -> list[AdvisedStep]:

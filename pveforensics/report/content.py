@@ -8,13 +8,14 @@ from pveforensics.case.document import parse_document
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
-from pveforensics.model import FindingRole, Phrase, join_names
+from pveforensics.model import FindingRole, Phrase, Purpose, join_names
 from pveforensics.report.clock import clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
+from pveforensics.report.what_to_do import Action, ActionGroup, action_of, group_actions
 from pveforensics.summary.failures import HARMLESS_CLASSES
 from pveforensics.summary.migration import complete_document
-from pveforensics.wording import count_words, name_guests, sort_names
+from pveforensics.wording import count_words, sort_names
 
 AnyDocument = Mapping[str, Any] | schema.Document
 
@@ -23,38 +24,6 @@ _PROOF_LINES = 3
 _MOST_NODE_NAMES = 5
 
 _TOPICS_IN_NARRATIVE = frozenset({"root_cause", "recurrence", "confidence", "missing_evidence"})
-
-
-class Action(NamedTuple):
-    """One recommended step in whole sentences. `near` is the time from which its timestamps are dated."""
-
-    text: str
-    caution: str
-    node: str
-    command: str
-    expected: str
-    finding: schema.Finding | None
-    near: int | None
-    is_caution: bool
-    is_immediate: bool
-
-
-def action_of(
-    remedy: schema.Remedy, near: int | None, finding: schema.Finding | None = None, *, is_immediate: bool
-) -> Action:
-    """Return a recommended step for display."""
-    has_label = not remedy.expect or remedy.expect.startswith("Expected")
-    return Action(
-        text=as_sentence(remedy.text),
-        caution=as_sentence(remedy.caution),
-        node=name_guests(remedy.node),
-        command=remedy.command,
-        expected=as_sentence(remedy.expect if has_label else f"Expected: {remedy.expect}"),
-        finding=finding,
-        near=near,
-        is_caution=remedy.step == "hold" and not remedy.command,
-        is_immediate=is_immediate,
-    )
 
 
 class Paragraph(NamedTuple):
@@ -92,7 +61,6 @@ class ReportContent:
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
         self.actions = [self._action(step) for step in doc.steps]
         self.immediate = [each for each in self.actions if each.is_immediate and not each.is_caution]
-        self.cautions = [each for each in self.actions if each.is_immediate and each.is_caution]
 
     @property
     def next_failure(self) -> str:
@@ -104,7 +72,8 @@ class ReportContent:
         """Return a recommended step for display, linked to the first finding that asks for it."""
         finding = next(iter(self.look_up(step.findings)), None)
         near = time_us(finding.start) if finding else None
-        return action_of(step.remedy, near, finding, is_immediate=step.immediate)
+        action = action_of(step.remedy, near, finding, is_immediate=step.immediate)
+        return action._replace(purpose=step.purpose) if step.purpose else action
 
     def look_up(self, ids: Sequence[str]) -> list[schema.Finding]:
         """Return the findings with these ids."""
@@ -193,9 +162,29 @@ class ReportContent:
 
     @property
     def without_actions(self) -> str:
-        """Return the sentence that replaces the immediate actions if there are none."""
-        is_calm = self.summary.status == "no_failure" and not self.actions
-        return "No action required." if is_calm else "No immediate action was identified."
+        """Return what replaces the steps for now if there are none. Only evidence of a good state justifies "nothing"."""
+        if self.summary.status == "no_failure" and not self.actions:
+            return "No action required."
+        has_steps = any(action.purpose == Purpose.NOW and not action.is_caution for action in self.actions)
+        if self.summary.status == "recovered" and not has_steps:
+            return f"Nothing. {self.doc.at_end.statement if self._is_all_up() else 'The logs show the recovery.'}"
+        if self.summary.status in ("ongoing", "unknown") and self.lead is not None:
+            return "Check the current state of the affected nodes and guests, because the logs show no full recovery."
+        return "No immediate action was identified."
+
+    def _is_all_up(self) -> bool:
+        """Return whether the status line begins with the nodes that are online."""
+        return any(node.state == "online" for node in self.doc.at_end.nodes)
+
+    @property
+    def what_to_do(self) -> list[ActionGroup]:
+        """Return the steps of the first screen by purpose."""
+        return group_actions((action for action in self.actions if action.is_immediate), self.without_actions)
+
+    @property
+    def all_actions(self) -> list[ActionGroup]:
+        """Return all steps by purpose."""
+        return group_actions(self.actions, self.without_actions)
 
     @property
     def later_actions(self) -> int:
@@ -206,7 +195,8 @@ class ReportContent:
     def pointer_to_actions(self) -> str:
         """Return where a reader of the ticket or the terminal finds the steps that are not immediate."""
         count = self.later_actions
-        return f"The full report lists {count_words(count, 'recommended action')}." if count else ""
+        noun = "more step" if count < len(self.actions) else "recommended action"
+        return f"The full report lists {count_words(count, noun)}." if count else ""
 
     @property
     def lead_impact(self) -> Sequence[schema.ImpactRow]:

@@ -6,7 +6,6 @@ from pveforensics.case import schema
 from pveforensics.report.cards import Card
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import (
-    Action,
     AnyDocument,
     ReportContent,
     describe_occurrences,
@@ -20,6 +19,7 @@ from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.postmortem_outline import Chapter, Outline
 from pveforensics.report.safe_text import as_one_line, show_whole_name
+from pveforensics.report.what_to_do import Action
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
 from pveforensics.summary.root_cause import cause_name
 from pveforensics.wording import count_words
@@ -251,16 +251,14 @@ class _Postmortem:
     def _action_items(self) -> Iterator[str]:
         report = self.report
         planned_now = {_task_key(each) for each in report.immediate}
-        later = [each for each in report.actions if not each.is_immediate and _task_key(each) not in planned_now]
-        groups = (("Immediate actions", [*report.immediate, *report.cautions]), ("Follow-up actions", later))
-        for title, actions in groups:
-            yield f"### {title}" if actions else ""
-            yield _bullets(self._task(each) for each in actions if not each.is_caution)
-            for each in actions:
-                if each.is_caution:
-                    yield _labeled("Caution", self._prose(f"{each.text} {each.caution}", each.near))
+        for group in report.all_actions:
+            yield f"### {group.title}"
+            yield self._prose(group.note, report.end_of_logs)
+            tasks = (step for step in group.steps if step.is_immediate or _task_key(step) not in planned_now)
+            yield _bullets(map(self._task, tasks))
+            for caution in group.cautions:
+                yield _labeled("Caution", self._prose(f"{caution.text} {caution.caution}", caution.near))
         if all(each.is_caution for each in report.actions):
-            yield report.without_actions
             yield f"- [ ] {_todo('Add any action that you decide on, with its owner and due date.')}"
         yield self._next_failure()
         if accepted := accepted_findings(report).rows:

@@ -9,6 +9,7 @@ from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, shorten, wrap_lines
+from pveforensics.report.what_to_do import Action
 from pveforensics.wording import count_words
 
 WIDTH = 80
@@ -34,7 +35,7 @@ def terminal_summary(
     context = screen.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
     sections = {
         report.story_title.upper(): list(screen.story()),
-        "IMMEDIATE ACTIONS": list(screen.actions()),
+        "WHAT TO DO": list(screen.actions()),
         "IMPACT": list(screen.impact()),
         "TIMELINE": list(screen.timeline()),
         "EVIDENCE": list(screen.evidence()),
@@ -72,19 +73,24 @@ class _Screen:
 
     def actions(self) -> Iterator[str]:
         report = self.report
-        if not report.immediate:
-            yield self.wrap(f"{report.without_actions} {report.pointer_to_actions}")
-        for number, action in enumerate(report.immediate, 1):
-            yield self.wrap(f"{action.text} {action.caution}", f"{number}  ", action.near)
-            if action.command:
-                where = f"on {as_one_line(action.node)}:  " if action.node else ""
-                yield f"{VERBATIM}{where}{as_one_line(action.command)}"
-            if action.expected:
-                yield self.wrap(action.expected, "   ", action.near)
-        for action in report.cautions:
-            yield self.wrap(f"Caution: {action.text} {action.caution}", near=action.near)
+        for group in report.what_to_do:
+            yield self.wrap(f"{group.title}: {group.note}", near=report.end_of_logs)
+            for number, action in enumerate(group.steps, group.first_number):
+                yield from self._action(number, action)
+            for action in group.cautions:
+                yield self.wrap(f"Caution: {action.text} {action.caution}", near=action.near)
+        if report.pointer_to_actions:
+            yield self.wrap(report.pointer_to_actions)
         if report.next_failure:
             yield self.wrap(f"Next time: {report.next_failure}")
+
+    def _action(self, number: int, action: Action) -> Iterator[str]:
+        yield self.wrap(f"{action.text} {action.caution}", f"{number}  ", action.near)
+        if action.command:
+            where = f"on {as_one_line(action.node)}:  " if action.node else ""
+            yield f"{VERBATIM}{where}{as_one_line(action.command)}"
+        if action.expected:
+            yield self.wrap(action.expected, "   ", action.near)
 
     def story(self) -> Iterator[str]:
         report = self.report

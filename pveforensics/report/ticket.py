@@ -1,16 +1,17 @@
 """The ticket summary: the first screen, timeline and evidence in at most 4,000 characters of any markup language."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
 from pveforensics.report.clock import timestamp
-from pveforensics.report.content import Action, ReportContent, describe_occurrences, location_of
+from pveforensics.report.content import ReportContent, describe_occurrences, location_of
 from pveforensics.report.impact_table import impact_sentence
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.markup import TextMarkup
 from pveforensics.report.phrases import time_us
 from pveforensics.report.safe_text import as_one_line
+from pveforensics.report.what_to_do import Action, ActionGroup
 from pveforensics.wording import count_words
 
 LIMIT = 4_000
@@ -116,13 +117,18 @@ class _Ticket:
 
     def _actions(self) -> str:
         report = self.report
-        lines = [self.markup.numbered(number, self._action(each)) for number, each in enumerate(report.immediate, 1)]
-        if not report.immediate:
-            lines.append(f"{report.without_actions} {report.pointer_to_actions}".rstrip())
-        for action in report.cautions:
-            caution = self._prose(f"{action.text} {action.caution}", action.near)
-            lines += ["", f"{self.markup.bold('Caution:')} {caution}"]
-        return self._section("Immediate actions", lines)
+        blocks = [block for group in report.what_to_do for block in self._action_group(group)]
+        blocks += [report.pointer_to_actions] if report.pointer_to_actions else []
+        return self._section("What to do", ["\n\n".join(blocks)])
+
+    def _action_group(self, group: ActionGroup) -> Iterator[str]:
+        """Yield the blocks of one purpose."""
+        yield self._labeled(group.title, self._prose(group.note, self.report.end_of_logs)).rstrip()
+        if group.steps:
+            numbered = enumerate(group.steps, group.first_number)
+            yield "\n".join(self.markup.numbered(number, self._action(step)) for number, step in numbered)
+        for action in group.cautions:
+            yield self._labeled("Caution", self._prose(f"{action.text} {action.caution}", action.near))
 
     def _action(self, action: Action) -> list[str]:
         """Return the lines of one action: what to do, the command and its expected result."""

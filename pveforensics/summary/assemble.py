@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.findings.actions import order_actions
 from pveforensics.findings.pacemaker import drop_proxmox_steps
 from pveforensics.model import (
     Case,
@@ -49,6 +48,7 @@ from pveforensics.summary.recent_changes import describe_recent_changes
 from pveforensics.summary.root_cause import explain, find_risks, find_root
 from pveforensics.summary.status import overall_status, status_of_incident
 from pveforensics.summary.status_line import write_status_line
+from pveforensics.summary.steps import arrange_steps
 from pveforensics.summary.story import write_story
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import Opening, admit_accepted_failures, open_without_failure
@@ -107,7 +107,7 @@ def write_summary(case: Case, choose_opening: ChooseOpening) -> Case:
         at_end=replace(index.case.at_end, statement=statement, detail=detail),
         impact=tuple(row for each in assessments.values() for row in each.impact),
         story=_merge_stories(index, opening, list(assessments.values())),
-        steps=order_actions(case.steps, case.findings, {each.id for each in leading}, case.at_end),
+        steps=arrange_steps(case, leading, lead.status if lead else opening.status, lead.impact if lead else ()),
     )
 
 

@@ -86,7 +86,7 @@ def test_a_guest_without_ha_stays_down_with_its_node(told):
     text = told({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER], "cedar": [*lost(3, (1, 2), 2), *STARTED]}, files)
     assert "VM 311 is still down" in text
     assert "VM 311 (till): Down (its state before the outage is unknown)." in text
-    assert "VM 312" not in text.partition("IMMEDIATE ACTIONS")[0]
+    assert "VM 312" not in text.partition("WHAT TO DO")[0]
     assert "VM 312 (spare): On maple when the node became unreachable." in text
 
 
@@ -94,7 +94,7 @@ def test_a_node_that_only_vanished_may_still_run_its_guests(told):
     files = {"birch/etc/pve/nodes/maple/qemu-server/311.conf": GUEST.format("till", 1)}
     text = told({"birch": lost(3, (1, 2), 2), "cedar": lost(3, (1, 2), 2)}, files)
     assert "maple has been unreachable" in text
-    assert "VM 311" not in text.partition("IMMEDIATE ACTIONS")[0]
+    assert "VM 311" not in text.partition("WHAT TO DO")[0]
 
 
 def test_a_takeover_that_never_ended_comes_first(told):

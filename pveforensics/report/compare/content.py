@@ -10,9 +10,9 @@ from pveforensics.compare.schema import STATUSES, Comparison, Difference, LostSi
 from pveforensics.compare.summary import is_problem
 from pveforensics.grouping import group_by_key
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.content import Action, action_of
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.phrases import as_sentence, known_times, time_us
+from pveforensics.report.what_to_do import Action, action_of
 from pveforensics.wording import count_words, list_nodes
 
 _STATUS_WORDS = {

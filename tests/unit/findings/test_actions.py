@@ -5,7 +5,7 @@ from facts import at
 from pve import case, excerpt
 
 from pveforensics.findings.actions import order_actions
-from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, Precondition, Remedy
+from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, Precondition, Remedy, Status
 
 
 def finding(rule, *remedies, node="alpha", start=0, end=5, **more):
@@ -15,23 +15,55 @@ def finding(rule, *remedies, node="alpha", start=0, end=5, **more):
     )
 
 
-def order(*findings, leading=None, ongoing=()):
+def order(*findings, leading=None, ongoing=(), status=Status.UNKNOWN):
     steps = [AdvisedStep(remedy, remedy.haste or "cause", (each.id,)) for each in findings for remedy in each.remedies]
     ids = [each.id for each in (findings if leading is None else leading)]
-    return order_actions(steps, findings, ids, AtEnd(ongoing=tuple(each.id for each in ongoing)))
+    return order_actions(steps, findings, ids, AtEnd(ongoing=tuple(each.id for each in ongoing)), status)
 
 
 def texts(steps, *, immediate=None):
     return [step.remedy.text for step in steps if immediate in (None, step.immediate)]
 
 
+def purposes(steps):
+    return {step.remedy.text: step.purpose for step in steps}
+
+
 def test_three_actions_and_one_caution_come_first_in_order_of_haste():
     hastes = ("cause", "again", "unprotected", "doubtful", "off", "overwritten")
-    steps = order(
-        finding("a", *(Remedy(each, haste=each) for each in hastes), Remedy("no", "hold"), Remedy("n", "hold"))
-    )
+    remedies = (*(Remedy(each, haste=each) for each in hastes), Remedy("no", "hold"), Remedy("n", "hold"))
+    failure = finding("a", *remedies, end=None)
+    steps = order(failure, ongoing=[failure])
     assert texts(steps[:4]) == texts(steps, immediate=True) == ["overwritten", "off", "doubtful", "no"]
     assert texts(steps[4:]) == ["unprotected", "again", "n", "cause"]
+
+
+def test_the_purpose_of_a_step_follows_from_the_state_at_the_end():
+    remedies = (Remedy("check", "look", haste="off"), Remedy("fix", haste="off"), Remedy("improve", "later"))
+    ongoing = finding("a", *remedies, end=None, course=Course.OUTAGE)
+    assert purposes(order(ongoing, ongoing=[ongoing])) == {"check": "now", "fix": "now", "improve": "prevent"}
+    over = finding("a", *remedies, course=Course.OUTAGE, ending=Ending.RECOVERY)
+    assert purposes(order(over, status=Status.RECOVERED)) == {
+        "check": "diagnose",
+        "fix": "prevent",
+        "improve": "prevent",
+    }
+
+
+def test_data_at_risk_is_for_now_even_after_a_recovery():
+    over = finding("a", Remedy("save", haste="overwritten"), course=Course.OUTAGE, ending=Ending.RECOVERY)
+    assert purposes(order(over, status=Status.RECOVERED)) == {"save": "now"}
+
+
+def test_an_outage_without_a_logged_recovery_gets_a_check_for_now():
+    lapsed = finding("a", Remedy("links", "look"), Remedy("counters", "look"), course=Course.OUTAGE)
+    assert purposes(order(lapsed)) == {"links": "now", "counters": "diagnose"}
+
+
+def test_a_failed_task_beside_the_incident_is_not_for_now():
+    task = finding("task", Remedy("retry", haste="unprotected"), class_="task_failure", end=None, start=1)
+    lead = finding("lead", Remedy("fix", haste="off"), end=None)
+    assert purposes(order(lead, task, leading=[lead], ongoing=[lead])) == {"fix": "now", "retry": "prevent"}
 
 
 def test_other_steps_follow_by_incident_and_an_ended_incident_is_never_immediate():

@@ -102,7 +102,8 @@ def test_no_action_is_required_only_without_a_failure_and_without_any_step(fence
     steps = [schema.AdvisedStep(haste="again", remedy=schema.Remedy(text="Add a link"))] * has_step
     for output in outputs(with_summary(replace(fenced, steps=steps), status=status)):
         assert ("No action required." in output) is is_calm
-        assert ("No immediate action was identified." in output) is not is_calm
+        assert ("Nothing." in output) is (status == "recovered")
+        assert ("Check the current state" in output) is (status == "unknown")
 
 
 @pytest.mark.parametrize("status", ["ongoing", "recovered", "unknown", "no_failure"])

@@ -105,5 +105,5 @@ def test_steps_and_answers_are_those_of_the_page():
 
 def test_where_nothing_failed_there_is_nothing_to_do():
     terminal = terminal_summary(document.case_document(cases.planned()))
-    assert "IMMEDIATE ACTIONS\nNo action required." in terminal
+    assert "WHAT TO DO\nNow: No action required." in terminal
     assert terminal.startswith("No failure was found")

@@ -120,7 +120,7 @@ def test_hostile_text_stays_text(payload):
 def test_the_jira_ticket_fits_and_is_not_evidence(name):
     ticket = jira_summary(case_document(cases.ALL[name]()))
     assert len(ticket) <= 4000
-    assert "\nh3. Immediate actions\n" in ticket
+    assert "\nh3. What to do\n" in ticket
     assert is_own_output(ticket.encode())
 
 

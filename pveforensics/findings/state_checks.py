@@ -1,0 +1,47 @@
+"""Steps for the guests and nodes whose return the logs do not show. An unknown state is no reason to do nothing."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from pveforensics.findings.recovery_steps import ENDS_A_NODE
+from pveforensics.findings.same_steps import ANY_NODE
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.model import AdvisedStep, AtEnd, Finding, GuestState, NodeState, Remedy, join_names
+from pveforensics.wording import guest_label, sort_names
+
+_MOST_GUESTS_NAMED = 8
+
+
+def write_state_checks(
+    steps: Sequence[AdvisedStep], leading: Sequence[Finding], at_end: AtEnd, not_restarted: Collection[str]
+) -> Iterator[AdvisedStep]:
+    """Yield the checks of what the leading findings took down, if its state at the end of the logs is unknown.
+
+    `not_restarted` holds the guests that went down and have no logged start.
+    """
+    if not any(step.remedy.restores == "node" for step in steps):
+        yield from _node_check(leading, at_end)
+    unknown = [guest.guest for guest in at_end.guests if guest.state is GuestState.UNKNOWN]
+    if guests := sort_names(guest for guest in unknown if guest in not_restarted):
+        naming = [finding for finding in leading if not set(finding.guests).isdisjoint(guests)] or leading[:1]
+        yield AdvisedStep(_guest_check(guests), "off", tuple(finding.id for finding in naming))
+
+
+def _node_check(leading: Sequence[Finding], at_end: AtEnd) -> Iterator[AdvisedStep]:
+    unknown = {node.name for node in at_end.nodes if node.state is NodeState.UNKNOWN} - {UNKNOWN_NODE}
+    endings = (finding for finding in leading if finding.class_ in ENDS_A_NODE - {"hardware_error"})
+    losses = [finding for finding in endings if not unknown.isdisjoint(finding.nodes)]
+    if nodes := sort_names(node for finding in losses for node in finding.nodes if node in unknown):
+        text = f"Check that {join_names(nodes)} {'is' if len(nodes) == 1 else 'are'} online again"
+        yield AdvisedStep(Remedy(text, "look", restores="node"), "unprotected", tuple(loss.id for loss in losses))
+
+
+def _guest_check(guests: Sequence[str]) -> Remedy:
+    labels = join_names([guest_label(guest) for guest in guests], _MOST_GUESTS_NAMED)
+    return Remedy(
+        f"Check that {labels} {'is' if len(guests) == 1 else 'are'} running, because the logs show no restart",
+        "look",
+        command="pvesh get /cluster/resources --type vm",
+        node=ANY_NODE,
+        expect="the status is `running`. Before you start a stopped guest, make sure that no other node runs it.",
+        restores="guest",
+    )

@@ -1,0 +1,75 @@
+"""The recommended steps as they are displayed, in groups by their purpose."""
+
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Purpose
+from pveforensics.report.phrases import as_sentence
+from pveforensics.wording import name_guests
+
+_TITLES = {Purpose.NOW: "Now", Purpose.DIAGNOSE: "Find the cause", Purpose.PREVENT: "Prevent it"}
+
+
+class Action(NamedTuple):
+    """One recommended step in whole sentences. `near` is the time from which its timestamps are dated."""
+
+    text: str
+    caution: str
+    node: str
+    command: str
+    expected: str
+    finding: schema.Finding | None
+    near: int | None
+    is_caution: bool
+    is_immediate: bool
+    purpose: str = Purpose.NOW
+
+
+def action_of(
+    remedy: schema.Remedy, near: int | None, finding: schema.Finding | None = None, *, is_immediate: bool
+) -> Action:
+    """Return a recommended step for display."""
+    has_label = not remedy.expect or remedy.expect.startswith("Expected")
+    return Action(
+        text=as_sentence(remedy.text),
+        caution=as_sentence(remedy.caution),
+        node=name_guests(remedy.node),
+        command=remedy.command,
+        expected=as_sentence(remedy.expect if has_label else f"Expected: {remedy.expect}"),
+        finding=finding,
+        near=near,
+        is_caution=remedy.step == "hold" and not remedy.command,
+        is_immediate=is_immediate,
+    )
+
+
+class ActionGroup(NamedTuple):
+    """The steps with one purpose. `note` replaces the steps for now if there are none.
+
+    `first_number` continues the numbering of the groups before it.
+    """
+
+    purpose: str
+    title: str
+    note: str
+    steps: Sequence[Action]
+    cautions: Sequence[Action]
+    first_number: int
+
+
+def group_actions(actions: Iterable[Action], if_nothing_now: str = "") -> list[ActionGroup]:
+    """Return the groups that have content, in the order in which they are worked through."""
+    by_purpose = group_by_key((action.purpose, action) for action in actions)
+    groups: list[ActionGroup] = []
+    number = 1
+    for purpose, title in _TITLES.items():
+        members = by_purpose.get(purpose, ())
+        steps = [action for action in members if not action.is_caution]
+        cautions = [action for action in members if action.is_caution]
+        note = if_nothing_now if purpose is Purpose.NOW and not steps else ""
+        if members or note:
+            groups.append(ActionGroup(purpose, title, note, steps, cautions, number))
+        number += len(steps)
+    return groups
