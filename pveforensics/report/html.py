@@ -40,6 +40,8 @@ def report_html(document: AnyDocument | ReportContent) -> str:
         markdown=markdown_summary(report),
         report=report,
         page=Page(report),
+        extra_style=("log_pane.css",),
+        extra_script="log_pane.js",
     )
 
 
@@ -50,16 +52,17 @@ def render_page(
     title: str,
     markdown: str,
     extra_style: str | tuple[str, ...] = (),
+    extra_script: str = "",
     **values: object,
 ) -> str:
     """Return a page with the style sheet, script and Content-Security-Policy that all reports share.
 
     A new kind of page extends `base.html.j2`. `extra_style` names the style sheets that follow the shared one, and
-    `markdown` is the text that the Copy summary button copies.
+    `extra_script` a script that runs before the shared one. `markdown` is the text that the Copy summary button copies.
     """
     extra_styles = (extra_style,) if isinstance(extra_style, str) else extra_style
     style = "".join(map(inline_asset, ("report.css", *extra_styles)))
-    script = inline_asset("report.js")
+    script = (inline_asset(extra_script) if extra_script else "") + inline_asset("report.js")
     sources = f"style-src '{policy_hash(style)}'; script-src '{policy_hash(script)}'; img-src data:"
     page = template_environment().get_template(template)
     return page.render(

@@ -10,6 +10,7 @@ from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.incident import draw_incident
 from pveforensics.report.drawing.weeks import draw_weeks
 from pveforensics.report.incidents import IncidentPart, other_incidents
+from pveforensics.report.log_pane import LogPanes
 from pveforensics.report.quotes import Quotes
 
 _OPEN_CARDS = 4
@@ -24,7 +25,9 @@ class Page:
 
     def __init__(self, report: ReportContent) -> None:
         self._report = report
-        self.quotes = Quotes(report.doc.evidence)
+        self.panes = LogPanes(report)
+        self.lead_pane = self.panes.start(report.lead_id)
+        self.quotes = Quotes(report.doc.evidence, self.panes)
         self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
         self.kinds = other_incidents(report)
         self.open_cards, self.folded_cards = self._split_cards()
@@ -48,8 +51,11 @@ class Page:
         """Return the open cards and the folded cards of the leading incident.
 
         The first cards are open, and fewer of them if there are many other incidents. The card of the headline's
-        finding is always open, and takes the last open position if it comes later.
+        finding is always open, and takes the last open position if it comes later. No card is open if the narrative
+        and the merged logs already show the findings and their lines.
         """
+        if self.lead_pane and self._report.paragraphs:
+            return [], self.lead.cards
         most = _OPEN_CARDS_AMONG_INCIDENTS if len(self.kinds) > 3 else _OPEN_CARDS
         head = self._report.lead.head if self._report.lead else ""
         cards = self.lead.cards

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.report.content import location_of
+from pveforensics.report.log_pane import LogPanes
 from pveforensics.report.safe_text import shorten, split_at_match
 
 MOST_ADDITIONAL = 500
@@ -15,7 +16,10 @@ _LONGEST_CONTEXT = 240
 
 
 class Quote(NamedTuple):
-    """One log line in three parts, the relevant one in the middle. Only its first quotation has an `anchor`."""
+    """One log line in three parts, the relevant one in the middle. Only its first quotation has an `anchor`.
+
+    `row` is the anchor of the line in the merged logs, if it is there.
+    """
 
     anchor: str
     location: str
@@ -24,13 +28,15 @@ class Quote(NamedTuple):
     before: str
     after: str
     inherits_time: bool
+    row: str
 
 
 class Quotes:
     """Keeps track of quoted and linked lines while the page is written, so that every link has exactly one target."""
 
-    def __init__(self, evidence: Mapping[str, schema.Evidence]) -> None:
+    def __init__(self, evidence: Mapping[str, schema.Evidence], panes: LogPanes) -> None:
         self._evidence = evidence
+        self._panes = panes
         self._quoted: set[str] = set()
         self._linked: dict[str, None] = {}
 
@@ -47,10 +53,14 @@ class Quotes:
         before, after = (_join_lines(side) if has_context else "" for side in (line.before, line.after))
         parts = split_at_match(line.text, line.match, _LONGEST_LINE)
         written = line.written if has_context and not line.derived else ""
-        return Quote(anchor, location_of(line), parts, written, before, after, not _has_own_timestamp(line))
+        row = self._panes.anchor_of(line)
+        return Quote(anchor, location_of(line), parts, written, before, after, not _has_own_timestamp(line), row)
 
     def link(self, keys: Iterable[str]) -> tuple[str, str] | None:
-        """Return the anchor of the first of these lines, and link text such as `syslog line 43 (alpha)`."""
+        """Return the anchor of the first of these lines, and link text such as `syslog line 43 (alpha)`.
+
+        The anchor is that of the line's row in the merged logs if it has one, and otherwise that of its quotation.
+        """
         key = next((each for each in keys if each in self._evidence), None)
         if key is None:
             return None
@@ -59,7 +69,8 @@ class Quotes:
         text = line.path.rpartition("/")[2]
         text = text if len(text) <= 24 else f"{text[:23]}…"
         text += f" line {line.line}" if line.line else ""
-        return key, text if line.node in ("", UNKNOWN_NODE) else f"{text} ({line.node})"
+        anchor = self._panes.anchor_of(line) or key
+        return anchor, text if line.node in ("", UNKNOWN_NODE) else f"{text} ({line.node})"
 
     def remaining(self, cited: Iterable[str]) -> tuple[list[str], int]:
         """Return the linked and cited lines that are not quoted yet, file by file, and how many more are left out."""

@@ -4,11 +4,29 @@
   tools.hidden = false;
   const open = () => {
     const target = location.hash.length > 1 && get(decodeURIComponent(location.hash.slice(1)));
+    if (!target) return;
     for (let node = target; node; node = node.parentElement) if (node.tagName === "DETAILS") node.open = true;
-    if (target) target.scrollIntoView();
+    // A part that shows the target in its own way cancels the event.
+    if (target.dispatchEvent(new Event("reveal", { bubbles: true, cancelable: true }))) target.scrollIntoView();
   };
   addEventListener("hashchange", open);
+  // A second click on a link does not change the hash, but its target may have been hidden since the first.
+  addEventListener("click", event => {
+    const link = event.target.closest("a[href^='#']");
+    if (!link || link.hash !== location.hash || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    open();
+  });
   open();
+  // The style sheet opens these folds on paper too, but only in browsers that support ::details-content.
+  let openedForPrint = [];
+  addEventListener("beforeprint", () => {
+    openedForPrint = [...document.querySelectorAll("details.on-paper:not([open])")];
+    for (const fold of openedForPrint) fold.open = true;
+  });
+  addEventListener("afterprint", () => {
+    for (const fold of openedForPrint) fold.open = false;
+  });
   get("copy").addEventListener("click", async event => {
     const button = event.currentTarget, ticket = get("ticket"), label = button.textContent;
     try {

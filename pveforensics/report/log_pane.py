@@ -1,0 +1,130 @@
+"""Prepares the merged logs of an incident for the page, and finds the row that a link to evidence leads to."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.grouping import group_by_key
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.content import ReportContent
+from pveforensics.report.phrases import known_times, time_us
+from pveforensics.report.safe_text import shorten
+from pveforensics.report.timeline_command import timeline_command
+from pveforensics.wording import sort_names
+
+MOST_PRINTED = 40
+_LONGEST_MESSAGE = 600
+_FIRST_ERROR_NOTE = "First error on any node"
+
+_Place = tuple[str, int]  # The path and the number of a line.
+
+
+class Row(NamedTuple):
+    """One line in a pane. It has an `anchor` if a link can lead to it. `file` is an index into the pane's `files`."""
+
+    line: schema.ExcerptLine
+    anchor: str
+    file: int
+    time: str
+    utc: str
+    node: str
+    message: str
+    note: str
+    is_printed: bool
+
+
+class Period(NamedTuple):
+    """The rows of one excerpt. `command` shows all lines of the period, including the `omitted` ones."""
+
+    excerpt: schema.LogExcerpt
+    rows: list[Row]
+    command: str
+
+
+class LogPane:
+    """The excerpts of one incident, of which each has at least one line. `name` is the HTML id of the pane."""
+
+    def __init__(self, report: ReportContent, name: str, excerpts: Sequence[schema.LogExcerpt]) -> None:
+        self.name = name
+        lines = [line for excerpt in excerpts for line in excerpt.lines]
+        cited = {_place_of(line) for line in report.doc.evidence.values() if line.line}
+        self._first_error = next((line for line in lines if line.first_error), None)
+        self._focus = self._first_error or next((line for line in lines if not line.routine), lines[0])
+        self._linkable = cited | {_place_of(self._focus)}
+        self._printed = _choose_printed(lines, cited)
+        self.files = {path: index for index, path in enumerate(dict.fromkeys(line.path for line in lines))}
+        self.anchors: dict[_Place, str] = {}
+        self.periods = [
+            Period(excerpt, [self._row(report.clock, line) for line in excerpt.lines], _command(report, [excerpt]))
+            for excerpt in excerpts
+        ]
+        rows = [row for period in self.periods for row in period.rows]
+        self.nodes = sort_names({row.node for row in rows})
+        self.focus_at = self._focus.at
+        self.focus_anchor = self.anchors[_place_of(self._focus)]
+        self.line_count = len(rows)
+        self.routine_count = sum(line.routine for line in lines)
+        self.printed_count = sum(row.is_printed for row in rows)
+        self.omitted = sum(excerpt.omitted for excerpt in excerpts)
+        self.has_dates = any(" " in row.time + row.utc for row in rows)
+        self.command = _command(report, excerpts)
+
+    def _row(self, clock: ReportClock, line: schema.ExcerptLine) -> Row:
+        place = _place_of(line)
+        anchor = ""
+        if place in self._linkable and place not in self.anchors:
+            anchor = self.anchors[place] = f"{self.name}-{len(self.anchors) + 1}"
+        us = time_us(line.at)
+        return Row(
+            line=line,
+            anchor=anchor,
+            file=self.files[line.path],
+            time="Unknown" if us is None else clock.stamp(us),
+            utc="Unknown" if us is None else clock.utc.stamp(us),
+            node="Unknown" if line.node in ("", UNKNOWN_NODE) else line.node,
+            message=shorten(line.text, _LONGEST_MESSAGE),
+            note=line.note or (_FIRST_ERROR_NOTE if line.first_error else ""),
+            is_printed=line in self._printed,
+        )
+
+
+class LogPanes:
+    """The panes on the page. Links lead only into panes that were started, so that each link has a target."""
+
+    def __init__(self, report: ReportContent) -> None:
+        self._report = report
+        self._excerpts = group_by_key((each.incident, each) for each in report.doc.log_excerpts if each.lines)
+        self._started: list[LogPane] = []
+        self._current: LogPane | None = None
+
+    def start(self, incident: str) -> LogPane | None:
+        """Return the pane of an incident, which the caller must put on the page. The links that follow prefer it."""
+        self._current = None
+        if excerpts := self._excerpts.get(incident):
+            self._current = LogPane(self._report, f"logs{len(self._started) + 1}", excerpts)
+            self._started.append(self._current)
+        return self._current
+
+    def anchor_of(self, line: schema.Evidence) -> str:
+        """Return the anchor of the row that shows a cited line, or nothing if no pane has it."""
+        place = _place_of(line)
+        panes = [self._current, *self._started] if self._current else self._started
+        return next((pane.anchors[place] for pane in panes if place in pane.anchors), "")
+
+
+def _place_of(line: schema.Evidence | schema.ExcerptLine) -> _Place:
+    return line.path, line.line
+
+
+def _choose_printed(lines: Sequence[schema.ExcerptLine], cited: set[_Place]) -> set[schema.ExcerptLine]:
+    """Return the lines for paper: the first error, then cited lines, then lines with a note, then other errors."""
+    notable = [line for line in lines if not line.routine]
+    notable.sort(key=lambda line: (not line.first_error, _place_of(line) not in cited, not line.note))
+    return set(notable[:MOST_PRINTED])
+
+
+def _command(report: ReportContent, excerpts: Sequence[schema.LogExcerpt]) -> str:
+    """Return the command that shows all lines from the start of the first excerpt to the end of the last."""
+    edges = (time for each in excerpts for time in (each.start, each.end, each.lines[0].at, each.lines[-1].at))
+    return timeline_command(report.doc, known_times(*edges))
