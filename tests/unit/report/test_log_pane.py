@@ -86,11 +86,11 @@ def test_the_markup_of_a_row_is_short():
     ],
 )
 def test_the_command_quotes_the_names_of_the_inputs(names, arguments):
-    doc = schema.Document(schema=1, bundles=[BundleInfo(name) for name in names])
+    doc = schema.Document(schema="", bundles=[BundleInfo(name) for name in names])
     assert shlex.split(timeline_command(doc, [])) == ["pveforensics", "timeline", *arguments, "--all"]
 
 
 def test_the_command_repeats_the_options_that_set_the_clock():
     options = {"year": 2025, "timezone": None, "timezones": {"a": "Asia/Tokyo"}, "clock_offsets": {"b": -90.5}}
-    command = timeline_command(schema.Document(schema=1, generator=schema.Generator(options=options)), [])
+    command = timeline_command(schema.Document(schema="", generator=schema.Generator(options=options)), [])
     assert command.endswith(" --all --year=2025 --timezone=a=Asia/Tokyo --clock-offset=b=-90.5s")
