@@ -1129,6 +1129,8 @@ class LogExcerpt(Struct, frozen=True):
     end: Instant | None
     lines: tuple[ExcerptLine, ...] = ()
     omitted: int = 0
+    incomplete_nodes: tuple[str, ...] = ()
+    """The nodes of the omitted lines. Such a node was not silent, even if none of its lines is shown."""
 
 
 class Phrase(Struct, frozen=True):
@@ -1269,6 +1271,8 @@ class Options(Struct, frozen=True):
     """The time zone of single nodes, by node name. It overrides what the bundle indicates."""
     clock_offsets: Mapping[str, float] = {}
     """The seconds by which the clock of a node was ahead, by node name. They replace the measured offset."""
+    logs: bool = True
+    """Whether the case gets log excerpts."""
 
     def manual_clocks(self) -> dict[str, dict[str, object]]:
         """Return the time zones and clock offsets that were set for single nodes, as `generator.options` has them."""

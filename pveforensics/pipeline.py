@@ -19,11 +19,12 @@ from pveforensics.case.document import load_document, make_document
 from pveforensics.case.recognize import is_json_report
 from pveforensics.case.restore import restore_case
 from pveforensics.case.schema import Document
-from pveforensics.clocks import date_alarming_lines, date_events
+from pveforensics.clocks import DatedEvents, date_alarming_lines, date_events
 from pveforensics.clocks.align import apply_manual_offsets
 from pveforensics.clocks.dating import date_stamps
 from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.errors import InputError
+from pveforensics.excerpts.assemble import make_excerpts
 from pveforensics.findings.accepted import AcceptEntry, accept_findings
 from pveforensics.findings.advice import give_advice
 from pveforensics.findings.detect import apply_rules
@@ -88,7 +89,12 @@ def _read_bundles(
         open_bundles(paths, limits, by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle,
     ):
         sources = read_sources(
-            bundle, pack.signatures, progress, workers=options.jobs, alarm_words=pack.alarms.all_words
+            bundle,
+            pack.signatures,
+            progress,
+            workers=options.jobs,
+            alarm_words=pack.alarms.all_words,
+            keeps_lines=options.logs,
         )
     if redactor:
         redactor.learn_sources(sources)
@@ -141,8 +147,20 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Seq
     findings, steps = give_advice(case.findings, history, case.at_end)
     advised = add_summary(replace(case, findings=findings, steps=steps))
     if options.guest is not None:
-        return restrict_to_guest(advised, case, options.guest)
-    return _add_next_failure(advised, reconstruction)
+        case = restrict_to_guest(advised, case, options.guest)
+    else:
+        case = _add_next_failure(advised, reconstruction)
+    return _add_excerpts(case, sources, names, dated, pack)
+
+
+def _add_excerpts(case: Case, sources: Sources, names: NodeNames, dated: DatedEvents, pack: RulePack) -> Case:
+    """Return the case with its log excerpts, if text was kept for them. If they fail, the case only gains a note."""
+    if not any(log.blocks for log in sources.logs):
+        return case
+    notes = list(case.notes)
+    loss = "the log excerpts were left out"
+    excerpts = attempt(notes, (), make_excerpts, case, sources, names, dated, pack, loss=loss)
+    return replace(case, log_excerpts=excerpts, notes=tuple(notes))
 
 
 def _add_next_failure(case: Case, reconstruction: Reconstruction) -> Case:
@@ -176,7 +194,7 @@ def predict_failures(
     """
     from pveforensics.whatif.document import make_whatif_document  # noqa: PLC0415 - An analysis does not need it.
 
-    sources = _read_bundles(paths, pack, options, limits, progress, redactor, show_bytes)
+    sources = _read_bundles(paths, pack, replace(options, logs=False), limits, progress, redactor, show_bytes)
     names = name_nodes(sources.logs, sources.documents)
     timeline = date_events(sources, names, options).common
     reconstruction = reconstruct_with_state(timeline, names)
@@ -202,6 +220,7 @@ def load_or_analyze(
 ) -> Document:
     """Return the JSON report at a path, or that of the bundle there. Only `options.accept` applies to both."""
     if not is_json_report(Path(path)):
+        options = replace(options, logs=False)  # A comparison shows no log excerpts.
         return make_document(analyze([path], pack, options, progress=progress, show_bytes=show_bytes))
     entries = _load_accepted(options, pack)
     document = load_document(Path(path).read_bytes(), path)

@@ -38,11 +38,12 @@ def analyze(
     clock_offsets: Mapping[str, float | timedelta | str] | None = None,
     now: str | datetime | None = None,
     jobs: int = 1,
+    logs: bool = True,
 ) -> AnalyzedCase:
     """Analyze the archives, directories and files of one cluster, given singly or in lists, and return the case.
 
     The options are those of the `analyze` command. With `redact`, the case and its outputs have pseudonyms. They are
-    kept in a file only if `redact_map` names one.
+    kept in a file only if `redact_map` names one. `logs=False` leaves out the log excerpts, like `--no-logs`.
 
     Raises InputError if nothing could be read, UsageError for an invalid option or for bundles of two clusters, and
     RulePackError for invalid rules. All three derive from PveForensicsError.
@@ -60,6 +61,7 @@ def analyze(
         accept=None if accept is None else arguments.path_text(accept),
         timezones=dict(timezones or {}),
         clock_offsets={node: arguments.offset_seconds(offset) for node, offset in (clock_offsets or {}).items()},
+        logs=logs,
     )
     check_clock_values(options)
     if redact or redact_map is not None:

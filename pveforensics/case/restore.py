@@ -71,6 +71,11 @@ def restore_case(document: schema.Document) -> model.Case:
     )
 
 
+def restore_excerpts(document: schema.Document) -> tuple[model.LogExcerpt, ...]:
+    """Return the log excerpts of a report."""
+    return _Restorer(document.evidence).twins(model.LogExcerpt, document.log_excerpts)
+
+
 def restore_events(document: schema.Document) -> tuple[model.Event, ...]:
     """Return the events that a report holds, with the error and the basis of their times."""
     return tuple(map(_Restorer(document.evidence).event, document.events))

@@ -478,6 +478,7 @@ class LogExcerpt(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     start: Time = None
     end: Time = None
     omitted: int = 0
+    incomplete_nodes: list[str] = []
     lines: list[ExcerptLine] = []
 
 

@@ -40,6 +40,7 @@ def analyze(
     guest: arguments.Guest = None,
     fail_on: arguments.FailOn = None,
     accept: arguments.Accept = None,
+    no_logs: arguments.NoLogs = False,
     redact: Redact = False,
     redact_map: RedactMap = None,
     jobs: arguments.Jobs = None,
@@ -78,7 +79,15 @@ def analyze(
     check_outputs([output, json, *texts, timeline, redaction.map_path], inputs, default=None if output else report)
     check_postmortem_output(texts.postmortem)
     options = Options(
-        since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or cores(), guest=guest, accept=accept
+        since,
+        until,
+        year=year,
+        rules=tuple(rules or ()),
+        now=now,
+        jobs=jobs or cores(),
+        guest=guest,
+        accept=accept,
+        logs=not no_logs,
     )
     options = add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)

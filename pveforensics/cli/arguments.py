@@ -180,6 +180,7 @@ Postmortem = Annotated[
 Jira = Annotated[
     str | None, typer.Option("--jira", metavar="FILE", help="Write the ticket summary in Jira's wiki markup to FILE.")
 ]
+NoLogs = Annotated[bool, typer.Option("--no-logs", help="Leave out the log excerpts around each incident.")]
 Open = Annotated[bool, typer.Option("--open", help="Open the report in a web browser.")]
 Guest = Annotated[
     str | None,

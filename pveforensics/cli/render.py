@@ -23,6 +23,7 @@ def render(
     markdown: arguments.Ticket = None,
     jira: arguments.Jira = None,
     postmortem: arguments.Postmortem = None,
+    no_logs: arguments.NoLogs = False,
     redact: Redact = False,
     redact_map: RedactMap = None,
     show: arguments.Open = False,
@@ -32,6 +33,8 @@ def render(
 
     The original bundle is not required.
     """
+    from msgspec.structs import replace
+
     from pveforensics.case.document import read_document
     from pveforensics.report.content import ReportContent
 
@@ -40,6 +43,8 @@ def render(
     redaction = Redaction([case], redact_map, output, redact=redact)
     with redaction.learning_secrets():
         document = read_document(case, f"run: pveforensics analyze {shlex.quote(case)}")
+    if no_logs:
+        document = replace(document, log_excerpts=[])
     is_redacted = document.redaction is not None or redaction.redactor is not None
     report = output or reports.default_report(case.removesuffix(".gz").removesuffix(".json"), is_redacted=is_redacted)
     if document.redaction is not None:  # Its pseudonyms are no originals, and it adds nothing to a map.

@@ -71,8 +71,8 @@ def apply_manual_offsets(timeline: Timeline, options: Options) -> Timeline:
     sources = tuple(
         replace(
             source,
-            first=_on_common_clock(source.first, source.node, shifts),
-            last=_on_common_clock(source.last, source.node, shifts),
+            first=on_common_clock(source.first, source.node, shifts),
+            last=on_common_clock(source.last, source.node, shifts),
         )
         for source in timeline.sources
     )
@@ -105,7 +105,7 @@ def _timeline_on_common_clock(timeline: Timeline, shifts: Shifts) -> Timeline:
     events.sort(key=lambda event: (event.at is None, event.at.us if event.at else 0, event.seq))
     coverage = [_coverage_on_common_clock(span, shifts) for span in timeline.coverage]
     coverage.sort(key=lambda span: (span.start, span.node, span.path))
-    snapshots = [replace(dump, at=_on_common_clock(dump.at, dump.node, shifts)) for dump in timeline.snapshots]
+    snapshots = [replace(dump, at=on_common_clock(dump.at, dump.node, shifts)) for dump in timeline.snapshots]
     return replace(timeline, events=tuple(events), coverage=tuple(coverage), snapshots=tuple(snapshots))
 
 
@@ -125,7 +125,7 @@ def _node_clock(timeline: Timeline, node: str, errors: tuple[ClockError, ...]) -
     )
 
 
-def _shift(at: Instant | None, offset: ClockError) -> Instant | None:
+def shift_instant(at: Instant | None, offset: ClockError) -> Instant | None:
     """Subtract an offset from a time, and add the error of the offset to that of the time."""
     if at is None or not _has_effect(offset):
         return at
@@ -133,7 +133,7 @@ def _shift(at: Instant | None, offset: ClockError) -> Instant | None:
     return Instant(at.us - round(offset.seconds * SECOND), at.error_us + round(offset.error * SECOND), basis)
 
 
-def _on_common_clock(at: Instant | None, node: str, shifts: Shifts) -> Instant | None:
+def on_common_clock(at: Instant | None, node: str, shifts: Shifts) -> Instant | None:
     """Convert a time on a node's clock to the common clock, with the offset that applied at that time.
 
     If the clock was set back, it showed some times twice. The later offset is used for those.
@@ -141,13 +141,13 @@ def _on_common_clock(at: Instant | None, node: str, shifts: Shifts) -> Instant |
     if at is None or node not in shifts:
         return at
     begun = [offset for offset in shifts[node] if offset.start is None or offset.start.us <= at.us]
-    return _shift(at, begun[-1] if begun else shifts[node][0])
+    return shift_instant(at, begun[-1] if begun else shifts[node][0])
 
 
 def put_on_common_clock(event: Event, shifts: Shifts) -> Event:
     """Move an event to the common clock by its time alone, because it has no position among its node's events."""
     return replace(
-        event, at=_on_common_clock(event.at, event.node, shifts), last=_on_common_clock(event.last, event.node, shifts)
+        event, at=on_common_clock(event.at, event.node, shifts), last=on_common_clock(event.last, event.node, shifts)
     )
 
 
@@ -159,16 +159,16 @@ def _event_on_common_clock(event: Event, shifts: Shifts) -> Event:
     fields = event.fields
     # A run of NUL bytes has the times of the lines around it in its fields, and these must move too.
     for side in ("before", "after") if event.kind == "syslog_nul_bytes" else ():
-        if fields.get(side) and (at := _shift(parse_moment(fields[side]), offset)) is not None:
+        if fields.get(side) and (at := shift_instant(parse_moment(fields[side]), offset)) is not None:
             fields = {**fields, side: at.iso()}
-    return replace(event, at=_shift(event.at, offset), last=_shift(event.last, offset), fields=fields)
+    return replace(event, at=shift_instant(event.at, offset), last=shift_instant(event.last, offset), fields=fields)
 
 
 def _coverage_on_common_clock(span: Coverage, shifts: Shifts) -> Coverage:
     """Move a span to the common clock. Its ends are sorted, because different offsets can swap them."""
     start, end = (
-        _on_common_clock(span.start, span.node, shifts) or span.start,
-        _on_common_clock(span.end, span.node, shifts) or span.end,
+        on_common_clock(span.start, span.node, shifts) or span.start,
+        on_common_clock(span.end, span.node, shifts) or span.end,
     )
     return replace(span, start=min(start, end), end=max(start, end))
 
@@ -177,8 +177,8 @@ def _interval_stepped(node: str, step: ClockStep, shifts: Shifts) -> Interval:
     """Return the state `stepped` for a clock step. If its exact time is unknown, it spans the surrounding lines."""
     before, after = step.before, step.after
     if node in shifts:
-        before = _shift(before, offset_at_line(shifts[node], step.seq - 1))
-        after = _shift(after, offset_at_line(shifts[node], step.seq)) or after
+        before = shift_instant(before, offset_at_line(shifts[node], step.seq - 1))
+        after = shift_instant(after, offset_at_line(shifts[node], step.seq)) or after
     start = before if before is not None and before.us <= after.us and not step.exact else after
     size = "" if step.seconds is None else f"{abs(step.seconds):.0f}"
     seconds = "" if step.seconds is None else f"{step.seconds:+.1f}"
@@ -253,8 +253,8 @@ def _span_of_offset(
     covers all offsets of the node (`errors`). An end that would precede the start is returned as None.
     """
     first, last = (errors[0], errors[-1]) if _is_drifting(errors) else (offset, offset)
-    start = _shift(first.start, first)
-    end = _shift(last_event_at, last) if following is None else _shift(following.start, following)
+    start = shift_instant(first.start, first)
+    end = shift_instant(last_event_at, last) if following is None else shift_instant(following.start, following)
     if start is not None and end is not None and end.us < start.us:
         return start, None
     return start, end

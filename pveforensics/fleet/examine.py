@@ -43,7 +43,7 @@ class ReportOrder(msgspec.Struct, frozen=True):
 
 def settings_key(options: RunOptions) -> str:
     """Return a hash of everything except the bundle that changes a result: the program, the rules and the options."""
-    analysis = replace(options.analysis, rules=(), now=None, jobs=1)
+    analysis = replace(options.analysis, rules=(), now=None, jobs=1, logs=False)
     return _hash_values(__version__, options.rules_sha256, msgspec.to_builtins(analysis))
 
 

@@ -12,14 +12,15 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
-from pveforensics.case.restore import restore_case
+from pveforensics.case.restore import restore_case, restore_excerpts
 from pveforensics.case.secrets import remove_secrets
 from pveforensics.known_secrets import KnownSecrets
 from pveforensics.masking import collect_secrets, mask_texts
-from pveforensics.model import Case, Evidence
+from pveforensics.model import Case, Event, Evidence
 from pveforensics.redaction import words
 from pveforensics.redaction.assign import assign_pseudonyms
 from pveforensics.redaction.collect import Collector
+from pveforensics.redaction.excerpts import keep_known_lines
 from pveforensics.redaction.known_names import collect_from_report, collect_from_sources
 from pveforensics.redaction.leaks import LeakCheck
 from pveforensics.redaction.name_map import NameMap
@@ -75,11 +76,14 @@ class Redactor:
         redacted: Value = self.rewriter.value(self.known_secrets.remove_everywhere(mask_texts(value)))
         return redacted
 
-    def redact_document(self, document: schema.Document) -> schema.Document:
-        """Return a JSON report with pseudonyms, and with notes on the limits of the redaction."""
+    def redact_document(self, document: schema.Document, events: Sequence[Event] = ()) -> schema.Document:
+        """Return a JSON report with pseudonyms, and with notes on the limits of the redaction.
+
+        The lines of the `events`, which must have been learned, may stay in the log excerpts.
+        """
         if is_redacted(document):
             return document
-        document = remove_secrets(document, self._secrets())
+        document = remove_secrets(keep_known_lines(document, events), self._secrets())
         collect_from_report(document, self.collector)
         return self._rewrite_document(document)
 
@@ -109,9 +113,10 @@ class Redactor:
             events = mask_texts(events)
             plain = make_document(case)
         self.learn(self.known_secrets.remove_everywhere(events))
-        document = self.redact_document(plain)
+        document = self.redact_document(plain, events)
         field_names = ("summary", "at_end", "impact", "story", "benign", "notes", "options", "next_failure")
         parts = {name: self.redact(getattr(case, name)) for name in field_names}
+        parts["log_excerpts"] = restore_excerpts(document)
         parts["options"] = replace(parts["options"], accept=None, redact=True)
         return replace(restore_case(document), events=self.redact(events), **parts), document
 

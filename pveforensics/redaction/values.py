@@ -27,7 +27,7 @@ _FIXED = frozenset(
 
 _NAMES = frozenset({"node", "nodes", "members", "master", "against", "storages", "reaches", "name", "addresses"}).union(
     ("node_before", "node_after", "recovered_to", "from_", "candidates", "quorate", "fenced", "waits", "overcommitted"),
-    ("cannot_rejoin",),
+    ("cannot_rejoin", "incomplete_nodes"),
 )
 _NAME_FIELDS = frozenset(KIND_OF_FIELD) | {"name", "target", "source", "from", "to", "left", "joined", "by"}
 _WORD_FIELDS = frozenset({"type", "kind", "class", "mode", "verb", "action", "operation", "role", "state", "content"})
@@ -62,7 +62,7 @@ def _context(owner: Any, key: str) -> Context:
     # The `name` of a check or of the generator is the program's own text, and does not come from the bundle.
     if key in _NAMES and not (key == "name" and isinstance(owner, schema.Check | schema.Generator)):
         return Context.NAME
-    is_quoted = isinstance(owner, _QUOTING) or key == "program"
+    is_quoted = isinstance(owner, _QUOTING) or key == "program" or (type(owner), key) == (schema.ExcerptLine, "text")
     return Context.QUOTE if is_quoted else Context.SENTENCE
 
 

@@ -111,11 +111,19 @@ def try_to_read(path: str, read: Callable[[], MemberReading]) -> MemberReading:
 class MemberReader:
     """Reads files one by one, and caches the signatures that all logs are searched for."""
 
-    def __init__(self, signatures: Sequence[Signature], sinks: OpenSink | None, alarm_words: Sequence[str]) -> None:
+    def __init__(
+        self,
+        signatures: Sequence[Signature],
+        sinks: OpenSink | None,
+        alarm_words: Sequence[str],
+        *,
+        keeps_lines: bool = False,
+    ) -> None:
         self.sample = b""
         """The beginning of the first long log, which is taken as typical of all long logs."""
         self._signatures = signatures
         self._sinks = sinks
+        self._keeps_lines = keeps_lines
         self._alarm_words = () if sinks else alarm_words
         self._searches: dict[bool, tuple[SignatureIndex, Matcher]] = {}
         self._copies = EtcPveCopies()
@@ -242,7 +250,7 @@ class MemberReader:
             self.sample = head
         index, matcher = self._search(long=long)
         sink = self._sinks(stored.path) if self._sinks is not None else None
-        options = _ScanOptions(index, matcher, sink, keeps_routine=long)
+        options = _ScanOptions(index, matcher, sink, keeps_routine=long, keeps_lines=self._keeps_lines)
         if is_binary_journal(head) or (stored.path.endswith((".journal", ".journal~")) and is_binary(head)):
             return _read_journal(stored, member.chunks(), options)
         return _read_text(_OpenFile(stored, stored_head, member, head), options)
@@ -272,6 +280,7 @@ class _ScanOptions(NamedTuple):
     matcher: Matcher
     sink: LineSink | None
     keeps_routine: bool
+    keeps_lines: bool
 
 
 class _OpenFile(NamedTuple):
@@ -342,6 +351,7 @@ def _scan_text_log(
         options.signatures,
         recognition=recognition,
         keeps_routine=options.keeps_routine,
+        keeps_lines=options.keeps_lines,
         matcher=options.matcher,
         sink=options.sink,
         is_padded=isinstance(content, RestoredMember),
@@ -407,6 +417,7 @@ def _read_journal(stored: TextMember, chunks: Iterable[bytes], options: _ScanOpt
         matcher=options.matcher,
         sink=options.sink,
         keeps_routine=options.keeps_routine,
+        keeps_lines=options.keeps_lines,
     )
     if scan.lines:
         return _reading_of(stored, scan, None)

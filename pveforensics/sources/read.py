@@ -100,14 +100,17 @@ def read_sources(
     sinks: OpenSink | None = None,
     workers: int = 1,
     alarm_words: Sequence[str] = (),
+    *,
+    keeps_lines: bool = False,
 ) -> Sources:
     """Read all files of a bundle in one pass. Raise InputError if none of them is recognized.
 
     A file whose reader fails is listed as not read and does not affect the rest. `sinks` opens a receiver for all
     lines of each log. Large archives and files that can be opened again are read last, by up to `workers` processes.
-    Lines that match no signature but contain one of `alarm_words` are kept as `alarming`.
+    Lines that match no signature but contain one of `alarm_words` are kept as `alarming`. `keeps_lines` keeps
+    text for the log excerpts.
     """
-    reader = MemberReader(signatures, sinks, alarm_words)
+    reader = MemberReader(signatures, sinks, alarm_words, keeps_lines=keeps_lines)
     collector = _ReadingCollector(reader)
     slots: list[list[MemberReading]] = []
     long_files: list[_DeferredFile] = []

@@ -108,6 +108,18 @@ class RoutineLines(Struct, frozen=True):
     length: int
 
 
+class LineBlock(Struct, frozen=True):
+    """Consecutive lines of a log from the number `first` on. `head` is their beginning, which shows their time.
+
+    `packed` is their text, compressed with zlib, or None if it was not kept.
+    """
+
+    first: int
+    lines: int
+    head: bytes
+    packed: bytes | None = None
+
+
 class ScannedLog(Struct, frozen=True):
     """The result of one pass over a log file. Its size depends on the matches and gaps, not on the number of lines.
 
@@ -152,6 +164,8 @@ class ScannedLog(Struct, frozen=True):
     """The lines with a shell prompt in a saved terminal session. Each begins an excerpt with its own order of time."""
     has_skipped_alike: bool = False
     """True if only a sample of the unrecognized errors that begin with the same words was kept."""
+    blocks: tuple[LineBlock, ...] = ()
+    """All lines of a system log in blocks, if log excerpts were requested."""
 
     def line_in_file(self, line: int) -> int:
         """Return the number that a line has in the file as it was saved.

@@ -5,7 +5,7 @@ from itertools import chain
 
 from pveforensics.rulepack.required_literals import literal_bytes
 from pveforensics.rulepack.signatures import SignatureIndex
-from pveforensics.sources.logfiles import is_full_system_log
+from pveforensics.sources.logfiles import SYSTEM_LOG_KINDS, is_full_system_log
 from pveforensics.sources.logs.alarming_lines import MOST_KINDS
 from pveforensics.sources.logs.formats.recognize import HEAD, FileKind, recognize
 from pveforensics.sources.logs.scan import time_hints
@@ -14,6 +14,7 @@ from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
 from pveforensics.sources.logs.scan.deferred_matcher import DeferredMatcher
 from pveforensics.sources.logs.scan.hyperscan_matcher import HyperscanMatcher
 from pveforensics.sources.logs.scan.line_batches import LineSink
+from pveforensics.sources.logs.scan.line_keeper import LineKeeper
 from pveforensics.sources.logs.scan.matcher import MARKS, MakeMatcher, Matcher, cut_literals
 from pveforensics.sources.logs.scan.plain_matcher import PlainMatcher
 from pveforensics.sources.logs.scan.text_scan import MOST_NAMES, MOST_NUL_RUNS, TextScan
@@ -71,6 +72,7 @@ def scan_log(
     fast: bool = True,
     sink: LineSink | None = None,
     keeps_routine: bool = False,
+    keeps_lines: bool = False,
     is_padded: bool = False,
 ) -> ScannedLog:
     """Read an entire log.
@@ -81,7 +83,7 @@ def scan_log(
     `keeps_routine` stores routine lines unparsed, for `select_routine_lines` to choose from. `sink` receives every
     line. `is_padded` omits empty lines from the context of records and from pages that consist mostly of them.
     `fast=False` reads line by line, with the same result. `recognition` is computed from the first 64 KiB if it is not
-    given.
+    given. `keeps_lines` keeps a bounded part of the text of a system log, for the excerpts of the report.
     """
     source = iter(chunks)
     head: list[bytes] = []
@@ -91,6 +93,8 @@ def scan_log(
     seen = recognition or recognize(first[:HEAD], path)
     scan = TextScan(index, keeps_routine=keeps_routine)
     scan.collector.is_padded = is_padded
+    if keeps_lines and seen.kind in SYSTEM_LOG_KINDS:
+        scan.keeper = LineKeeper(scan.collector)
     read = scan_by_line
     if fast and len(first) >= READ_BY_LINE_BELOW:
         require_cpu_for_numpy()
@@ -149,4 +153,5 @@ def _result(path: str, seen: FileKind, scan: TextScan) -> ScannedLog:
         problems=_limits_reached(scan),
         routine=routine.finish(scan.index) if routine is not None else None,
         alarming=scan.alarming.found(),
+        blocks=scan.keeper.finish() if scan.keeper is not None else (),
     )

@@ -16,6 +16,8 @@ def scan_by_line(chunks: Iterable[bytes], scan: TextScan, matcher: Matcher, sink
         first = scan.lines + 1
         tell_lines(sink, first, data)
         read_lines(scan, first, data, find_anchors(matcher, data, scan.anchors))
+        if scan.keeper is not None:
+            scan.keeper.take(data)
     scan.finish()
 
 

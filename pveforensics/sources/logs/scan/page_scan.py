@@ -53,6 +53,8 @@ def scan_by_page(chunks: Iterable[bytes], scan: TextScan, matcher: Matcher, sink
                 read_lines(scan, first, data, find_anchors(matcher, data, scan.anchors))
             else:
                 reader.take(page)
+        if scan.keeper is not None:
+            scan.keeper.take(piece)
     scan.finish()
 
 

@@ -23,6 +23,7 @@ from pveforensics.sources.readings import NulRun, WrittenStamp
 
 if TYPE_CHECKING:
     from pveforensics.sources.logs.routine.gathered import StoredLine
+    from pveforensics.sources.logs.scan.line_keeper import LineKeeper
 
 MOST_CONTINUATIONS = 4
 MOST_NAMES = 1_000
@@ -74,6 +75,7 @@ class TextScan:
         self.reader = LineReader()
         self.formats: Counter[str] = Counter()
         self.collector = LogRecords(keeps_routine=keeps_routine)
+        self.keeper: LineKeeper | None = None
         self.alarming = AlarmingLines()
         self.coverage = CoverageBuilder()
         self.hints = TimeHints()

@@ -1,0 +1,48 @@
+"""Dates any line of a log on the common clock, whether or not it is an event."""
+
+import functools
+from bisect import bisect_right
+
+from pveforensics.clocks import DatedEvents
+from pveforensics.clocks.align import on_common_clock, shift_instant
+from pveforensics.clocks.dating.boot_clocks import find_wrong_boot_clocks
+from pveforensics.clocks.offsets import offset_at_line
+from pveforensics.sources.readings import ScannedLog, WrittenStamp
+from pveforensics.timebase import Instant
+
+
+class LineClock:
+    """The clock of one log. Line numbers are those of the scan."""
+
+    def __init__(self, log: ScannedLog, dated: DatedEvents) -> None:
+        self._log = log
+        self._dated = dated
+        self._wrong_clocks = find_wrong_boot_clocks(log)
+
+    def own_time(self, line: int, stamp: WrittenStamp | None, after: Instant | None = None) -> Instant | None:
+        """Return the time of a line on its node's clock. The time `after` which it came decides a repeated hour."""
+        wrong = next((clock for clock in self._wrong_clocks if clock.first <= line < clock.end), None)
+        return self._dated.clocks[self._log.path].instant(line, wrong.corrected(stamp) if wrong else stamp, after)
+
+    def common_time(self, line: int, node: str, own: Instant) -> Instant:
+        """Move the time of a line to the common clock.
+
+        A clock that was set back shows some times twice, so the offset of the event above the line is preferred.
+        """
+        offsets = self._dated.shifts.get(node, ())
+        if len(offsets) > 1 and not self._log.moved_lines:
+            events = self._events_by_node.get(node, [])
+            if above := bisect_right(events, line, key=lambda event: event[0]):
+                _, seq = events[above - 1]
+                return shift_instant(own, offset_at_line(offsets, seq)) or own
+        return on_common_clock(own, node, self._dated.shifts) or own
+
+    @functools.cached_property
+    def _events_by_node(self) -> dict[str, list[tuple[int, int]]]:
+        """The line number and the sequence number of each event in this log, in order."""
+        found: dict[str, list[tuple[int, int]]] = {}
+        for event in self._dated.own.events:
+            for proof in event.evidence:
+                if proof.path == self._log.path:
+                    found.setdefault(event.node, []).append((proof.line, event.seq))
+        return {node: sorted(events) for node, events in found.items()}

@@ -1,0 +1,1 @@
+"""Adds the merged logs of all nodes around each incident to a case."""

@@ -1,0 +1,233 @@
+"""Builds the log excerpts of a case from the text that was kept of its logs."""
+
+from bisect import bisect_left, bisect_right
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.clocks import DatedEvents
+from pveforensics.excerpts.copies import merge_logs, wording_of
+from pveforensics.excerpts.log_lines import DatedLine, LogLines, Period, Place
+from pveforensics.excerpts.notes import name_node_ids
+from pveforensics.excerpts.relevance import RatedLine, Relevance, choose_lines, shape_of, shorten
+from pveforensics.excerpts.steps import Extent, IncidentStep, choose_incidents, periods_around, steps_of
+from pveforensics.known_secrets import KnownSecrets
+from pveforensics.masking import collect_secrets, secrets_in
+from pveforensics.model import Case, Event, Evidence, ExcerptLine, LogExcerpt
+from pveforensics.rulepack import RulePack
+from pveforensics.rulepack.alarms import TROUBLE
+from pveforensics.sources.logfiles import SYSTEM_LOG_KINDS
+from pveforensics.sources.read import Sources
+from pveforensics.sources.readings import NodeNames
+from pveforensics.timebase import HOUR, MINUTE, Instant
+
+_LONGEST_STEP_NOTE = 70
+_HABIT_US = HOUR  # An error that was also logged this long before an excerpt did not begin with the incident.
+
+
+class _Passage(NamedTuple):
+    """All known lines of a period, and the estimated number of lines that were not kept, by node."""
+
+    period: Period
+    lines: list[RatedLine]
+    missing: Mapping[str, int]
+
+
+class _Citations(NamedTuple):
+    """The lines that the steps of an incident cite. `required` has the first line of each step, with its note."""
+
+    lines: dict[Place, DatedLine]
+    required: dict[Place, str]
+
+
+def make_excerpts(
+    case: Case, sources: Sources, names: NodeNames, dated: DatedEvents, pack: RulePack
+) -> tuple[LogExcerpt, ...]:
+    """Return the excerpts of the leading incident and of the other outages, those of each incident in order of time."""
+    incidents = list(choose_incidents(case))
+    if not incidents:
+        return ()
+    writer = _ExcerptWriter(case, sources, names, dated, pack)
+    with collect_secrets() as found:
+        excerpts = tuple(excerpt for incident, extent in incidents for excerpt in writer.write(incident, extent))
+    # The line that marks a secret may be one that no excerpt shows, or a line of a configuration file.
+    found |= secrets_in(list({setting.text for document in sources.documents for setting in document.settings}))
+    cleaned: tuple[LogExcerpt, ...] = KnownSecrets(found - set(names.nodes)).remove_everywhere(excerpts)
+    return cleaned
+
+
+class _ExcerptWriter:
+    """Merges, rates and limits the lines around the steps of each incident."""
+
+    def __init__(self, case: Case, sources: Sources, names: NodeNames, dated: DatedEvents, pack: RulePack) -> None:
+        self._case = case
+        self._names = names
+        self._window = dated.common.window
+        self._alarms = pack.alarms
+        self._signatures = {signature.id: signature for signature in pack.signatures}
+        self._events = [event for event in dated.common.events if event.at is not None]
+        self._logs = {log.path: LogLines(log, names, dated) for log in sources.logs}
+        self._system_logs = [lines for lines in self._logs.values() if lines.log.blocks]
+        self._in_findings = _places(proof for finding in case.findings for proof in finding.evidence)
+        self._benign = {location for benign in case.benign for location in benign.places}
+        self._first_of_kind = {(log.path, log.line_in_file(line.line)) for log in sources.logs for line in log.alarming}
+
+    def write(self, incident: str, extent: Extent) -> Iterator[LogExcerpt]:
+        """Yield the excerpts of one incident."""
+        steps = steps_of(self._case, incident)
+        citations = self._find_citations(steps)
+        times = {step.at.us for step in steps if step.at is not None}
+        times |= {citations.lines[location].at.us for location in citations.required}
+        steps_us = sorted(times)
+        passages = [self._read(period, citations) for period in periods_around(steps_us, extent, self._window)]
+        self._mark_first_error(passages)
+        chosen = choose_lines([passage.lines for passage in passages], steps_us, extent)
+        for period, lines, missing in passages:
+            shown = tuple(_for_report(rated) for rated in lines if rated in chosen)
+            omitted = Counter(rated.line.node for rated in lines if rated not in chosen) + Counter(missing)
+            if shown or omitted:
+                start, end = Instant(period.start), Instant(period.end)
+                yield LogExcerpt(incident, start, end, shown, omitted.total(), tuple(sorted(omitted)))
+
+    def _find_citations(self, steps: Iterable[IncidentStep]) -> _Citations:
+        """Return the dated log lines that the steps cite. The line of a system log is preferred as that of a step."""
+        citations = _Citations({}, {})
+        for step in steps:
+            lines = [line for line in map(self._line_of, step.evidence) if line is not None]
+            citations.lines.update((line.location, line) for line in lines)
+            lines.sort(key=lambda line: self._logs[line.path].log.kind not in SYSTEM_LOG_KINDS)
+            # A step that cites several lines is described at the one that gave it its time.
+            own = next((line for line in lines if step.at and line.at.us == step.at.us), None)
+            if own is not None and len(step.text) <= _LONGEST_STEP_NOTE:
+                citations.required[own.location] = citations.required.get(own.location) or step.text
+            for line in merge_logs(lines, citations.required, _places(step.evidence[:1])) if lines else ():
+                citations.required.setdefault(line.location, "")
+        return citations
+
+    def _line_of(self, proof: Evidence) -> DatedLine | None:
+        """Return a cited line, unless it is from no log or from one that has no usable times, such as a task log."""
+        lines = self._logs.get(proof.path)
+        if lines is None or proof.at is None:
+            return None
+        is_usable = lines.log.kind in SYSTEM_LOG_KINDS or proof.at.error_us <= MINUTE
+        return lines.line_of(proof) if is_usable else None
+
+    def _events_between(self, start_us: int, end_us: int) -> Sequence[Event]:
+        def time_of(event: Event) -> int:
+            return event.at.us if event.at else 0
+
+        first = bisect_left(self._events, start_us, key=time_of)
+        return self._events[first : bisect_right(self._events, end_us, key=time_of)]
+
+    def _read(self, period: Period, citations: _Citations) -> _Passage:
+        """Return the merged lines of a period. Events and cited lines are known even where no text was kept."""
+        readings = {lines: lines.read(period) for lines in self._system_logs}
+        found = [line for kept, _ in readings.values() for line in kept]
+        known = {location: line for location, line in citations.lines.items() if period.holds(line.at)}
+        events = list(self._lines_of_events(period))
+        known.update((line.location, line) for line, _ in events)
+        already_found = {line.location for line in found}
+        found += [line for location, line in known.items() if location not in already_found]
+        merged = merge_logs(found, citations.required, citations.lines.keys() | self._in_findings)
+        return _Passage(period, self._rate(merged, events, citations, period), _count_missing(readings, merged))
+
+    def _lines_of_events(self, period: Period) -> Iterator[tuple[DatedLine, Event]]:
+        """Yield the lines of system logs that are evidence of an event in a period."""
+        for event in self._events_between(*period):
+            for proof in event.evidence:
+                lines = self._logs.get(proof.path)
+                # A boot separator or a clock step in a journal is an event without a message.
+                is_message = bool(event.program) and lines is not None and bool(lines.log.blocks)
+                line = self._line_of(proof) if is_message else None
+                if line is not None and period.holds(line.at):
+                    yield line, event
+
+    def _rate(
+        self,
+        lines: Iterable[DatedLine],
+        events: Sequence[tuple[DatedLine, Event]],
+        citations: _Citations,
+        period: Period,
+    ) -> list[RatedLine]:
+        """Rate each line. Only the first line of a storm has an event, which then stands for the others."""
+        by_wording = {wording_of(line): event for line, event in events}
+        by_shape = {shape_of(line): event for line, event in events}
+        earlier = self._events_between(period.start - _HABIT_US, period.start)
+        habits = {(event.node, event.signature) for event in earlier}
+        result = []
+        for line in lines:
+            own_event = by_wording.get(wording_of(line))
+            event = own_event or by_shape.get(shape_of(line))
+            rated = self._rate_known(line, event, habits) if event else self._rate_unknown(line)
+            if line.location in citations.required:
+                rated.relevance = Relevance.REQUIRED
+            elif line.location in citations.lines or line.location in self._in_findings:
+                rated.relevance = Relevance.CITED
+            node_names = name_node_ids(own_event, self._names.ids) if own_event else ""
+            rated.note = node_names or citations.required.get(line.location, "")
+            result.append(rated)
+        return result
+
+    def _rate_known(self, line: DatedLine, event: Event, habits: set[tuple[str, str]]) -> RatedLine:
+        """Rate a line by the signature of its event."""
+        signature = self._signatures.get(event.signature)
+        if signature is None:
+            return RatedLine(line, Relevance.ROUTINE)
+        places = _places(event.evidence)
+        is_trouble = signature.is_error or signature.is_trouble
+        is_followed = signature.everyday is None and not signature.timeline
+        is_expected = (event.node, event.signature) in habits or not self._benign.isdisjoint(places)
+        is_error = is_trouble and not (is_expected and self._in_findings.isdisjoint(places))
+        return RatedLine(line, Relevance.NOTABLE if is_trouble or is_followed else Relevance.ROUTINE, is_error)
+
+    def _rate_unknown(self, line: DatedLine) -> RatedLine:
+        """Rate a line by its words. It counts as an error only if they are grave and its log had no such line yet."""
+        has_alarm_word = any(map(line.message.lower().__contains__, self._alarms.all_words))
+        weight = self._alarms.weigh(line.program, line.message) if has_alarm_word else 0
+        is_error = weight > TROUBLE and line.location in self._first_of_kind
+        return RatedLine(line, Relevance.NOTABLE if weight >= TROUBLE else Relevance.ROUTINE, is_error)
+
+    def _mark_first_error(self, passages: Iterable[_Passage]) -> None:
+        """Mark the first error of an incident. Its note speaks for all nodes only if none of their lines is missing."""
+        for passage in passages:
+            first = next((rated for rated in passage.lines if rated.is_error), None)
+            if first is None:
+                continue
+            nodes = {rated.line.node for rated in passage.lines}
+            has_all_nodes = len(nodes) > 1 and not passage.missing and nodes.issuperset(self._names.nodes)
+            first.note = "First error on any node" if has_all_nodes else "First error in these lines"
+            first.relevance, first.is_first_error = Relevance.REQUIRED, True
+            return
+
+
+def _count_missing(
+    readings: Mapping[LogLines, tuple[list[DatedLine], int]], merged: Iterable[DatedLine]
+) -> dict[str, int]:
+    """Estimate for each node the lines that were not kept. None are missing if another full log of it has them."""
+    present = Counter(line.node for line in merged)
+    complete = {line.node for log, (kept, lost) in readings.items() if log.log.whole and not lost for line in kept}
+    missing: dict[str, int] = {}
+    for log, (kept, lost) in readings.items():
+        for node in log.nodes - complete if lost else ():
+            total = sum(line.node == node for line in kept) + lost // len(log.nodes)
+            missing[node] = max(missing.get(node, 1), total - present[node])
+    return missing
+
+
+def _places(evidence: Iterable[Evidence]) -> set[Place]:
+    return {(proof.path, proof.line) for proof in evidence}
+
+
+def _for_report(rated: RatedLine) -> ExcerptLine:
+    line = rated.line
+    return ExcerptLine(
+        at=line.at,
+        node=line.node,
+        path=line.path,
+        line=line.line,
+        program=line.program,
+        text=shorten(line.message),
+        note=rated.note,
+        routine=rated.relevance is Relevance.ROUTINE,
+        first_error=rated.is_first_error,
+    )

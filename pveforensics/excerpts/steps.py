@@ -1,0 +1,77 @@
+"""Chooses the incidents that get excerpts, and the periods around their steps."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from pveforensics.excerpts.log_lines import Period
+from pveforensics.model import NODE_ENDING_CLASSES, Case, Evidence, IncidentSummary
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+
+MOST_OTHER_INCIDENTS = 10
+_OUTAGE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss"}
+
+
+class Extent(NamedTuple):
+    """How much is shown of an incident. Periods that are at most `joined_us` apart become one excerpt."""
+
+    before_us: int
+    after_us: int
+    joined_us: int
+    lines: int
+    characters: int
+
+
+LEADING = Extent(2 * MINUTE, MINUTE, 3 * MINUTE, 1_000, 120_000)
+OTHER = Extent(20 * SECOND, 10 * SECOND, 2 * MINUTE, 60, 8_000)
+
+
+class IncidentStep(NamedTuple):
+    """A row of the timeline or a sentence of the narrative. Only a logged row has a `text` that describes its line."""
+
+    at: Instant | None
+    evidence: tuple[Evidence, ...]
+    text: str = ""
+
+
+def choose_incidents(case: Case) -> Iterator[tuple[str, Extent]]:
+    """Yield the leading incident, and then the most severe and most recent of the other outages."""
+    leading = case.summary.incident
+    if leading is not None:
+        yield leading, LEADING
+    failures = {finding.id for finding in case.findings if finding.class_ in _OUTAGE_CLASSES}
+    outages = {incident.id for incident in case.incidents if not failures.isdisjoint(incident.findings)}
+    outages |= {row.incident for row in case.impact if row.effect != "unknown"}
+    others = [summary for summary in case.summary.incidents if summary.incident in outages - {leading}]
+    newest = max(others, key=_start_us, default=None)
+    others.sort(key=lambda summary: (summary is newest, summary.severity.rank, _start_us(summary)), reverse=True)
+    for summary in others[:MOST_OTHER_INCIDENTS]:
+        yield summary.incident, OTHER
+
+
+def _start_us(summary: IncidentSummary) -> int:
+    return summary.start.us if summary.start else 0
+
+
+def steps_of(case: Case, incident: str) -> list[IncidentStep]:
+    """Return the steps of an incident. Of an incident that does not lead the report, only the key rows count."""
+    is_leading = incident == case.summary.incident
+    rows = [row for row in case.story if row.incident == incident and (is_leading or row.key)]
+    steps = [IncidentStep(row.at, row.evidence, row.text if row.basis == "logged" else "") for row in rows]
+    sentences = list(case.summary.narrative) if is_leading else []
+    for summary in case.summary.incidents:
+        sentences += summary.narrative if summary.incident == incident else ()
+    return steps + [IncidentStep(None, sentence.evidence) for sentence in sentences]
+
+
+def periods_around(times: Sequence[int], extent: Extent, window: tuple[Instant | None, Instant | None]) -> list[Period]:
+    """Return the periods around sorted times. Their margins stay within the `window` of `--since` and `--until`."""
+    since, until = window
+    earliest, latest = since.us if since else -FOREVER_US, until.us if until else FOREVER_US
+    periods: list[Period] = []
+    for at in times:
+        start = min(at, max(at - extent.before_us, earliest))
+        end = max(at, min(at + extent.after_us, latest))
+        if periods and start - periods[-1].end <= extent.joined_us:
+            start = periods.pop().start
+        periods.append(Period(start, end))
+    return periods
