@@ -21,6 +21,9 @@ terminal output and Markdown of `whatif`."""
 _SECTIONS = (
     ("\n  Means      ", "\n  Harmless?  "),
     ("Unknown (", "\nUnknown does not mean harmless."),
+    ("**Status at end of logs**", "### What to do"),
+    ("*Status at end of logs*", "\nh3. What to do"),
+    ("\nStatus at end of logs", "\nWHAT TO DO"),
     ("**Status at end of logs**", "### Immediate actions"),
     ("*Status at end of logs*", "\nh3. Immediate actions"),
     ("\nStatus at end of logs", "\nIMMEDIATE ACTIONS"),
