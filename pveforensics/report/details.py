@@ -149,7 +149,7 @@ def checks_not_run(report: ReportContent) -> Fold:
         Row(f"{reason.rstrip('.')}.", items=_list_by_class(members))
         for reason, members in sorted(by_reason.items(), key=lambda pair: (-len(pair[1]), pair[0]))
     ]
-    result = f"{_count_checks(checks)} could not be run, or not for every node"
+    result = f"{_count_checks(checks)} lacked the data for some or all nodes"
     return Fold("checks-not-run", "Checks not run", result, rows)
 
 

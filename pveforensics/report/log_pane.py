@@ -14,6 +14,7 @@ from pveforensics.report.timeline_command import timeline_command
 from pveforensics.wording import sort_names
 
 MOST_PRINTED = 40
+_ROWS_IN_VIEW = 15
 _LONGEST_MESSAGE = 600
 _FIRST_ERROR_NOTE = "First error on any node"
 
@@ -49,10 +50,10 @@ class LogPane:
         self.name = name
         lines = [line for excerpt in excerpts for line in excerpt.lines]
         cited = {_place_of(line) for line in report.doc.evidence.values() if line.line}
-        self._first_error = next((line for line in lines if line.first_error), None)
-        self._focus = self._first_error or next((line for line in lines if not line.routine), lines[0])
+        first_error = next((line for line in lines if line.first_error), None)
+        self._focus = first_error or next((line for line in lines if not line.routine), lines[0])
         self._linkable = cited | {_place_of(self._focus)}
-        self._printed = _choose_printed(lines, cited)
+        self._printed = _choose_printed(lines, self._focus, _key_places(report, excerpts[0].incident))
         self.files = {path: index for index, path in enumerate(dict.fromkeys(line.path for line in lines))}
         self.anchors: dict[_Place, str] = {}
         self.periods = [
@@ -65,6 +66,7 @@ class LogPane:
         self.focus_anchor = self.anchors[_place_of(self._focus)]
         self.line_count = len(rows)
         self.routine_count = sum(line.routine for line in lines)
+        self.is_long = self.line_count - self.routine_count > _ROWS_IN_VIEW
         self.printed_count = sum(row.is_printed for row in rows)
         self.omitted = sum(excerpt.omitted for excerpt in excerpts)
         self.has_dates = any(" " in row.time + row.utc for row in rows)
@@ -83,7 +85,7 @@ class LogPane:
             time="Unknown" if us is None else clock.stamp(us),
             utc="Unknown" if us is None else clock.utc.stamp(us),
             node="Unknown" if line.node in ("", UNKNOWN_NODE) else line.node,
-            message=shorten(line.text, _LONGEST_MESSAGE),
+            message=shorten(line.text.strip(), _LONGEST_MESSAGE),
             note=line.note or (_FIRST_ERROR_NOTE if line.first_error else ""),
             is_printed=line in self._printed,
         )
@@ -117,11 +119,25 @@ def _place_of(line: schema.Evidence | schema.ExcerptLine) -> _Place:
     return line.path, line.line
 
 
-def _choose_printed(lines: Sequence[schema.ExcerptLine], cited: set[_Place]) -> set[schema.ExcerptLine]:
-    """Return the lines for paper: the first error, then cited lines, then lines with a note, then other errors."""
-    notable = [line for line in lines if not line.routine]
-    notable.sort(key=lambda line: (not line.first_error, _place_of(line) not in cited, not line.note))
-    return set(notable[:MOST_PRINTED])
+def _key_places(report: ReportContent, incident: str) -> set[_Place]:
+    """Return the lines that the narrative and the timeline of an incident link to."""
+    summary = report.summaries.get(incident)
+    statements = [*(summary.narrative if summary else ()), *report.stories[incident]]
+    keys = (key for statement in statements for key in statement.evidence[:1])
+    return {_place_of(report.doc.evidence[key]) for key in keys if key in report.doc.evidence}
+
+
+def _choose_printed(
+    lines: Sequence[schema.ExcerptLine], focus: schema.ExcerptLine, key_places: set[_Place]
+) -> set[schema.ExcerptLine]:
+    """Return the lines for paper: the key lines, and then those that are closest to the focus in time."""
+    focus_us = time_us(focus.at) or 0
+
+    def rank(line: schema.ExcerptLine) -> tuple[bool, int]:
+        is_key = line is focus or _place_of(line) in key_places
+        return not is_key, abs((time_us(line.at) or 0) - focus_us)
+
+    return set(sorted((line for line in lines if not line.routine), key=rank)[:MOST_PRINTED])
 
 
 def _command(report: ReportContent, excerpts: Sequence[schema.LogExcerpt]) -> str:

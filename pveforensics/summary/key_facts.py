@@ -141,5 +141,5 @@ def describe_missing_evidence(index: CaseIndex, view: IncidentView | None, root:
     not_run = {check.rule for check in index.case.checks if check.outcome is Outcome.COULD_NOT_CHECK}
     # Skipped checks limit an all-clear. Next to an incident, their number tells the reader nothing.
     if not_run and view is None and len(gaps) < 2:
-        gaps.append(f"{count_words(len(not_run), 'check')} could not be run, or not for every node.")
+        gaps.append(f"{count_words(len(not_run), 'check')} lacked the data for some or all nodes.")
     return KeyFact("missing_evidence", gaps[0], " ".join(gaps[1:])) if gaps else None

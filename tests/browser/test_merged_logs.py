@@ -86,6 +86,7 @@ def test_paper_has_all_actions_and_the_main_lines(open_report, script):
     page.emulate_media(media="print")
     assert step.evaluate("step => step.checkVisibility()")
     assert page.locator(ROWS).count() == MOST_PRINTED
+    assert "Excerpt from 03:12:00 to 03:12:20." in page.locator(".pane").inner_text()
 
 
 def test_hostile_lines_stay_inert(open_report):
