@@ -112,8 +112,8 @@ fuzz: $(PROGRAM)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2)) --seed $(FUZZ_SEED)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2))
 
-# Build the demo bundle from a scenario that the tests also use.
-demo/demo-cluster.tgz: tests/fixtures/cluster_story.py tests/fixtures/stories_basic.py
+# Build the demo bundle from the simulated cluster that the tests also use.
+demo/demo-cluster.tgz: tests/fixtures/cluster_story.py tests/fixtures/demo_cluster.py tests/fixtures/demo_state.py
 	$(PYTHON) tests/fixtures/compose.py --demo
 
 # Update the README's image from the demo. Also save each golden report in light and dark mode, 1280 and 390 px wide.
