@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from pveforensics.history.bundle_time import newest_time
 from pveforensics.history.configuration import (
     Configuration,
+    bridge_uplinks,
     diverged_replicas,
     dumped_states,
     failback,
@@ -57,6 +58,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     replication_runs.track,
     recovered_guests.track,
     failback.track,
+    bridge_uplinks.track,
     listed_ha_guests.track,
     node_tasks.locked_guests,
     node_tasks.incomplete_snapshots,
