@@ -1090,7 +1090,10 @@ class ImpactRow(Struct, frozen=True):
 
 
 class StoryRow(Struct, frozen=True):
-    """One row of an incident's timeline. A row is `logged` or `inferred`; at most ten of an incident are `key` rows."""
+    """One row of an incident's timeline. A row is `logged` or `inferred`; at most ten of an incident are `key` rows.
+
+    Up to five key rows have a `label`, which is their text in the chart. `bound` qualifies the time as in `ImpactRow`.
+    """
 
     at: Instant | None
     incident: str
@@ -1102,6 +1105,8 @@ class StoryRow(Struct, frozen=True):
     why: str = ""
     evidence: tuple[Evidence, ...] = ()
     key: bool = True
+    label: str = ""
+    bound: str = "exact"
 
 
 class ExcerptLine(Struct, frozen=True):

@@ -93,3 +93,8 @@ def date_words(moment: Instant, clock: WallClock = WallClock(), *, year: bool = 
 def is_same_day(one: Instant, other: Instant, clock: WallClock) -> bool:
     """Return whether two moments fall on the same calendar day of the wall clock."""
     return local_time(one, clock).date() == local_time(other, clock).date()
+
+
+def without_parentheses(text: str) -> str:
+    """Return a text without its remarks in parentheses, for a label that has little space."""
+    return re.sub(r" \([^()]*\)", "", text)

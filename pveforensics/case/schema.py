@@ -459,6 +459,8 @@ class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     why: str = ""
     key: bool = True
     evidence: list[str] = []
+    label: str = ""
+    bound: str = "exact"
 
 
 class ExcerptLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -1,7 +1,9 @@
 """Writes the times of one report: in one time zone, with the date wherever the day differs from the report's own."""
 
+import copy
 import datetime
 import re
+from collections.abc import Iterable
 
 from pveforensics.case import schema
 from pveforensics.model import WallClock
@@ -19,8 +21,20 @@ class ReportClock:
         self.wall = wall
         self.day = day
         self.span = span
+        self._dates_every_time = False
         self.is_utc = wall.zone == "UTC"
         self.utc: ReportClock = self if self.is_utc else ReportClock(WallClock(), day, span)
+
+    def for_list(self, times: Iterable[int | None]) -> "ReportClock":
+        """Return the clock for a list of times. If any of them needs a date, it writes the date for all.
+
+        Otherwise, a time on the day of the report would seem to belong to the date of the row above it.
+        """
+        known = [us for us in times if us is not None]
+        clock = copy.copy(self)
+        clock._dates_every_time = any(map(self.date_if_different, known))  # noqa: SLF001 - a copy of this object
+        clock.utc = clock if self.is_utc else self.utc.for_list(known)
+        return clock
 
     def local(self, us: int) -> datetime.datetime:
         """Return what the wall clock shows at a time."""
@@ -59,7 +73,7 @@ class ReportClock:
     def date_if_different(self, us: int) -> str:
         """Return the date, or nothing on the day of the report."""
         is_same_day = self.day is not None and self.local(us).date() == self.local(self.day).date()
-        return "" if is_same_day else self.date(us)
+        return "" if is_same_day and not self._dates_every_time else self.date(us)
 
     def stamp(self, us: int) -> str:
         """Return `02:16:05` or `13 Mar 23:58:00`."""

@@ -113,7 +113,7 @@ def template_environment() -> Environment:
     )
     environment.filters.update(sentence=as_sentence, timestamp=timestamp, us=time_us, counted=count_words)
     environment.filters.update(unbroken=_keep_together)
-    environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS)
+    environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS, prose_on=prose_html)
     return environment
 
 

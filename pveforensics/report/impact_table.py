@@ -5,7 +5,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.model import ImpactRow
 from pveforensics.report.clock import timestamp
-from pveforensics.report.phrases import as_sentence
+from pveforensics.report.phrases import as_sentence, known_times
 from pveforensics.summary.times import bound_of, duration_of
 from pveforensics.timebase import Meaning, upper_bound_words
 from pveforensics.wording import guest_label
@@ -16,7 +16,7 @@ _BOUND_WORDS = {"about": "About", "detected": "About", "earliest": "Not before",
 
 
 class ImpactCells(NamedTuple):
-    """One row of the table. No cell is empty, except for an unknown name."""
+    """One row of the table. No cell is empty, except for an unknown name. `times` are those in the cells."""
 
     guest: str
     name: str
@@ -26,6 +26,7 @@ class ImpactCells(NamedTuple):
     duration: str
     data_loss: str
     last_backup: str
+    times: tuple[int, ...]
 
 
 def duration_text(row: schema.ImpactRow) -> str:
@@ -58,6 +59,7 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
         duration=duration_text(row) or UNKNOWN,
         data_loss=_data_loss(row),
         last_backup=timestamp(row.last_backup),
+        times=tuple(known_times(row.start, row.end, row.last_backup)),
     )
 
 

@@ -36,9 +36,8 @@ class IncidentPart:
         summary = report.summaries.get(incident)
         self.paragraphs = paragraphs_of(summary.narrative if summary else ())
         self.key_rows = [row for row in story if row.key]
-        other_rows = [row for row in story if not row.key]
-        self.other_rows = other_rows[:_MOST_ROWS]
-        self.rows_left_out = len(other_rows[_MOST_ROWS:])
+        self.rows = _listed_rows(story)
+        self.rows_left_out = len(story) - len(self.rows)
         impact = report.lead_impact if incident == report.lead_id else report.impacts[incident]
         self.impact = [impact_cells(row) for row in impact[:_MOST_GUESTS]]
         self.guests_left_out = len(impact[_MOST_GUESTS:])
@@ -50,6 +49,11 @@ class IncidentPart:
         # The title describes the whole incident, of which the story of one guest may be only a part.
         self.chain_title = record.title if record and report.doc.guest_story is None else ""
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
+
+
+def _listed_rows(story: Sequence[schema.StoryRow]) -> list[schema.StoryRow]:
+    """Return the first rows of a timeline, and the key rows after them."""
+    return [row for position, row in enumerate(story) if row.key or position < _MOST_ROWS]
 
 
 def _causal_links(report: ReportContent, incident: schema.Incident) -> list[CausalLink]:

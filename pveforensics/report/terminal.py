@@ -112,7 +112,8 @@ class _Screen:
 
     def timeline(self) -> Iterator[str]:
         rows = [row for row in self.report.stories[self.report.lead_id] if row.key]
-        times = [plain_prose(timestamp(row.at), self.report.clock) for row in rows]
+        clock = self.report.clock.for_list(time_us(row.at) for row in rows)
+        times = [plain_prose(timestamp(row.at), clock) for row in rows]
         column = max(map(len, times), default=0)
         for time, row in zip(times, rows, strict=True):
             mark = " (inferred)" if row.basis == "inferred" else ""

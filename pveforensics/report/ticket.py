@@ -170,11 +170,13 @@ class _Ticket:
         return self._section("Impact", [self._prose(report.summary.impact), "", *self._list(items)])
 
     def _timeline(self) -> str:
+        key_rows = [row for row in self.report.stories[self.report.lead_id] if row.key]
+        clock = self.report.clock.for_list(time_us(row.at) for row in key_rows)
         rows = []
-        for row in self.report.stories[self.report.lead_id]:
+        for row in key_rows:
             text = self.markup.cell(_shortened(row.text, _LONGEST_SENTENCE), self.report.clock, time_us(row.at))
             mark = " (inferred)" if row.basis == "inferred" else ""
-            rows += [(self._prose(timestamp(row.at)), text + mark)] if row.key else []
+            rows.append((self.markup.cell(timestamp(row.at), clock, None), text + mark))
         return self._section("Timeline", [self.markup.table((self.report.clock.label, "Event"), rows)]) if rows else ""
 
     def _evidence(self, most: int) -> str:

@@ -28,13 +28,17 @@ _LOST_LOCK = ("The LRM on {} entered the state `lost_agent_lock`", "The LRMs on 
 _FENCE_ORDERED = ("The HA manager marked {} for fencing",) * 2
 _FENCE_CONFIRMED = ("The HA manager confirmed the fencing of {}",) * 2
 _NEARFULL = ("Ceph warned of low space",) * 2
+_NETWORK_LOST = ("{} lost its network connection", "{} lost their network connections")
 _BOOTED = ("{} was booting", "{} were booting")
 _QUORATE = ("{} had quorum again",) * 2
 _REJOINED = ("{} rejoined the cluster",) * 2
 
 
 class Milestone(Struct, frozen=True):
-    """One step of one node or guest, with its line. `sentences` are the singular and plural, with `{}` for names."""
+    """One step of one node or guest, with its line. `sentences` are the singular and plural, with `{}` for names.
+
+    `is_trigger` marks the event with which its finding began.
+    """
 
     at: Instant
     sentences: _Sentences
@@ -44,6 +48,7 @@ class Milestone(Struct, frozen=True):
     guest: str = ""
     is_recovery: bool = False
     why: str = ""
+    is_trigger: bool = False
 
 
 def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
@@ -57,6 +62,8 @@ def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]
             if finding.class_ == "fencing":
                 yield from steps.fence()
             yield from steps.comeback()
+    yield from _nic_link_losses(index, view)
+    yield from _guest_network_losses(index, view)
     yield from _guest_starts(index, view)
     yield from _space_warnings(index, view)
 
@@ -72,6 +79,31 @@ def find_fence_by_peers(index: CaseIndex, finding: Finding) -> Interval | None:
     claims = (claim for node in finding.nodes for claim in index.intervals(f"node:{node}", "fence_claimed"))
     cited = (claim for claim in claims if not set(claim.evidence).isdisjoint(finding.proof))
     return next((claim for claim in cited if claim.fields.get("own_log") == "no"), None)
+
+
+def _nic_link_losses(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
+    """Yield the kernel's message about a lost link, if a network failure cites it and began within the next minute."""
+    for finding in view.findings:
+        if finding.class_ != "network_failure" or finding.start is None:
+            continue
+        cited = (event for line in finding.evidence for event in index.events_with_line(line))
+        for loss in (event for event in cited if event.kind == "nic_link_down"):
+            nic = loss.fields.get("ifname")
+            if nic and loss.at is not None and 0 < finding.start.us - loss.at.us <= MINUTE:
+                sentences = (f"NIC {nic} on {{}} lost its link", f"NIC {nic} lost its link on {{}}")
+                yield Milestone(loss.at, sentences, finding, loss.evidence[0], loss.node, is_trigger=True)
+
+
+def _guest_network_losses(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
+    """Yield when each guest lost its network before it went down."""
+    why = "The NIC that lost its link is the only port of the guest bridge."
+    for hit in view.guests:
+        down = downtime_interval(index, hit)
+        for loss in index.intervals(f"guest:{hit.guest}@{hit.node_before}", "no_network"):
+            if down is not None and loss.start is not None and loss.end == down.start:
+                yield Milestone(
+                    loss.start, _NETWORK_LOST, view.head, loss.evidence[0], hit.node_before, hit.guest, why=why
+                )
 
 
 def _space_warnings(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct
 
-from pveforensics.model import NODE_ENDING_CLASSES, Course, Ending, Evidence, Finding, StoryRow
+from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, Evidence, Finding, StoryRow
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import describe, nodes_of, write_clause
 from pveforensics.summary.failures import failure_time, is_risk
@@ -12,11 +12,12 @@ from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_
 from pveforensics.summary.last_messages import is_logged_again
 from pveforensics.summary.milestones import Milestone, find_fence_by_peers, find_milestones
 from pveforensics.summary.start_times import first_seen
-from pveforensics.summary.times import timeline_time
+from pveforensics.summary.times import bound_of, timeline_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
-from pveforensics.wording import list_guests, list_nodes, start_with_nodes
+from pveforensics.wording import list_guests, list_nodes, start_with_nodes, without_parentheses
 
 KEY_ROWS = 10
+_FEWEST_LABELS, _MOST_LABELS = 3, 5
 _TOGETHER_US = 3 * SECOND
 _LINES_PER_ROW = 3
 _APPROXIMATE = "The time is approximate."
@@ -29,11 +30,14 @@ _WHY_INFERRED = {
     Meaning.OUTPUT: "This is when the state was recorded. It may have begun earlier.",
 }
 
-_ESSENTIAL, _IMPORTANT, _SUPPORTING, _REPEATED = range(4)
+_ESSENTIAL, _IMPORTANT, _SUPPORTING, _REPEATED, _ROUTINE = range(5)
 
 
 class _Entry(Struct, frozen=True):
-    """A row with its priority for becoming a key row. `is_last` puts it after other rows of the same time."""
+    """A row with its priority for becoming a key row. `is_last` puts it after other rows of the same time.
+
+    `clause` is the text without the words that qualify its time. `is_end` marks a recovery or a last message.
+    """
 
     at: Instant
     text: str
@@ -44,15 +48,19 @@ class _Entry(Struct, frozen=True):
     guests: tuple[str, ...] = ()
     why: str = ""
     is_last: bool = False
+    clause: str = ""
+    is_end: bool = False
 
 
 def write_story(index: CaseIndex, view: IncidentView, root: Finding) -> list[StoryRow]:
     """Return the rows of one incident in order of time. A row without a line behind it is left out."""
     entries = list(_finding_entries(index, view, root))
-    entries += _milestone_entries(index, view, entries)
+    entries += _milestone_entries(index, view, root, entries)
     entries = list({(each.at, each.text): each for each in entries if each.evidence}.values())
     entries.sort(key=lambda each: (each.at.us, each.is_last))
-    by_priority = sorted(range(len(entries)), key=lambda position: entries[position].priority)
+    labeled = _choose_labeled(entries)
+    candidates = (position for position, entry in enumerate(entries) if entry.priority != _ROUTINE)
+    by_priority = sorted(candidates, key=lambda position: (position not in labeled, entries[position].priority))
     key_positions = set(by_priority[:KEY_ROWS])
     return [
         StoryRow(
@@ -66,9 +74,47 @@ def write_story(index: CaseIndex, view: IncidentView, root: Finding) -> list[Sto
             why=each.why,
             evidence=each.evidence[:_LINES_PER_ROW],
             key=position in key_positions,
+            label=without_parentheses(each.clause or each.text) if position in labeled else "",
+            bound=bound_of(each.at.meaning),
         )
         for position, each in enumerate(entries)
     ]
+
+
+def _choose_labeled(entries: Sequence[_Entry]) -> set[int]:
+    """Return the positions of the three to five entries that the chart labels. The entries are in order of time.
+
+    These are the first fault, the main failure, and the last recoveries of a guest and of a node or component. Other
+    serious failures follow while there is space, and lesser steps only if the chart would otherwise have too few labels.
+    """
+    chosen = _turning_points(entries)
+    for position, entry in enumerate(entries):
+        # A failure in the same seconds as a labeled event would point at the same spot.
+        is_apart = all(abs(entry.at.us - entries[other].at.us) > _TOGETHER_US for other in chosen)
+        if is_apart and _is_serious_failure(entry) and len(chosen) < _MOST_LABELS:
+            chosen.append(position)
+    for position in sorted(range(len(entries)), key=lambda position: entries[position].priority):
+        if position not in chosen and entries[position].priority < _REPEATED and len(chosen) < _FEWEST_LABELS:
+            chosen.append(position)
+    return set(chosen)
+
+
+def _turning_points(entries: Sequence[_Entry]) -> list[int]:
+    """Return the positions of the starts of the first fault and the main failure, and of the last two recoveries."""
+    first_starts: dict[str, int] = {}
+    last_ends: dict[bool, int] = {}
+    for position, entry in enumerate(entries):
+        if entry.is_end and entry.priority <= _IMPORTANT:
+            last_ends[bool(entry.guests)] = position
+        elif entry.priority == _ESSENTIAL:
+            first_starts.setdefault(entry.finding.id, position)
+    return [*first_starts.values(), *last_ends.values()]
+
+
+def _is_serious_failure(entry: _Entry) -> bool:
+    """Return whether an entry starts a failure that is worth a label. The loss of a node only echoes its downtime."""
+    is_serious = entry.finding.criticality.rank >= Criticality.HIGH.rank and entry.finding.class_ != "node_lost"
+    return is_serious and entry.priority == _IMPORTANT and not entry.is_end
 
 
 def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Iterator[_Entry]:
@@ -83,11 +129,21 @@ def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Ite
     for at, group in _group_simultaneous(starts):
         kind = (group[0].rule, group[0].nodes)
         priority = _REPEATED if kind in rules_seen else _IMPORTANT
+        if _is_wait_after_boot(index, group[0]):
+            priority = _ROUTINE
         if any(each.id in (root.id, view.head.id) for each in group):
             priority = _ESSENTIAL
         rules_seen.add(kind)
         yield _start_entry(index, at, group, priority)
     yield from _end_entries(index, view, findings)
+
+
+def _is_wait_after_boot(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether a finding only says that a node had no quorum between its boot and its return to the cluster."""
+    windows = (window for node in finding.nodes for window in index.intervals(f"node:{node}", "inquorate"))
+    waits = (window for window in windows if window.fields.get("opened_by") == "start")
+    is_over = finding.class_ == "quorum_loss" and finding.ending is Ending.RECOVERY
+    return is_over and any(wait.start == finding.start for wait in waits)
 
 
 def _without_mirrors(findings: Sequence[Finding], leading: Sequence[str]) -> list[Finding]:
@@ -122,7 +178,10 @@ def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], prior
     text = f"{recovery}{when}" if recovery else f"Resolved{when}: {describe(group, index.count_nodes())}"
     lines = tuple(line for finding in group for line in finding.recovery_proof)
     why = "This is when the state was recorded. The problem may have ended earlier."
-    return _Entry(at, text, group[0], lines, priority, tuple(nodes_of(group)), why=why)
+    nodes = tuple(nodes_of(group))
+    clause = recovery or "The problem had ended"
+    recorded = at.meant_as(Meaning.OUTPUT)
+    return _Entry(recorded, text, group[0], lines, priority, nodes, why=why, clause=clause, is_end=True)
 
 
 def _has_own_time(index: CaseIndex, finding: Finding) -> bool:
@@ -165,7 +224,10 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     text = _describe_start(index, at, group)
     why = _why_start_is_inferred(first, at, has_line=bool(lines))
     evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why or not lines else lines
-    return _Entry(at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end)
+    clause = text if at.meaning is Meaning.OUTPUT else describe(group, index.count_nodes())
+    return _Entry(
+        at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end, clause=clause
+    )
 
 
 def _last_line_first(index: CaseIndex, group: Sequence[Finding], lines: Sequence[Evidence]) -> tuple[Evidence, ...]:
@@ -208,10 +270,11 @@ def _loss_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priorit
     nodes = tuple(nodes_of(group))
     names = list_nodes(nodes, index.count_nodes()) or "The node"
     if at.meaning is Meaning.FENCE_ORDER:
-        text = start_with_nodes(f"{names} had been lost{timeline_time(at, index.clock)}")
+        clause = start_with_nodes(f"{names} had been lost")
+        text = clause + timeline_time(at, index.clock)
         why = "The loss itself is not in the logs."
-        return _Entry(at, text, group[0], tuple(_lines_of(group)), priority, nodes, why=why)
-    text = start_with_nodes(f"{names} {'were' if len(nodes) > 1 else 'was'} reported as lost")
+        return _Entry(at, text, group[0], tuple(_lines_of(group)), priority, nodes, why=why, clause=clause)
+    text = start_with_nodes(f"{names} became unreachable")
     text += _spread_words(filter(None, map(failure_time, group)))
     lines = index.lines_at(at, _lines_of(group)) or _peer_lines_at(index, group[0], at)
     why = "" if lines else _APPROXIMATE
@@ -239,16 +302,21 @@ def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority
     first = group[0]
     if first.start is None or (first.course is Course.EVENT and not first.intermittent):
         return None
-    text = ""
+    text = clause = ""
     if first.ending is Ending.RECOVERY:
-        text = _describe_recovery(index, at, group)
+        clause = write_clause(group, "recovered", index.count_nodes())
+        at, when = _time_of_recovery(index, at, group)
+        text = clause + when
     elif first.ending is not Ending.INTERRUPTED and at.us - first.start.us >= MINUTE:
         if any(is_logged_again(index, each) for each in group):
             return None
         at = max((each.end for each in group if each.end), default=at)
-        text = f"Last related message: {describe(group, index.count_nodes())}"
+        clause = "Last message about this failure"
+        text = f"{clause}: {describe(group, index.count_nodes())}"
+    if not clause:
+        return None
     lines = _lines_of_end(index, at, group)
-    return _Entry(at, text, first, lines, priority, tuple(nodes_of(group))) if text else None
+    return _Entry(at, text, first, lines, priority, tuple(nodes_of(group)), clause=clause, is_end=True)
 
 
 def _lines_of_end(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> tuple[Evidence, ...]:
@@ -277,14 +345,12 @@ def _lines_of_restored_links(index: CaseIndex, at: Instant, finding: Finding) ->
     return index.lines_at(at, (line for up in ups for line in up.evidence[:1]))
 
 
-def _describe_recovery(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> str:
-    """Return the recovery of a group. A finding about several nodes ends when the last of them recovers."""
-    text = write_clause(group, "recovered", index.count_nodes())
-    if not text:
-        return ""
+def _time_of_recovery(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> tuple[Instant, str]:
+    """Return when a group recovered, and the words that qualify that. Several nodes recover with the last of them."""
     if len(group) == 1 and len(group[0].nodes) > 1:
-        return text + timeline_time(at.meant_as(Meaning.DETECTED), index.clock)
-    return text + _spread_words(each.end for each in group if each.end)
+        latest = at.meant_as(Meaning.DETECTED)
+        return latest, timeline_time(latest, index.clock)
+    return at, _spread_words(each.end for each in group if each.end)
 
 
 def _repeats_recovery(milestone: Milestone, entries: Sequence[_Entry]) -> bool:
@@ -295,7 +361,7 @@ def _repeats_recovery(milestone: Milestone, entries: Sequence[_Entry]) -> bool:
     return any(milestone.node in each.nodes and milestone.line in each.evidence for each in ends)
 
 
-def _milestone_entries(index: CaseIndex, view: IncidentView, entries: Sequence[_Entry]) -> list[_Entry]:
+def _milestone_entries(index: CaseIndex, view: IncidentView, root: Finding, entries: Sequence[_Entry]) -> list[_Entry]:
     """Return the milestones, with those that several nodes or guests reached together as one entry."""
     groups: list[list[Milestone]] = []
     milestones = (each for each in find_milestones(index, view) if not _repeats_recovery(each, entries))
@@ -307,10 +373,10 @@ def _milestone_entries(index: CaseIndex, view: IncidentView, entries: Sequence[_
             groups.append([milestone])
         else:
             group.append(milestone)
-    return [_joint_entry(group, index.count_nodes()) for group in groups]
+    return [_joint_entry(group, root, index.count_nodes()) for group in groups]
 
 
-def _joint_entry(group: Sequence[Milestone], cluster_size: int) -> _Entry:
+def _joint_entry(group: Sequence[Milestone], root: Finding, cluster_size: int) -> _Entry:
     """Return one entry that names all nodes or guests that reached the same milestone together."""
     first = group[0]
     nodes = tuple(dict.fromkeys(each.node for each in group if each.node))
@@ -321,5 +387,8 @@ def _joint_entry(group: Sequence[Milestone], cluster_size: int) -> _Entry:
     text += _spread_words(each.at for each in group)
     lines = tuple(each.line for each in group)
     priority = _IMPORTANT if first.is_recovery else _SUPPORTING
+    if first.is_trigger and first.finding.id == root.id:
+        priority = _ESSENTIAL
     why = next((each.why for each in group if each.why), "")
-    return _Entry(first.at, start_with_nodes(text), first.finding, lines, priority, nodes, guests, why=why)
+    text = start_with_nodes(text)
+    return _Entry(first.at, text, first.finding, lines, priority, nodes, guests, why=why, is_end=first.is_recovery)

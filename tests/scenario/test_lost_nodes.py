@@ -46,7 +46,7 @@ def test_fence_spans_the_loss_and_the_confirmation(tmp_path):
     case = case_of(tmp_path, link, last, MISSED, *FENCE)
     assert "between 02:13 and 02:15" in case.summary.headline
     assert case.story[0].text.startswith("elm lost the corosync connection to ")
-    assert case.story[1].text == "oak was reported as lost."
+    assert case.story[1].text == "oak became unreachable."
 
 
 def test_rejoin_within_a_second_cites_the_join(tmp_path):

@@ -1,14 +1,17 @@
 """Holds the shapes of a chart with their CSS classes and its time axis. A template renders them as SVG."""
 
 import datetime
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec import Struct
 
 from pveforensics.report.clock import ReportClock
+from pveforensics.report.drawing.time_breaks import Span, TimeAxis
 from pveforensics.timebase import DAY, MINUTE, SECOND
 
 WIDE, NARROW = 1120.0, 358.0
+_BREAK_SHARE = 0.14
+"""The share of the axis that each break takes, however long it is."""
 _STEPS_S = (
     *(1, 2, 5, 10, 15, 30),
     *(60 * minutes for minutes in (1, 2, 5, 10, 15, 30)),
@@ -63,21 +66,30 @@ class Shape(Struct, frozen=True):
 
 
 class Canvas:
-    """Shapes in painting order, with a margin on the left for the names of the lanes."""
+    """Shapes in painting order, with a margin on the left for the names of the lanes.
 
-    def __init__(self, width: float, names: Iterable[str], span: tuple[int, int], clock: ReportClock) -> None:
+    The time axis is linear, except that each of the `breaks` is compressed to a fixed width.
+    """
+
+    def __init__(
+        self, width: float, names: Iterable[str], span: Span, clock: ReportClock, breaks: Sequence[Span] = ()
+    ) -> None:
         self.width, self.clock = width, clock
         self.is_wide = width == WIDE
         widest = max([48.0, *(text_width(name, bold=True) for name in names)])
         self.margin = min(widest, 190.0 if self.is_wide else 92.0) + 10
         self.start, self.end = span[0], max(span[1], span[0] + SECOND)
+        self._axis = TimeAxis((self.start, self.end), tuple(breaks))
+        self._break_width = (width - self.margin) * _BREAK_SHARE
+        self._pixels_per_us = (width - self.margin - self._break_width * len(breaks)) / self._axis.to_scale_us
         self.height = 0.0
         self.shapes: list[Shape] = []
 
     def x(self, us: int) -> float:
         """Return the position of a time, kept within the axis."""
-        share = (us - self.start) / (self.end - self.start)
-        return self.margin + (self.width - self.margin) * min(1.0, max(0.0, share))
+        to_scale = sum(_time_passed(part, us) for part in self._axis.to_scale)
+        breaks = sum(_time_passed(wait, us) / (wait[1] - wait[0]) for wait in self._axis.breaks)
+        return self.margin + to_scale * self._pixels_per_us + breaks * self._break_width
 
     def add(self, tag: str, kind: str, text: str = "", **attributes: float | str) -> None:
         """Add an element. Underscores in the names of attributes become hyphens, and empty ones are left out."""
@@ -102,12 +114,13 @@ class Canvas:
 
     def axis(self, top: float, bottom: float) -> None:
         """Add grid lines at round times of the wall clock, with their labels below, and set the height."""
-        ticks = self._ticks()
+        step = self._step()
+        ticks = [us for part in self._axis.to_scale for us in self._ticks(part, step)]
         first_free_x = self.margin - 8
         for us in ticks:
             x = self.x(us)
             self.line("grid", x, top, x, bottom)
-            local, utc = (_tick_label(clock, us, ticks.step) for clock in (self.clock, self.clock.utc))
+            local, utc = (_tick_label(clock, us, step) for clock in (self.clock, self.clock.utc))
             half_width = max(text_width(local, 11), text_width(utc, 11)) / 2
             # A label is left out if it would overlap the previous one or extend beyond the chart.
             if x - half_width >= first_free_x and x + half_width <= self.width + 2:
@@ -115,16 +128,36 @@ class Canvas:
                 first_free_x = x + half_width + 6
         self.text(0, bottom + 14, fit_text(self.clock.label, self.margin - 6), "s", utc="UTC")
         self.height = bottom + 18
+        for wait in self._axis.breaks:
+            self._mark_break(wait, top, bottom)
 
-    def _ticks(self) -> range:
-        """Return the times of the grid lines, at the smallest round step that leaves space for their labels."""
-        pixels_per_second = (self.width - self.margin) / (self.end - self.start) * SECOND
+    def _mark_break(self, wait: Span, top: float, bottom: float) -> None:
+        """Shade a part that is not to scale, between two zigzag edges. It is painted below all other shapes."""
+        left, right = map(self.x, wait)
+        teeth = max(1, round((bottom - top) / 10))
+        rise = (bottom - top) / teeth / 2
+        down, up = (f" l4 {dy:.2f} l-4 {dy:.2f}" * teeth for dy in (rise, -rise))
+        outline = f"M{left:.1f} {top:.0f}{down} H{right - 4:.1f}{up} Z"
+        self.shapes.insert(0, Shape("path", "break", {"d": outline}))
+
+    def _step(self) -> int:
+        """Return the smallest round time between grid lines that leaves space for their labels."""
+        pixels_per_second = self._pixels_per_us * SECOND
         least_pixels = 96 if self.is_wide else 56
-        step = next((each for each in _STEPS_S if each * pixels_per_second >= least_pixels), _STEPS_S[-1]) * SECOND
-        offset = (self.clock.local(self.start).utcoffset() or datetime.timedelta()) // datetime.timedelta.resolution
+        return next((step for step in _STEPS_S if step * pixels_per_second >= least_pixels), _STEPS_S[-1]) * SECOND
+
+    def _ticks(self, part: Span, step: int) -> range:
+        """Return the times of the grid lines in a part of the axis that is to scale."""
+        start, end = part
+        offset = (self.clock.local(start).utcoffset() or datetime.timedelta()) // datetime.timedelta.resolution
         # The start is rounded up to a multiple of the step in local time, so that the labels are round times.
-        first = -(-(self.start + offset) // step) * step - offset
-        return range(first, self.end + 1, step)
+        first = -(-(start + offset) // step) * step - offset
+        return range(first, end + 1, step)
+
+
+def _time_passed(span: Span, us: int) -> int:
+    """Return how much of a span lies before a time."""
+    return min(max(us, span[0]), span[1]) - span[0]
 
 
 def _tick_label(clock: ReportClock, us: int, step: int) -> str:

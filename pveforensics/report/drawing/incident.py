@@ -1,24 +1,28 @@
-"""The chart of the leading incident: a lane for each node, component and guest, under the numbers of the timeline."""
+"""The chart of the leading incident: a lane for each node, component and guest, under the labels of its main events."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.canvas import NARROW, WIDE, Canvas, text_width
+from pveforensics.report.drawing.event_labels import EventLabel, draw_labels
 from pveforensics.report.drawing.lanes import Bar, Lane, find_lanes
-from pveforensics.report.phrases import time_us
-from pveforensics.timebase import SECOND
+from pveforensics.report.drawing.time_breaks import plan_axis
+from pveforensics.report.phrases import known_times, time_us
+from pveforensics.report.prose import plain_prose
 
-_MARKER = 20.0
-_LANES_TOP = 36.0
 _LANE_HEIGHT = 25.0
 _BAR_HEIGHT = 19.0
-_LEGEND = {"up": "Up", "degraded": "Degraded", "down": "Down", "planned": "Shut down", "unknown": "Unknown"}
+_MOST_LABELS = 5
+_LEGEND = {"degraded": "Degraded", "down": "Down", "planned": "Shut down", "unknown": "Unknown"}
+_BREAK_LEGEND = {"break": "Not to scale"}
+_BOUND_WORDS = {"about": "About ", "detected": "About ", "earliest": "After ", "latest": "By "}
 
 
 class Chart(NamedTuple):
-    """The chart for a wide page and for a phone, the states that it uses, and the number of lanes left out."""
+    """The chart for a wide page and for a phone, the states that need a legend, and the number of lanes left out."""
 
     wide: Canvas
     narrow: Canvas
@@ -27,75 +31,69 @@ class Chart(NamedTuple):
 
 
 def draw_incident(report: ReportContent, rows: Sequence[schema.StoryRow]) -> Chart | None:
-    """Return the chart for the numbered rows, or None if it would show nothing but uptime."""
-    markers = [(number, us) for number, row in enumerate(rows, 1) if (us := time_us(row.at)) is not None]
-    if not markers:
+    """Return the chart for the key rows of the leading incident, or None if it would show nothing but uptime."""
+    events = _labeled_events(rows)
+    if not events:
         return None
-    window = _window(report, [us for _, us in markers])
-    lanes, left_out = find_lanes(report, window)
+    guest_returns = known_times(*(row.end for row in report.impacts[report.lead_id] if row.duration_s is not None))
+    times = [*(us for us, _ in events), *sorted(guest_returns)[-1:]]
+    end_of_logs = max(report.end_of_logs or 0, *times)
+    if report.lead is not None and report.lead.status == "ongoing":
+        times.append(end_of_logs)
+    axis = plan_axis(times, end_of_logs)
+    lanes, left_out = find_lanes(report, axis.window, axis.to_scale_us)
     if not any(lane.is_affected for lane in lanes):
         return None
-    wide, narrow = (Canvas(width, [lane.name for lane in lanes], window, report.clock) for width in (WIDE, NARROW))
-    for canvas in (wide, narrow):
-        _draw(canvas, lanes, markers)
-    states = {bar.state for lane in lanes for bar in lane.bars}
-    return Chart(wide, narrow, {state: name for state, name in _LEGEND.items() if state in states}, left_out)
+    clock = report.clock.for_list(times)
+    labels = [_event_label(us, row, clock) for us, row in events]
+    names = [lane.name for lane in lanes]
+    wide, narrow = (Canvas(width, names, axis.window, clock, axis.breaks) for width in (WIDE, NARROW))
+    unnamed = _draw(wide, lanes, labels) | _draw(narrow, lanes, labels)
+    legend = {state: name for state, name in _LEGEND.items() if state in unnamed}
+    return Chart(wide, narrow, legend | (_BREAK_LEGEND if axis.breaks else {}), left_out)
 
 
-def _window(report: ReportContent, times: Sequence[int]) -> tuple[int, int]:
-    """Return the start and end of the time axis: the span of `times` with a margin, up to the end of the logs.
-
-    The margin is a twelfth of the span. An ongoing failure gets up to eight margins at the end to show that it lasts,
-    or the rest of the logs if there is only one time.
-    """
-    first, last = min(times), max(times)
-    margin = max(5 * SECOND, (last - first) // 12)
-    end_of_logs = max(report.end_of_logs or last, last)
-    if report.lead is not None and report.lead.status == "ongoing":
-        end = end_of_logs if first == last else min(end_of_logs, last + 8 * margin)
-        return first - max(margin, (end - first) // 12), end
-    return first - margin, min(last + margin, end_of_logs)
+def _labeled_events(rows: Sequence[schema.StoryRow]) -> list[tuple[int, schema.StoryRow]]:
+    """Return the rows to label, with their times. If no row has a label, the first ones and the last one stand in."""
+    dated = [(us, row) for row in rows if (us := time_us(row.at)) is not None]
+    dated.sort(key=lambda event: event[0])
+    events = [(us, row) for us, row in dated if row.label] or dated
+    return events if len(events) <= _MOST_LABELS else [*events[: _MOST_LABELS - 1], events[-1]]
 
 
-def _draw(canvas: Canvas, lanes: Sequence[Lane], markers: Sequence[tuple[int, int]]) -> None:
-    """Draw the axis, the markers and the lanes. Each marker is the number of a timeline row and its time."""
-    bottom = _LANES_TOP + _LANE_HEIGHT * len(lanes)
-    canvas.axis(_LANES_TOP, bottom)
-    positions = [canvas.x(us) for _, us in markers]
-    for (number, _), x, middle in zip(markers, positions, _spread(positions, canvas.width), strict=True):
-        canvas.add("path", "lead", d=f"M{middle:.1f} {_MARKER:.0f} L{x:.1f} {_LANES_TOP:.0f} V{bottom:.0f}")
-        canvas.add("rect", "num", x=middle - _MARKER / 2, y=0, width=_MARKER, height=_MARKER, rx=_MARKER / 2)
-        canvas.text(middle, 14, str(number), "numt", "middle")
+def _event_label(us: int, row: schema.StoryRow, clock: ReportClock) -> EventLabel:
+    """Return the label of a row. A time that is not exact is qualified, as in `By 02:16:05`."""
+    is_estimate = row.bound == "exact" and row.basis == "inferred"
+    qualifier = _BOUND_WORDS.get("about" if is_estimate else row.bound, "")
+    words = plain_prose(row.label or row.text.removesuffix("."), clock, us)
+    return EventLabel(us, qualifier + clock.stamp(us), qualifier + clock.utc.stamp(us), words)
+
+
+def _draw(canvas: Canvas, lanes: Sequence[Lane], labels: Sequence[EventLabel]) -> set[str]:
+    """Draw the labels, the axis and the lanes. Return the states of the bars that had no space for their words."""
+    lanes_height = _LANE_HEIGHT * len(lanes)
+    top = draw_labels(canvas, labels, lanes_height)
+    canvas.axis(top, top + lanes_height)
+    unnamed = set()
     for row, lane in enumerate(lanes):
-        y = _LANES_TOP + _LANE_HEIGHT * (row + 0.5)
+        y = top + _LANE_HEIGHT * (row + 0.5)
         canvas.name_lane(lane.name, y)
         for bar in lane.bars:
-            _draw_bar(canvas, bar, y)
+            if not _draw_bar(canvas, bar, y):
+                unnamed.add(bar.state)
+    return unnamed
 
 
-def _spread(positions: Sequence[float], width: float) -> list[float]:
-    """Return the x positions of the numbered markers, moved apart so that they neither overlap nor leave the chart.
-
-    A marker moves right to clear the previous one, but no further than leaves space for all markers after it.
-    """
-    step = _MARKER + 2
-    spread: list[float] = []
-    for number, x in enumerate(positions):
-        least = spread[-1] + step if spread else 0.0
-        most = width - _MARKER / 2 - step * (len(positions) - number - 1)
-        spread.append(min(max(x, least), most))
-    return spread
-
-
-def _draw_bar(canvas: Canvas, bar: Bar, y: float) -> None:
-    """Draw a bar at height `y`: a line for `up` and `unknown`, and a labeled box for any other state."""
+def _draw_bar(canvas: Canvas, bar: Bar, y: float) -> str:
+    """Draw a bar at height `y` and return the words on it. `up` and `unknown` are lines, and other states are boxes."""
     start, end = canvas.x(bar.start), canvas.x(bar.end)
     if bar.state in ("up", "unknown"):
         canvas.line(bar.state, start, y, end, y)
-        return
+        return ""
     width = max(2.0, end - start)
     canvas.add("rect", bar.state, x=start, y=y - _BAR_HEIGHT / 2, width=width, height=_BAR_HEIGHT)
-    # A label that does not fit is tried without its parentheses, and then only up to its first comma.
-    labels = (bar.label, bar.label.partition(" (")[0], bar.label.partition(",")[0])
-    if label := next((each for each in labels if text_width(each) <= width - 8), ""):
-        canvas.text(start + 5, y + 4, label, "ondown" if bar.state == "down" else "i")
+    choices = (bar.label, *bar.shorter_labels)
+    words = next((choice for choice in choices if choice and text_width(choice) <= width - 8), "")
+    if words:
+        canvas.text(start + 5, y + 4, words, "ondown" if bar.state == "down" else "i")
+    return words

@@ -1,6 +1,6 @@
 """The lanes of the chart: when nodes, guests and components were up, degraded or down, as far as the report shows."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
@@ -13,7 +13,7 @@ from pveforensics.report.labels import CLASSES, label_of
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.timebase import SECOND
-from pveforensics.wording import count_words, guest_label, sort_names
+from pveforensics.wording import count_words, guest_label, sort_names, without_parentheses
 
 _NODE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss", "planned_shutdown", "evidence_gap", "misconfiguration"}
 _MOST_NODES, _MOST_GUESTS, _MOST_COMPONENTS = 5, 3, 2
@@ -25,12 +25,16 @@ _BARS_OF_RUNNING_NODE = {
 
 
 class Bar(NamedTuple):
-    """A span of one state: `up`, `degraded`, `down`, `planned` or `unknown`."""
+    """A span of one state: `up`, `degraded`, `down`, `planned` or `unknown`.
+
+    The first of the `shorter_labels` that fits replaces a label that is too long for the bar.
+    """
 
     state: str
     start: int
     end: int
     label: str = ""
+    shorter_labels: tuple[str, ...] = ()
 
 
 class Lane(NamedTuple):
@@ -45,8 +49,20 @@ class Lane(NamedTuple):
         return any(bar.state not in ("up", "unknown") for bar in self.bars)
 
 
-def find_lanes(report: ReportContent, window: tuple[int, int]) -> tuple[list[Lane], int]:
-    """Return the lanes of the leading incident within a window, and the number of those that do not fit."""
+class _Grid(NamedTuple):
+    """The steps in which the times of lanes are compared."""
+
+    origin: int
+    grain: int
+
+
+def find_lanes(report: ReportContent, window: tuple[int, int], to_scale_us: int = 0) -> tuple[list[Lane], int]:
+    """Return the lanes of the leading incident within a window, and the number of those that do not fit.
+
+    `to_scale_us` is how much of the window is drawn to scale, if the axis has breaks.
+    """
+    # Times are compared in steps of a fiftieth of the chart, because smaller differences are hardly visible.
+    grid = _Grid(window[0], max(SECOND, (to_scale_us or window[1] - window[0]) // 50))
     intervals = group_by_key((each.subject, each) for each in report.doc.intervals if each.subject.startswith("node:"))
     nodes = {node.name: node for node in report.doc.nodes}
     node_lanes = [
@@ -54,9 +70,9 @@ def find_lanes(report: ReportContent, window: tuple[int, int]) -> tuple[list[Lan
         for name in sort_names(nodes)
     ]
     groups = (
-        (_merge(node_lanes, _MOST_NODES, "node", window), _MOST_NODES),
+        (_merge(node_lanes, _MOST_NODES, "node", grid), _MOST_NODES),
         (list(_component_lanes(report, window)), _MOST_COMPONENTS),
-        (_merge(list(_guest_lanes(report, window)), _MOST_GUESTS, "guest", window), _MOST_GUESTS),
+        (_merge(list(_guest_lanes(report, window)), _MOST_GUESTS, "guest", grid), _MOST_GUESTS),
     )
     return [lane for lanes, most in groups for lane in lanes[:most]], sum(len(lanes[most:]) for lanes, most in groups)
 
@@ -165,6 +181,7 @@ def _flatten(bars: Iterable[Bar], window: tuple[int, int]) -> list[Bar]:
 
 def _guest_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lane]:
     """Yield a lane for each guest whose downtime is known well enough to draw. The rest of the lane stays empty."""
+    network_losses = _network_losses_by_guest(report)
     for row in report.impacts[report.lead_id]:
         start = time_us(row.start)
         end = report.end_of_logs if row.ongoing else time_us(row.end)
@@ -172,9 +189,25 @@ def _guest_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lan
         is_loose = row.bound == "at_most" and (row.start_bound, row.end_bound) != ("about", "exact")
         if start is None or end is None or row.duration_s is None or is_loose:
             continue
-        label = f"{plain_prose(row.text, report.clock)} ({duration_text(row)})"
-        bar = Bar("down" if row.effect == "down" else "degraded", start, end, label)
-        yield Lane(guest_label(row.guest), _flatten([bar], window))
+        cut_off = _bars(network_losses.get(row.guest, ()), "degraded", "Running, but its network was down", start)
+        bars = [bar._replace(shorter_labels=("No network",)) for bar in cut_off]
+        bars.append(_guest_bar(report, row, start, end))
+        yield Lane(guest_label(row.guest), _flatten(bars, window))
+
+
+def _guest_bar(report: ReportContent, row: schema.ImpactRow, start: int, end: int) -> Bar:
+    """Return the bar for what an incident did to a guest, such as `Down for about 75 s`."""
+    duration = duration_text(row)
+    if row.effect == "down":
+        return Bar("down", start, end, f"Down for {duration}", ("Down",))
+    effect = plain_prose(row.text, report.clock)
+    return Bar("degraded", start, end, f"{effect} ({duration})", (effect, effect.partition(",")[0]))
+
+
+def _network_losses_by_guest(report: ReportContent) -> Mapping[str, Sequence[schema.Interval]]:
+    """Return the times in which each guest was still running, but cut off from the network."""
+    losses = (interval for interval in report.doc.intervals if interval.state == "no_network")
+    return group_by_key((loss.fields.get("guest", ""), loss) for loss in losses)
 
 
 def _component_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lane]:
@@ -186,7 +219,9 @@ def _component_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator
         end = report.end_of_logs if finding.id in report.doc.at_end.ongoing else time_us(finding.end)
         if start is not None and end is not None and end > start:
             name = finding.storages[0] if len(finding.storages) == 1 else label_of(CLASSES, finding.class_)
-            bars.append((name, Bar("degraded", start, end, plain_prose(finding.title, report.clock, start))))
+            title = plain_prose(finding.title, report.clock, start)
+            shorter = (without_parentheses(title), title.partition(",")[0])
+            bars.append((name, Bar("degraded", start, end, title, shorter)))
     for name, members in group_by_key(bars).items():
         yield Lane(name, _flatten(reversed(members), window))
 
@@ -198,31 +233,34 @@ def _is_component_outage(finding: schema.Finding) -> bool:
     return is_lasting and not is_of_node and finding.headline.about != "guests"
 
 
-def _merge(lanes: list[Lane], most: int, noun: str, window: tuple[int, int]) -> list[Lane]:
+def _merge(lanes: list[Lane], most: int, noun: str, grid: _Grid) -> list[Lane]:
     """Return the lanes unchanged if there are at most `most`. Otherwise, combine those that look the same.
 
     After combining, the affected lanes come first, because the caller drops those that still do not fit.
     """
     if len(lanes) <= most:
         return lanes
-    # Times are compared in steps of a fiftieth of the chart, because smaller differences are hardly visible.
-    grain = max(SECOND, (window[1] - window[0]) // 50)
-    groups = group_by_key((_outline(lane, window[0], grain), lane) for lane in lanes).values()
+    groups = group_by_key((_outline(lane, grid), lane) for lane in lanes).values()
     merged = [group[0] if len(group) == 1 else _shared_lane(group, noun) for group in groups]
     return sorted(merged, key=lambda lane: not lane.is_affected)
 
 
-def _outline(lane: Lane, origin: int, grain: int) -> tuple[tuple[str, int], ...]:
+def _outline(lane: Lane, grid: _Grid) -> tuple[tuple[str, int], ...]:
     """Return the state and rounded end of each bar, which are equal for lanes that look the same."""
-    return tuple((bar.state, round((bar.end - origin) / grain)) for bar in lane.bars)
+    return tuple((bar.state, round((bar.end - grid.origin) / grid.grain)) for bar in lane.bars)
 
 
 def _shared_lane(group: Sequence[Lane], noun: str) -> Lane:
     """Return one chart row, named like `3 nodes`, for a group of rows that have the same bars.
 
-    The bars are those of the first row. A bar keeps its label only if all rows have the same label for it.
+    The bars are those of the first row. A bar keeps only the labels that it has in all rows.
     """
-    labels = zip(*([bar.label for bar in lane.bars] for lane in group), strict=True)
-    bars = zip(group[0].bars, labels, strict=True)
-    shared = [bar if len(set(each)) == 1 else bar._replace(label="") for bar, each in bars]
+    shared = [_shared_bar(bars) for bars in zip(*(lane.bars for lane in group), strict=True)]
     return Lane(count_words(len(group), noun), shared)
+
+
+def _shared_bar(bars: Sequence[Bar]) -> Bar:
+    first = bars[0]
+    label = first.label if all(bar.label == first.label for bar in bars) else ""
+    shorter = tuple(words for words in first.shorter_labels if all(words in bar.shorter_labels for bar in bars))
+    return first._replace(label=label, shorter_labels=shorter)

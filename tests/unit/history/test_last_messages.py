@@ -21,7 +21,7 @@ def test_rare_timeouts_continue_a_hang_until_the_end_of_the_logs():
 
 def test_a_message_that_recurs_is_not_the_last():
     result = case(syslog("alpha", *timeouts(101, 10), timeouts(101, 90)[0]))
-    assert not any(row.text.startswith("Last related") for row in result.story)
+    assert not any(row.text.startswith("Last message") for row in result.story)
     assert "No further" not in result.at_end.statement
 
 

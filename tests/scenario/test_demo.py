@@ -1,0 +1,51 @@
+"""The demo bundle: what its report shows, and variants of the guest's network."""
+
+import gzip
+import json
+
+import pytest
+from cluster_story import tarball
+from demo_cluster import demo_files
+
+import pveforensics
+from pveforensics.resources import demo_bundle
+
+LOST_NETWORK = "VM 105 lost its network connection."
+
+
+def test_the_shipped_bundle_is_the_composed_one():
+    assert gzip.decompress(demo_bundle().read_bytes()) == gzip.decompress(tarball(demo_files()))
+
+
+def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
+    report = json.loads(pveforensics.analyze(demo_bundle()).to_json())
+    assert report["summary"]["status"] == "recovered"
+    assert [row["label"] for row in report["story"] if row["label"]] == [
+        "NIC eno1 on gamma lost its link",
+        "gamma lost quorum",
+        "gamma was reset by its watchdog",
+        "VM 105 was started on alpha",
+        "gamma had quorum again",
+    ]
+    assert LOST_NETWORK in [row["text"] for row in report["story"]]
+    (shop,) = report["impact"]
+    assert (shop["name"], shop["data_age_s"], shop["last_backup"][:10]) == ("shop", 130, "2026-03-13")
+    assert (report["unexplained"], report["not_read"]) == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("path", "old", "new"),
+    [
+        ("network/interfaces", b"bridge-ports eno1", b"bridge-ports eno2"),
+        ("105.conf", b"ostype", b"net1: virtio=BC:24:11:5E:02:05,bridge=vmbr1\nostype"),
+    ],
+    ids=["bridge on another NIC", "second bridge"],
+)
+def test_a_guest_with_another_path_is_not_said_to_have_lost_its_network(tmp_path, path, old, new):
+    files = {name: data.replace(old, new) if name.endswith(path) else data for name, data in demo_files().items()}
+    bundle = tmp_path / "cluster.tgz"
+    bundle.write_bytes(tarball(files))
+    report = json.loads(pveforensics.analyze(bundle).to_json())
+    texts = [row["text"] for row in report["story"]]
+    assert "NIC eno1 on gamma lost its link." in texts
+    assert LOST_NETWORK not in texts

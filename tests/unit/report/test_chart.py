@@ -1,0 +1,68 @@
+"""The chart of an incident: its labels, the breaks in its axis, and the dates in lists of times."""
+
+import cases
+import pytest
+from msgspec.structs import replace
+
+from pveforensics.case.document import make_document
+from pveforensics.model import WallClock
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.content import ReportContent
+from pveforensics.report.drawing.canvas import WIDE, Canvas
+from pveforensics.report.drawing.incident import draw_incident
+from pveforensics.report.drawing.time_breaks import plan_axis
+from pveforensics.timebase import DAY, HOUR, SECOND
+
+NOON = cases.t(0).us // DAY * DAY + 12 * HOUR
+CLOCK = ReportClock(WallClock(), NOON)
+
+
+def axis_of(seconds):
+    return plan_axis([NOON + second * SECOND for second in seconds], NOON + 30 * DAY)
+
+
+@pytest.mark.parametrize(
+    ("seconds", "breaks"),
+    [
+        ([0], 0),
+        ([0, 8, 60, 135, 190], 0),
+        ([0, 1, 32400], 0),
+        ([-86400, 0, 60, 135], 1),
+        ([0, 60, 135, 32400], 1),
+        ([-600000, 0, 60, 135, 32400], 2),
+    ],
+    ids=["one event", "fence", "plain outage", "long lead-up", "long wait", "both"],
+)
+def test_only_a_wait_that_dwarfs_the_other_events_breaks_the_axis(seconds, breaks):
+    assert len(axis_of(seconds).breaks) == breaks
+
+
+def test_an_incident_between_two_long_waits_keeps_most_of_the_width():
+    axis = axis_of([-600000, 0, 60, 135, 32400])
+    canvas = Canvas(WIDE, [], axis.window, CLOCK, axis.breaks)
+    assert canvas.x(NOON + 135 * SECOND) - canvas.x(NOON) > WIDE / 3
+    assert (canvas.x(axis.window[0]), canvas.x(axis.window[1])) == pytest.approx((canvas.margin, WIDE))
+
+
+def words_of(report, rows):
+    return " ".join(shape.text for shape in draw_incident(report, rows).wide.shapes if shape.text)
+
+
+def test_the_chart_shows_the_labels_of_the_rows_and_the_downtime_of_a_guest():
+    report = ReportContent(make_document(cases.fenced()))
+    first, *middle, last = [replace(row, label="") for row in report.stories[report.lead_id]]
+    words = words_of(report, [replace(first, label="Cable cut", bound="latest"), *middle, replace(last, label="Fixed")])
+    assert words.startswith("By 0")
+    assert all(expected in words for expected in ("Cable cut", "Fixed", "Down for "))
+
+
+def test_a_report_without_labels_is_labeled_with_its_rows():
+    report = ReportContent(make_document(cases.fenced()))
+    rows = [replace(row, label="", text="Something failed.") for row in report.stories[report.lead_id]]
+    assert words_of(report, rows).count("Something failed") == min(5, len(rows))
+
+
+def test_a_list_with_a_time_of_another_day_dates_all_its_times():
+    assert CLOCK.for_list([NOON, NOON + HOUR]).stamp(NOON) == "12:00:00"
+    assert CLOCK.for_list([NOON - DAY, None, NOON]).stamp(NOON) == f"{CLOCK.date(NOON)} 12:00:00"
+    assert CLOCK.stamp(NOON) == "12:00:00"
