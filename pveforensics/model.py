@@ -702,6 +702,12 @@ class Remedy(Struct, frozen=True):
     """The step is moot once the finding's nodes are online again and no guest is down."""
     lasting: bool = False
     """The step is moot once the problem is over."""
+    goal: str = ""
+    """What the step achieves. Steps with the same goal are one action, however their rules word it."""
+    cause: str = ""
+    """The step applies only if this is the finding's leading cause, or with `unknown`, if no cause is likely."""
+    follows_return: bool = False
+    """The step needs a node that another step brings back."""
     requires: "Precondition | None" = None
     """What must hold before the step is safe. After `give_advice`, the check that establishes it has this too."""
 

@@ -36,7 +36,7 @@ from pveforensics.history import Reconstruction, reconstruct_boots, reconstruct_
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.known_secrets import KnownSecrets
 from pveforensics.masking import collect_secrets, mask_texts
-from pveforensics.model import Case, Facts, History, NextFailure, Options, Timeline, Verdicts
+from pveforensics.model import Case, Facts, History, Options, Timeline, Verdicts
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors
 from pveforensics.rulepack.signatures import Signature
@@ -168,14 +168,20 @@ def _add_next_failure(case: Case, reconstruction: Reconstruction) -> Case:
     if len(case.history.cluster.members) < 2:
         return case
     notes = list(case.notes)
-    line = attempt(notes, None, _predict_next_failure, reconstruction, loss="the next failure was not predicted")
-    return replace(case, next_failure=line, notes=tuple(notes))
+    predicted = attempt(notes, case, _predict, case, reconstruction, loss="the next failure was not predicted")
+    return replace(predicted, notes=tuple(notes))
 
 
-def _predict_next_failure(reconstruction: Reconstruction) -> NextFailure | None:
+def _predict(case: Case, reconstruction: Reconstruction) -> Case:
     from pveforensics.whatif.next_failure import predict_next_failure  # noqa: PLC0415 - Only clusters need it.
 
-    return predict_next_failure(reconstruction.cluster_state())
+    state = reconstruction.cluster_state()
+    case = replace(case, next_failure=predict_next_failure(state))
+    if not any(step.remedy.goal and step.remedy.step == "later" for step in case.steps):
+        return case
+    from pveforensics.whatif.hindsight import add_hindsight  # noqa: PLC0415 - Only a few measures can be replayed.
+
+    return replace(case, steps=add_hindsight(case, state))
 
 
 def predict_failures(

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.findings.long_lists import drop_side_issues
 from pveforensics.findings.purposes import assign_purposes
 from pveforensics.findings.same_steps import is_protective, merge_equal_steps
 from pveforensics.grouping import group_by_key
@@ -66,7 +67,8 @@ def order_actions(
     ordered = sorted(map(ranking.put_main_finding_first, steps), key=ranking.rank)
     node_names = {node.name for node in at_end.nodes}
     merged = merge_equal_steps(ordered, findings, node_names, ranking.scope)
-    merged = assign_purposes(merged, {finding.id: finding for finding in findings}, at_end, ranking.is_current)
+    by_id = {finding.id: finding for finding in findings}
+    merged = assign_purposes(list(map(ranking.put_main_finding_first, merged)), by_id, at_end, ranking.is_current)
     if status in (Status.ONGOING, Status.UNKNOWN):
         merged = _with_step_for_now(merged, ranking)
     candidates = sorted(
@@ -75,11 +77,12 @@ def order_actions(
     actions = _choose_for_each_purpose([step for step in candidates if not _is_caution(step)], ranking.rules)
     cautions = [step for step in candidates if _is_caution(step) and _is_caution_relevant(step, actions)]
     immediate = _by_purpose([*_put_checks_first(actions), *_choose_caution(cautions, ranking)])
-    others = _by_purpose(_put_checks_first([step for step in merged if step not in immediate]))
-    return (
+    others = [step for step in merged if step not in immediate]
+    marked = (
         *(replace(step, immediate=True) for step in immediate),
-        *(replace(step, immediate=False) for step in others),
+        *(replace(step, immediate=False) for step in _by_purpose(_put_checks_first(others))),
     )
+    return tuple(drop_side_issues(marked, by_id, {*leading, *at_end.ongoing}))
 
 
 def _by_purpose(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
@@ -179,23 +182,32 @@ class _StepRanking:
         finding = self._findings.get(name)
         if finding is None or finding.end is not None:
             return False
-        matters = finding.criticality.rank >= Criticality.MEDIUM.rank or finding.class_ == "planned_shutdown"
+        matters = not _is_minor(finding) or finding.class_ == "planned_shutdown"
         least_urgent = "doubtful" if self._leading else "unprotected"
         return matters and self.urgency(step) <= _URGENCY[least_urgent]
 
     def is_current(self, step: AdvisedStep, finding: Finding) -> bool:
         """Return whether the problem behind a step may persist, and matters enough to act on it now."""
-        is_minor = finding.criticality.rank < Criticality.MEDIUM.rank
-        if finding.class_ == "task_failure" and finding.id not in self._leading:
-            return finding.id in self._ongoing and not is_minor
+        if finding.class_ == "task_failure" and self._is_harmless_task(finding):
+            return False
         if finding.id in self._ongoing:
             return True
-        if self._has_ended(finding, step.haste):
-            return False
         if finding.id not in self._leading:
-            return finding.end is None and (not is_minor or finding.class_ == "planned_shutdown")
+            is_open = finding.end is None and not self._has_ended(finding, step.haste)
+            return is_open and (not _is_minor(finding) or finding.class_ == "planned_shutdown")
+        # A step that ends with its problem is still here only if no recovery is logged.
+        is_unresolved = step.remedy.lasting and finding.ending is not Ending.SILENCE
+        if self._has_ended(finding, step.haste) and not is_unresolved:
+            return False
         # A running node can still need a reboot, and a risk outlasts the incident that it caused.
         return not self._has_recovered or step.remedy.while_same_boot or finding.class_ == "misconfiguration"
+
+    def _is_harmless_task(self, task: Finding) -> bool:
+        """Return whether a failed task is a side issue: it is outside the incident, or far less severe than that."""
+        if task.id not in self._leading:
+            return task.id not in self._ongoing or _is_minor(task)
+        worst = max(self._findings[name].criticality.rank for name in self._leading)
+        return task.id not in self._ongoing and task.criticality.rank < worst - 1
 
     def shows_state(self, step: AdvisedStep) -> bool:
         """Return whether a step checks a lasting problem of the leading incident. A past event has no state to check."""
@@ -286,6 +298,10 @@ def _main_finding(step: AdvisedStep) -> str:
     return step.findings[0] if step.findings else ""
 
 
+def _is_minor(finding: Finding) -> bool:
+    return finding.criticality.rank < Criticality.MEDIUM.rank
+
+
 def _start_us(finding: Finding) -> float:
     moment = finding.start or finding.end
     return moment.us if moment else -math.inf
@@ -313,10 +329,14 @@ def _choose_for_each_purpose(candidates: Sequence[AdvisedStep], rules: dict[str,
     for steps in (by_purpose[Purpose.DIAGNOSE], measures):
         chosen = _choose_actions(steps, rules, chosen, len(chosen) + 1)
     chosen = _choose_actions(by_purpose[Purpose.DIAGNOSE] or measures, rules, chosen, MOST_IMMEDIATE)
-    # Only what saves data precedes the return of a node, because the other steps may need that node.
-    return sorted(
-        chosen, key=lambda step: (step.haste != "overwritten", step.remedy.restores != "node", candidates.index(step))
-    )
+    return sorted(chosen, key=lambda step: (_stage(step), candidates.index(step)))
+
+
+def _stage(step: AdvisedStep) -> int:
+    """Return a sort key by which only what saves data precedes the return of a node, which other steps may need."""
+    if step.haste == "overwritten" and not step.remedy.follows_return:
+        return 0
+    return 1 if step.remedy.restores == "node" else 2
 
 
 def _choose_actions(
@@ -340,6 +360,8 @@ def _can_join_chosen(step: AdvisedStep, chosen: Sequence[AdvisedStep]) -> bool:
     chosen, and no step is chosen twice.
     """
     if step in chosen or (step.remedy.follows_check and not any(_is_check_for(step, other) for other in chosen)):
+        return False
+    if step.remedy.follows_return and all(other.remedy.restores != "node" for other in chosen):
         return False
     return step.remedy.step != "later" or all(each.remedy.step != "later" for each in chosen)
 

@@ -10,11 +10,14 @@ from pveforensics.findings.incidents.links import CLASSES
 from pveforensics.findings.later_boots import has_booted_since
 from pveforensics.findings.preconditions import PreconditionEvidence
 from pveforensics.findings.recovery import Recoveries
-from pveforensics.findings.recovery_steps import ENDS_A_NODE, write_recovery_steps
+from pveforensics.findings.recovery_steps import ENDS_A_NODE, put_returns_first, write_recovery_steps
+from pveforensics.findings.remedies import extend_until
 from pveforensics.findings.same_steps import split_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.vacuumed_journals import reads_removed_entries
+from pveforensics.grouping import group_by_key
 from pveforensics.model import (
+    LIKELY,
     AdvisedStep,
     AtEnd,
     Course,
@@ -41,6 +44,9 @@ _NEEDS_OWNER = re.compile(r"(?:(?:qm|pct) (?:guest )?[a-z_-]+|pvesr schedule-now
 _ON_OWNER = re.compile(r"the node of (?:vm|ct):(?P<vmid>\d+)")
 """The value of `on` with which a rule asks for that node for any other command."""
 
+_AFTER_LAST_LINE = ("outlived_log", "watchdog_due")
+"""The states in which a node was still running after its last line in the bundle."""
+
 
 def give_advice(
     findings: Sequence[Finding], history: History, at_end: AtEnd
@@ -61,8 +67,8 @@ def give_advice(
             steps.append(AdvisedStep(possible, haste, (finding.id,)))
     counted = [finding for finding in advised if not finding.accepted]
     recovery = write_recovery_steps(counted, steps, waiting, history.cluster, at_end)
-    allowed = (step for step in recovery if not adviser.is_forbidden(step.remedy, ""))
-    return advised, _merge_identical([*allowed, *steps])
+    allowed = [step for step in recovery if not adviser.is_forbidden(step.remedy, "")]
+    return advised, _merge_identical(put_returns_first([*allowed, *steps]))
 
 
 class _Adviser:
@@ -80,6 +86,9 @@ class _Adviser:
         self._forbidden = _forbidden_commands(findings, self._recoveries)
         self._preconditions = PreconditionEvidence(history, at_end)
         self._guest_nodes = at_end.guest_nodes
+        self._after_last_lines = group_by_key(
+            (interval.node, interval) for interval in history.intervals if interval.state in _AFTER_LAST_LINE
+        )
 
     def adapt_remedies(self, finding: Finding) -> Iterator[Remedy]:
         """Yield the remedies that apply, with a caution on those that cannot work yet."""
@@ -130,11 +139,12 @@ class _Adviser:
 
         A remedy whose precondition is not established gives way to the check that would establish it.
         """
-        for remedy in map(self._on_owner_of_guest, finding.remedies):
+        for remedy in map(self._up_to_end_of_node, map(self._on_owner_of_guest, finding.remedies)):
             node = remedy.node or (finding.nodes[0] if len(finding.nodes) == 1 else "")
             if reads_removed_entries(remedy.command, self._journal_starts.get(node)):
                 continue
-            is_needed = not self._is_obsolete(remedy, finding) and self._fits_version(remedy, node)
+            fits = self._fits_version(remedy, node) and _fits_cause(remedy, finding)
+            is_needed = fits and not self._is_obsolete(remedy, finding)
             if is_needed and not self.is_forbidden(remedy, finding.id):
                 cautioned = _add_caution(remedy, self._quorum_caution(remedy, node))
                 yield from self._preconditions.guard(cautioned, finding)
@@ -147,6 +157,14 @@ class _Adviser:
         owner = self._guest_nodes.get(f"vm:{guest['vmid']}") or self._guest_nodes.get(f"ct:{guest['vmid']}", "")
         is_named = owner in self._states and owner != UNKNOWN_NODE
         return replace(remedy, node=owner) if is_named else remedy
+
+    def _up_to_end_of_node(self, remedy: Remedy) -> Remedy:
+        """Return a remedy that reads a journal until the node went down, even if the bundle's log of it ends earlier."""
+        command = remedy.command
+        for interval in self._after_last_lines[remedy.node] if "--until" in command else ():
+            if interval.start is not None and interval.end is not None:
+                command = extend_until(command, interval.start, interval.end)
+        return replace(remedy, command=command)
 
     def _is_obsolete(self, remedy: Remedy, finding: Finding) -> bool:
         """Return whether a remedy applies only until a recovery, a reboot or a guest's start, and that has happened."""
@@ -212,6 +230,14 @@ class _Adviser:
             is_still_down = finding.end is None and not self._unavailable.isdisjoint(finding.nodes)
             return "unprotected" if is_still_down else "cause"
         return str(CLASSES.get(finding.class_, {}).get("haste", "cause"))
+
+
+def _fits_cause(remedy: Remedy, finding: Finding) -> bool:
+    """Return whether a remedy is for the finding's leading cause. A search for the cause ends once one is likely."""
+    if not remedy.cause or not finding.causes:
+        return True
+    leading = finding.causes[0]
+    return leading.cause == remedy.cause or (remedy.cause == "unknown" and leading.confidence < LIKELY)
 
 
 def _ends_with_problem(remedy: Remedy, finding: Finding) -> bool:

@@ -46,7 +46,7 @@ class PreconditionEvidence:
     def guard(self, remedy: Remedy, finding: Finding) -> Iterator[Remedy]:
         """Yield what the report recommends for a remedy: the remedy itself, the check of its precondition, or nothing.
 
-        A remedy with `follows_check` gets the check even if its precondition holds, because that can change quickly.
+        The check precedes the remedy even if the precondition holds, because a failover after the collection ends that.
         """
         precondition = remedy.requires
         if precondition is None:
@@ -60,9 +60,9 @@ class PreconditionEvidence:
             unproven = replace(precondition, withheld=remedy.command or remedy.text)
             yield replace(check, expect=_expected_result(remedy, precondition), requires=unproven)
             return
-        if remedy.follows_check:
-            yield check
-        yield remedy
+        yield check
+        condition = f"The state may have changed since the bundle was collected. Proceed only if {check.expect}"
+        yield replace(remedy, follows_check=True, caution=f"{remedy.caution} {condition}".strip())
 
     def _holds(self, precondition: Precondition, finding: Finding) -> Passes:
         """Return YES or NO if that is the answer for every subject of the finding, and MAYBE in any other case."""

@@ -61,5 +61,7 @@ def _purpose_after_failure(step: AdvisedStep, findings: Sequence[Finding]) -> Pu
     is_about_risk = bool(findings) and all(finding.class_ == "misconfiguration" for finding in findings)
     if is_about_risk or remedy.requires is not None:
         return Purpose.PREVENT
-    serves_diagnosis = remedy.step == "look" or bool(remedy.restores) or (remedy.step, step.haste) == ("hold", "cause")
+    serves_diagnosis = (
+        remedy.step == "look" or bool(remedy.restores) or (remedy.step == "hold" and step.haste != "again")
+    )
     return Purpose.DIAGNOSE if serves_diagnosis else Purpose.PREVENT

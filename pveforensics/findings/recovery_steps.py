@@ -3,6 +3,9 @@
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
+from msgspec.structs import replace
+
+from pveforensics.findings.same_steps import name_pattern
 from pveforensics.model import (
     AdvisedStep,
     AtEnd,
@@ -22,7 +25,8 @@ ENDS_A_NODE = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost",
 
 _LOSES_A_NODE = ENDS_A_NODE | {"network_failure", "planned_shutdown"}
 _NOT_FAILURES = frozenset({"misconfiguration", "evidence_gap", "planned_shutdown"})
-_DATA_FIRST = "Complete the steps that prevent data loss first."
+_URGENT = ("overwritten", "off", "doubtful")
+_DATA_FIRST = "First complete the steps that prevent data loss and do not need this node."
 _COROSYNC_QUERIES = ("corosync-cfgtool", "corosync-quorumtool", "pvecm status")
 _MOST_GUESTS_NAMED = 8
 
@@ -46,10 +50,29 @@ def write_recovery_steps(
         if node.name not in losses or _was_removed(node.name, losses[node.name], cluster):
             continue
         blocks_guests = is_quorum_missing or any(guest.node == node.name for guest in down)
-        remedy = Remedy(_node_text(node), caution=caution, restores="node")
+        remedy = Remedy(_node_text(node), caution=caution, restores="node", reaches=node.name)
         yield from _node_step(remedy, node, losses[node.name], waiting.get(node.name, ()), blocks=blocks_guests)
     yield from _corosync_steps(findings, steps, at_end)
     yield from _guest_steps(down, findings, steps, losses)
+
+
+def put_returns_first(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
+    """Return the steps, in which an urgent change that names an unavailable node depends on the return of that node.
+
+    The step that brings the node back then belongs to the findings of the change, and ends a downtime.
+    """
+    linked = list(steps)
+    for position, node_step in enumerate(steps):
+        if node_step.remedy.restores != "node" or not node_step.remedy.reaches:
+            continue
+        pattern = name_pattern([node_step.remedy.reaches])
+        for other, step in enumerate(steps):
+            is_urgent_change = step.remedy.step == "press" and not step.remedy.restores and step.haste in _URGENT
+            if is_urgent_change and pattern.search(step.remedy.text):
+                findings = tuple(dict.fromkeys((*linked[position].findings, *step.findings)))
+                linked[position] = replace(node_step, haste="off", findings=findings)
+                linked[other] = replace(step, remedy=replace(step.remedy, follows_return=True))
+    return linked
 
 
 def _corosync_steps(findings: Sequence[Finding], steps: Sequence[AdvisedStep], at_end: AtEnd) -> Iterator[AdvisedStep]:

@@ -57,6 +57,8 @@ def _write(template: Remedy, wording: SentenceWords) -> Remedy:
         follows_check=template.follows_check,
         reaches=wording.value(template.reaches) or "",
         lasting=template.lasting,
+        goal=wording.value(template.goal) or "",
+        cause=template.cause,
         requires=_write_precondition(template.requires, wording) if template.requires else None,
     )
 
@@ -130,6 +132,12 @@ def _time_argument(moment: Instant, command: str) -> str:
     if command.endswith("--until "):
         return Instant(moment.us + margin_us + SECOND).utc_words()
     return Instant(moment.us - (margin_us if command.endswith("--since ") else 0)).utc_words()
+
+
+def extend_until(command: str, last_line: Instant, last_seen: Instant) -> str:
+    """Return a command that reads a journal up to `last_seen`, if it would otherwise stop at `last_line`."""
+    old, new = (_time_argument(moment, "--until ").removesuffix(" UTC") for moment in (last_line, last_seen))
+    return command.replace(f"--until '{old}", f"--until '{new}")
 
 
 def _is_placeholder(text: str) -> bool:

@@ -24,11 +24,32 @@ def merge_equal_steps(
     by_id = {finding.id: finding for finding in findings}
     known = {*node_names, *(node for finding in findings for node in finding.nodes)}
     merged = _merge_by(steps, _action_on_node)
+    merged = [_most_careful(group) for group in _group_by(merged, lambda step: step.remedy.goal or id(step))]
     merged = _merge_by(merged, _check_at_any_time)
     merged = _absorb_vague_steps(merged, by_id, scope)
     merged = _merge_across_nodes(merged, by_id, known, scope)
     merged = _merge_by(_absorb_any_node(merged), _action_on_node)
+    merged = [_with_all_outcomes(group) for group in _group_by(merged, _check_for_same_finding)]
     return [_for_all_guests(group, by_id) for group in _group_by(merged, _kind_of_protection)]
+
+
+def _most_careful(group: Sequence[AdvisedStep]) -> AdvisedStep:
+    """Return one step for all that have the same goal, in the wording that has the fullest caution."""
+    remedy = max((step.remedy for step in group), key=lambda remedy: len(remedy.caution))
+    return replace(_join_findings(group[0], group), remedy=remedy)
+
+
+def _check_for_same_finding(step: AdvisedStep) -> Hashable:
+    """Return a key that is equal for the checks that replace different steps of one finding with the same command."""
+    if not _withheld_step(step):
+        return id(step)
+    return step.remedy.node, step.remedy.command, step.remedy.text, step.findings[:1]
+
+
+def _with_all_outcomes(group: Sequence[AdvisedStep]) -> AdvisedStep:
+    """Return one check whose expected result says what to do after each of its outcomes."""
+    expect = " The other possible result is that ".join(step.remedy.expect for step in group)
+    return replace(_join_findings(group[0], group), remedy=replace(group[0].remedy, expect=expect))
 
 
 def is_protective(step: AdvisedStep) -> bool:
@@ -179,7 +200,7 @@ def _merge_across_nodes(
         finding = _main_finding(step, by_id)
         if step.remedy.node or finding is None:
             return split_nodes(step.remedy.node, known)
-        return [node for node in finding.nodes if _name_pattern([node]).search(step.remedy.text)]
+        return [node for node in finding.nodes if name_pattern([node]).search(step.remedy.text)]
 
     def key(step: AdvisedStep) -> Hashable:
         remedy = step.remedy
@@ -188,8 +209,17 @@ def _merge_across_nodes(
             return id(step)
         # A check is identified by its command alone. Other texts are compared with their node names masked.
         is_plain_check = remedy.step == "look" and remedy.command
-        text = "" if is_plain_check else _name_pattern(nodes).sub("\0", remedy.text)
-        return scope(step), remedy.step, bool(remedy.node), remedy.command, text, _withheld_step(step)
+        text = "" if is_plain_check else name_pattern(nodes).sub("\0", remedy.text)
+        finding = _main_finding(step, by_id)
+        is_risk = finding is not None and finding.class_ == "misconfiguration"
+        return (
+            None if is_risk else scope(step),
+            remedy.step,
+            bool(remedy.node),
+            remedy.command,
+            text,
+            _withheld_step(step),
+        )
 
     merged = []
     for group in _group_by(steps, key):
@@ -198,7 +228,7 @@ def _merge_across_nodes(
     return merged
 
 
-def _name_pattern(nodes: Iterable[str]) -> re.Pattern[str]:
+def name_pattern(nodes: Iterable[str]) -> re.Pattern[str]:
     """Return a pattern that matches these node names as whole words, so `pve1` is not found in `pve1-old`."""
     return re.compile(rf"(?<![\w-])(?:{'|'.join(map(re.escape, nodes))})(?![\w-])")
 
@@ -206,8 +236,7 @@ def _name_pattern(nodes: Iterable[str]) -> re.Pattern[str]:
 def _on_all_nodes(group: Sequence[AdvisedStep], nodes: Sequence[Sequence[str]]) -> AdvisedStep:
     """Merge steps that differ only in their nodes into one step. `nodes` has the nodes of each step in `group`.
 
-    The merged step is run on all of these nodes. If its text names a node, the others are appended, as in "Restart pve1
-    (likewise for pve2)".
+    The merged step is run on all of these nodes. If its text names a node, it names all of them instead.
     """
     step = _join_findings(group[0], group)
     every = sort_names(node for names in nodes for node in names)
@@ -217,12 +246,22 @@ def _on_all_nodes(group: Sequence[AdvisedStep], nodes: Sequence[Sequence[str]]) 
     own = nodes[0]
     if remedy.step != "look":  # The texts differ only in their nodes, so the first node by name can lead.
         remedy, own = next((each.remedy, names) for each, names in zip(group, nodes, strict=True) if every[0] in names)
-    others = [node for node in every if node not in own]
-    if others and _name_pattern(own).search(remedy.text):
-        remedy = replace(remedy, text=f"{remedy.text} (likewise for {join_names(others, None)})")
+    remedy = replace(remedy, text=_naming_all(remedy.text, own, every))
     if remedy.node:
         remedy = replace(remedy, node=join_names(every, None))
     return replace(step, remedy=remedy)
+
+
+def _naming_all(text: str, own: Sequence[str], every: Sequence[str]) -> str:
+    """Return a text about the nodes `own` as one about `every` node. "Each of" keeps a following verb in the singular."""
+    name = name_pattern(own).pattern
+    first, *rest = re.split(f"{name}(?:(?:, | and ){name})*", text)
+    if not rest:
+        return text
+    names = join_names(every, None)
+    is_plain_list = len(own) > 1 or rest == [""]
+    subject = names if is_plain_list else f"each of {names}"
+    return first + subject + ("these nodes" if len(own) > 1 else "that node").join(rest)
 
 
 def _absorb_any_node(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:

@@ -44,6 +44,7 @@ proof: [expired, exit, lock, alive, claim, end]
 causes: lock-loss
 look:
   - text: "[[Review the journal of {linked.node} just before the reset to see whether links, quorum, the HA lock or load failed first]]"
+    cause: unknown
     on: "{node}"
     command: "journalctl --until {end.start} -n 300 --no-pager"
     expect: "the first error points to the cause. `link: ... is down` or `Retransmit List` indicates the network. `blocked for more than` or `page allocation` indicates the node itself."
@@ -66,11 +67,16 @@ hold:
 press:
   - text: "[[Reduce the memory assigned to the guests of {node}, which ran short of memory from {memory.start}, before you start them there again]]"
   - text: "[[Fix the fault that the journal shows first (corosync link, storage or load) before you migrate guests back to {linked.node}]]"
+    cause: unknown
     follows_check: true
+  - text: "[[Fix the network fault before you migrate guests back to {linked.node}]]"
+    cause: network
   - text: "[[Find out what stalled the cluster services on {hang.node}, such as a slow root disk, swapping or a stopped process, before you migrate guests back]]"
     follows_check: true
 later:
   - text: "[[If corosync on {one_link.node} has only one link, add a redundant link on a separate NIC and switch]]"
+    goal: "redundant link"
+    cause: network
   - text: "[[Check whether corosync links 0 and {second_link.fields.link} of {node} share a NIC or switch, because both went down together]]"
 why: |
   A node with active HA services must keep renewing its lock in pmxcfs (/etc/pve). If it fails to do so for 60

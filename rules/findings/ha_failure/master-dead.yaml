@@ -32,7 +32,7 @@ find:
     coverage: best_effort
 look:
   - text: "Check on each node that the HA manager (pve-ha-crm) is running"
-    on: "any node"
+    on: "every node"
     command: "systemctl status pve-ha-crm --no-pager; journalctl -u pve-ha-crm -n 50 --no-pager"
 hold:
   - text: "Do not kill a hung pve-ha-crm, because an armed watchdog then resets its node"

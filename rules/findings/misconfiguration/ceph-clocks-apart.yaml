@@ -20,7 +20,7 @@ find:
   - {as: skew, state: ceph.skewed, where: {closed_by: ""}, on: same}
 look:
   - text: "Check the clock skew of the monitors and the time source of each node"
-    on: "any node"
+    on: "every node"
     command: "timeout -k 5 20 ceph time-sync-status; chronyc tracking"
     expect: "the `skew` of every monitor is below 0.05 seconds."
 hold:

@@ -27,6 +27,7 @@ press: []
 later:
   - text: "Move migration traffic to a network that corosync does not use (Datacenter > Options > Migration Settings)"
   - text: "Add a redundant corosync link on a separate NIC and switch"
+    goal: "redundant link"
     where: {what: all_links}
 why: |
   A migration or an initial replication can saturate a network for minutes and delay the corosync token. Evacuating a

@@ -27,6 +27,7 @@ press: []
 later:
   - text: "Move storage and backup traffic to a network that corosync does not use"
   - text: "Add a redundant corosync link on a separate NIC and switch"
+    goal: "redundant link"
     where: {what: all_links}
     caution: "Keep storage, backup and migration traffic off the new link."
 why: |

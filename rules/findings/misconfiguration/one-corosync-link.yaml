@@ -14,14 +14,12 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.links, where: {what: one_link}, on: same}
-look:
-  - text: "List the corosync links"
-    on: "any node"
-    command: "corosync-cfgtool -n"
+look: []
 hold: []
 press: []
 later:
   - text: "Add a redundant corosync link on a separate NIC and switch"
+    goal: "redundant link"
     caution: "Set `ring1_addr` for every node in a copy of /etc/pve/corosync.conf and increment `config_version`. Check the copy before you move it into place, because a typo can stop corosync on all nodes."
 why: |
   With one link, a single network fault can cost a node its quorum and, with HA, cause it to be fenced. With a second

@@ -27,12 +27,15 @@ hold: []
 press: []
 later:
   - text: "Add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
+    goal: qdevice
     where: {qdevice_obstacles: none}
     caution: "All nodes must be online. This changes the votes of the cluster."
   - text: "Remove {risk.fields.qdevice_obstacles} from /etc/pve/corosync.conf and increase `config_version` by one. Only then add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
+    goal: qdevice
     where: {qdevice_obstacles: {not: [none, unchecked]}}
     caution: "Corosync does not start with both a QDevice and {risk.fields.qdevice_obstacles}. All nodes must be online. Unless you remove only `two_node`, restart corosync afterward on one node at a time, with the HA services stopped on all nodes."
   - text: "Check /etc/pve/corosync.conf for `two_node`, `last_man_standing`, `auto_tie_breaker` and `allow_downscale`, and remove any that are set. Only then add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
+    goal: qdevice
     where: {qdevice_obstacles: unchecked}
     caution: "Corosync does not start with both a QDevice and one of these options. All nodes must be online. Unless you remove only `two_node`, restart corosync afterward on one node at a time, with the HA services stopped on all nodes."
 why: |

@@ -51,6 +51,7 @@ press:
     acts: ["reconnect nodes"]
 later:
   - text: "Add a redundant corosync link on a separate NIC and switch"
+    goal: "redundant link"
     where: {several_links: {not: "yes"}}
 why: |
   Corosync does not route around a broken path: every member must reach every other. A node that reaches both ends keeps

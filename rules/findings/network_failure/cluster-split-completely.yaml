@@ -63,7 +63,7 @@ causes:
     decided_by: "the node's BMC event log"
 look:
   - text: "Check the corosync links on each node"
-    on: "any node"
+    on: "every node"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. Any other state means the fault persists."
 hold:
@@ -75,6 +75,8 @@ press:
   - text: "Check the log of the switch for a restart, a power loss, a spanning tree change or a configuration change"
 later:
   - text: "Add a redundant corosync link on a separate NIC and switch"
+    goal: "redundant link"
+    cause: network
     where: {several_links: {not: "yes"}}
 why: |
   The NICs and cables of several nodes rarely fail in the same second. If no two nodes can reach each other, no node has

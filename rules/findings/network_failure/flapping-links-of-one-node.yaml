@@ -41,11 +41,13 @@ look:
     expect: "the `errors` and `dropped` counters do not rise between two runs. Rising counters point to the NIC, cable or switch port."
 hold:
   - text: "Do not restart corosync on several nodes at once while links are flapping"
+    while: lasting
 press:
   - text: "Check whether backup, migration or storage traffic saturates the corosync link of {trouble.fields.suspect}. If not, replace its cable, transceiver and switch port one at a time"
     acts: ["reconnect nodes"]
 later:
   - text: "Add a redundant corosync link on a separate NIC and switch"
+    goal: "redundant link"
     where: {several_links: {not: "yes"}}
 why: |
   Corosync marks a link as down when a few heartbeats in a row are lost. With random loss, that happens to each link of

@@ -21,7 +21,7 @@ find:
   - {as: logged, absence: {event: knet_link_down, on: any, between: [links.start - 1d, links.end]}, coverage: best_effort}
 look:
   - text: "Check the corosync links on each node"
-    on: any node
+    on: "every node"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. If all links to one node are down, that node is down or isolated. If one link is down to all nodes, its network has failed."
 hold:

@@ -97,6 +97,8 @@ look:
     expect: "the service is `active (running)`, and the second command responds at once."
 hold:
   - text: "Do not restart corosync on several nodes at once while links are flapping"
+    while: lasting
+    where: {repeated: {not: ""}}
 press:
   - text: "Check the power state and the console of {trouble.node}, for example through its BMC, and power it on if it is off"
     where: {presence: {not: silent}}

@@ -20,7 +20,7 @@ find:
   - {as: other, event: route_without_link, where: {net: "{one.fields.net}", ifname: "{one.fields.ifname}", address: {not: "{one.fields.address}"}}, on: any}
 look:
   - text: "Check the link state of {one.fields.ifname} on each node"
-    on: any node
+    on: "every node"
     command: "ip -br link; ip route"
     expect: "{one.fields.ifname} shows `UP`, and no route is marked `linkdown`."
 hold:

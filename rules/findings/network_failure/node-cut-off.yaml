@@ -82,18 +82,23 @@ look:
     on: "{node}"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. Any other state means the fault persists."
+    while: lasting
   - text: "Check the NIC error counters on {node}"
     on: "{node}"
     command: "ip -s -s link"
     expect: "the `errors`, `dropped` and `carrier` counters do not rise between two runs. Rising counters point to the NIC, cable or switch port."
 hold:
   - text: "Do not restart corosync on several nodes at once while links are flapping"
+    while: lasting
+    where: {repeated: {not: ""}}
 press:
   - text: "Check the NIC, cable, switch port and VLAN of the corosync link, and fix the fault. Corosync rejoins automatically"
     acts: ["reconnect nodes"]
     while: lasting
 later:
   - text: "Add a redundant corosync link on a separate NIC and switch"
+    goal: "redundant link"
+    cause: network
     where: {several_links: {not: "yes"}}
 why: |
   Corosync needs a reliable, low-latency network. If a node is unreachable for longer than the token timeout, the other

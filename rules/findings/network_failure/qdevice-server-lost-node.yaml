@@ -17,7 +17,7 @@ find:
   - {as: client, event: qnetd_client_timeout, on: same}
 look:
   - text: "Check that each node is connected to the QDevice"
-    on: "any node"
+    on: "every node"
     command: "corosync-qdevice-tool -sv"
     expect: "the output shows `State: Connected`."
 hold: []

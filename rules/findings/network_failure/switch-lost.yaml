@@ -26,7 +26,7 @@ causes:
   - {name: network, cause: network, prior: 1.0, decided_by: "the switch log for a restart, a power loss, a firmware update or disabled ports"}
 look:
   - text: "Check the NIC and corosync links on each node"
-    on: "any node"
+    on: "every node"
     command: "ip -br link; corosync-cfgtool -n"
     expect: "every NIC in use shows `UP`, and every corosync link shows `connected`."
 hold:

@@ -52,7 +52,7 @@ look:
     command: "journalctl --since {end.start} --no-pager | head -n 100"
     where: {outcome: services_stopped}
   - text: "Check who requested the shutdown of {node}"
-    where: {outcome: {not: services_stopped}}
+    where: {outcome: {not: services_stopped}, who: ""}
     on: "{node}"
     command: "journalctl --until {end.start} -n 300 --no-pager | grep -iE 'logind|shutdown|reboot|power'"
 hold: []

@@ -145,10 +145,12 @@ look:
     on: "{node}"
     command: "pvecm status"
     expect: "the output shows `Quorate: Yes` and lists all nodes. A node that is not listed is down or unreachable."
+    while: lasting
   - text: "Check the corosync links on {node}"
     on: "{node}"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. Any other state means the fault persists."
+    while: lasting
 hold:
   - text: "Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks"
     forbids: ["pvecm expected"]

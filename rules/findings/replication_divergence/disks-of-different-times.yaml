@@ -30,6 +30,7 @@ hold:
     haste: doubtful
 press:
   - text: "Rename the disks of {lost.fields.guest} on {lost.fields.target} with the prefix `old-`, then run a full sync"
+    goal: "full sync of {lost.fields.jobid}"
     follows_check: true
     caution: "Do this only on {lost.fields.target}, and only while the guest is not running there. On the wrong node, the guest loses its only current disk."
 why: |

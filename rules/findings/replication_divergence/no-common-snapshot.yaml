@@ -41,6 +41,7 @@ hold:
   - text: "Do not start the guest from the replica or destroy either side until you know which one is correct"
 press:
   - text: "Keep the correct disk, rename the one on the other node with the prefix `old-`, then run a full sync"
+    goal: "full sync of {lost.fields.jobid}"
     follows_check: true
     caution: "On the wrong node, the guest loses its only current disk."
 why: |

@@ -1,0 +1,67 @@
+"""Replays the failure of an incident with and without a recommended measure, to see whether it would have helped."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.history.cluster_state import ClusterState
+from pveforensics.model import LIKELY, AdvisedStep, Case, Finding, join_names
+from pveforensics.whatif.failures import Failure, FailureKind, link_numbers
+from pveforensics.whatif.fixes.cluster_changes import LinkAddition, QDeviceSetup, VoterReturn
+from pveforensics.whatif.fixes.draft import ConfigurationChange, apply_changes
+from pveforensics.whatif.play import play
+from pveforensics.wording import sort_names
+
+_STOP_A_NODE = frozenset({"unclean_boot", "kernel_crash", "planned_shutdown"})
+
+
+def add_hindsight(case: Case, state: ClusterState) -> tuple[AdvisedStep, ...]:
+    """Return the steps. Each measure that saves the quorum in a replay of the leading incident says so."""
+    incident = next((incident for incident in case.incidents if incident.id == case.summary.incident), None)
+    findings = [finding for finding in case.findings if incident and finding.id in incident.findings]
+    victims = {node for finding in findings if finding.class_ == "quorum_loss" for node in finding.nodes}
+    if not victims or not victims <= state.nodes.keys():
+        return case.steps
+    # The nodes that are down at the end of the logs were online before the incident.
+    before = apply_changes(state, [VoterReturn()])
+    claims = {
+        goal: f"A replay of {event} shows that {join_names(sort_names(victims))} would then have kept quorum"
+        for goal, event, failure, change in _trials(before, findings, victims)
+        if _saves_quorum(before, failure, change, victims)
+    }
+    return tuple(_with_claim(step, claims.get(step.remedy.goal, "")) for step in case.steps)
+
+
+def _trials(
+    state: ClusterState, findings: Sequence[Finding], victims: Collection[str]
+) -> Iterator[tuple[str, str, Failure, ConfigurationChange]]:
+    """Yield the goal of each measure that can be tried, the failure in words and as such, and the change."""
+    cut_off = {finding.nodes[0] for finding in findings if _is_failed_path(finding)}
+    stopped = {node for finding in findings if finding.class_ in _STOP_A_NODE for node in finding.nodes}
+    links = link_numbers(state)
+    if len(cut_off) == 1 and len(links) == 1 and stopped.issubset(victims):
+        failure = Failure(FailureKind.LINK, cut_off.pop(), links[0])
+        yield "redundant link", "the link failure", failure, LinkAddition(int(links[0] == 0))
+    lost = stopped.difference(victims)
+    if len(lost) == 1 and lost <= state.nodes.keys() and state.qdevice is None:
+        node = lost.pop()
+        yield "qdevice", f"the loss of {node}", Failure(FailureKind.NODE, node), QDeviceSetup()
+
+
+def _is_failed_path(finding: Finding) -> bool:
+    """Return whether one node was cut off, and the network is the likely cause rather than the node itself."""
+    if finding.class_ != "network_failure" or len(finding.nodes) != 1 or not finding.causes:
+        return False
+    return finding.causes[0].cause == "network" and finding.causes[0].confidence >= LIKELY
+
+
+def _saves_quorum(state: ClusterState, failure: Failure, change: ConfigurationChange, victims: set[str]) -> bool:
+    """Return whether the replay loses the quorum of exactly these nodes, as in the logs, but not with the change."""
+    if failure.node not in state.nodes or play(state, [failure]).connectivity.inquorate != victims:
+        return False
+    outcome = play(apply_changes(state, [change]), [failure])
+    return victims.issubset(outcome.quorate) and not outcome.fenced
+
+
+def _with_claim(step: AdvisedStep, claim: str) -> AdvisedStep:
+    return replace(step, remedy=replace(step.remedy, text=f"{step.remedy.text}. {claim}")) if claim else step
