@@ -1294,7 +1294,7 @@ class Options(Struct, frozen=True):
 class NextFailure(Struct, frozen=True):
     """The result of all single failures, as `whatif` predicts it.
 
-    Of `total` failures, `bad` end badly and `unknown` could do so. `fail` is the worst one, if any ends badly.
+    Of `total` failures, `bad` are not tolerated and `unknown` may not be. `fail` is the worst of the former.
     """
 
     text: str

@@ -53,7 +53,7 @@ def whatif(
         typer.Option(
             "-v",
             "--verbose",
-            help="Also show the failures that do not end badly, and print skipped files and notes to standard error.",
+            help="Also show the failures that are tolerated, and print skipped files and notes to standard error.",
         ),
     ] = False,
 ) -> None:

@@ -178,7 +178,7 @@ def _shared_obstacle(guests: Sequence[GuestOutcome]) -> str:
 
 
 def _lesser_effects(state: ClusterState, outcome: ScenarioOutcome) -> Iterator[str]:
-    """Yield a clause for each effect of a scenario that does not end badly."""
+    """Yield a clause for each effect of a scenario that is tolerated."""
     if outcome.connectivity.undecided and not outcome.quorate:
         yield "it is unknown whether the cluster keeps quorum"
     by_fate = group_by_key((guest.fate, sid) for sid, guest in outcome.guests.items())
@@ -257,11 +257,13 @@ def _rough_duration(seconds: float) -> str:
 
 
 def count_bad_failures(bad: int, uncertain: int, total: int, *, is_memory_checked: bool = True) -> str:
-    """Return a sentence such as `3 of 11 single failures end badly`, which never denies what is unknown."""
+    """Return a sentence such as `3 of 11 single failures are not tolerated`, which never denies what is unknown."""
     failures = count_words(total, "single failure")
     if bad:
-        clause = f"{bad} of {failures} {'ends' if bad == 1 else 'end'} badly"
+        clause = f"{bad} of {failures} {'is' if bad == 1 else 'are'} not tolerated"
         return f"{clause}, and the outcome of {uncertain} more is not certain" if uncertain else clause
     if uncertain:
-        return f"The outcome of {uncertain} of {failures} is not certain, and none is known to end badly"
-    return f"None of {failures} {'ends' if is_memory_checked else 'is known to end'} badly"
+        return f"The outcome of {uncertain} of {failures} is not certain, and none is known to cause harm"
+    if not is_memory_checked:
+        return f"None of {failures} is known to cause harm"
+    return f"The cluster tolerates all {failures}"

@@ -120,7 +120,7 @@ class Scenario(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     guest_steps: list[ScenarioStep] = []
     guests: list[PredictedGuest] = []
     fixes: list[ScenarioFix] = []
-    is_uncertain: bool = False  # The scenario could end badly, and the bundle does not show whether it does.
+    is_uncertain: bool = False  # The scenario could cause harm, and the bundle does not show whether it does.
 
     @property
     def ends_badly(self) -> bool:
@@ -140,7 +140,7 @@ class WhatIfDocument(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """The scenarios, the worst first, and the fixes in the order in which to apply them.
 
     `mode` is `single_failures`, or `chosen` for the one scenario of --fail. `headline` is a sentence without a final
-    period, such as "3 of 11 single failures end badly". `timezone` is the zone in which to show `as_of`.
+    period, such as "3 of 11 single failures are not tolerated". `timezone` is the zone in which to show `as_of`.
     """
 
     schema: str

@@ -54,7 +54,7 @@ def lacks_quorum(outcome: ScenarioOutcome) -> bool:
 
 
 def is_uncertain(outcome: ScenarioOutcome) -> bool:
-    """Return whether a scenario is not known to end badly, but could for a reason that the bundle leaves open."""
+    """Return whether a scenario is not known to cause harm, but could for a reason that the bundle leaves open."""
     if outcome.is_bad:
         return False
     # A switch that two links share would be a failure of its own, and no bundle can rule it out.

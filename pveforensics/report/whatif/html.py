@@ -81,7 +81,7 @@ def _short_headline(content: wording.WhatIfContent) -> str:
         return headline
     if content.uncertain:
         return "The outcome of this scenario is not certain"
-    return "This scenario ends badly" if content.bad else "This scenario does not end badly"
+    return "This scenario is not tolerated" if content.bad else "This scenario is tolerated"
 
 
 def _count_open_steps(content: wording.WhatIfContent) -> int:

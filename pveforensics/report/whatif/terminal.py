@@ -186,7 +186,7 @@ class _WhatIfScreen(TextScreen):
             if problems := describe_node_problems(scenario):
                 yield from self._wrap(f"{scenario.id}: {problems}.", "*  ")
         if any(severity_label(scenario) == "unknown" for scenario in scenarios):
-            yield from self._wrap("The bundle does not show whether this failure ends badly.", "?  ")
+            yield from self._wrap("The bundle does not show whether this failure is tolerated.", "?  ")
 
     def _list(self, scenarios: Sequence[Scenario]) -> Iterator[str]:
         for scenario in scenarios:

@@ -1,4 +1,4 @@
-"""Finds fixes for the scenarios that end badly, and proves them by replaying the failures on a changed state."""
+"""Finds fixes for the scenarios that are not tolerated, and proves them by replaying the failures on a changed state."""
 
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence

@@ -53,7 +53,7 @@ _NEEDS_OTHER_STORAGE = frozenset({PlacementRow.LOCAL_STORAGE, PlacementRow.FOREI
 
 
 class GuestTrouble(Struct, frozen=True):
-    """A guest that fares badly, the nodes that HA chooses for it, and whether a scenario leaves it no node at all."""
+    """A guest that a scenario harms, the nodes that HA chooses for it, and whether one leaves it no node at all."""
 
     guest: Guest
     targets: tuple[str, ...]

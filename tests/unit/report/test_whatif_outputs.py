@@ -65,7 +65,7 @@ def test_a_counted_cell_does_not_hide_a_start_with_wrong_data():
 
 def test_the_terminal_shows_the_bad_failures_as_a_matrix():
     lines = whatif_terminal(west(), 100).splitlines()
-    assert lines[0] == "west: 3 of 5 single failures end badly (as of 2026-03-02 14:07 CET)"
+    assert lines[0] == "west: 3 of 5 single failures are not tolerated (as of 2026-03-02 14:07 CET)"
     assert lines[3:9] == [
         "failure    quorum  resets  VM 100              VM 101       CT 200",
         "                           db                  web          and 3 more",
@@ -131,7 +131,7 @@ def test_input_that_was_read_in_part_is_named(render):
 def test_the_first_sentence_of_the_page_is_short_even_for_many_combined_failures():
     long = "If " + " and ".join(f"pve{number} fails" for number in range(12))
     page = visible_page(west(scenarios=[replace(loss_of_pve2(), title=long)], mode="chosen", headline=long))
-    assert "<h1><b>This scenario ends badly.</b></h1>" in page
+    assert "<h1><b>This scenario is not tolerated.</b></h1>" in page
     assert long in page
 
 

@@ -45,7 +45,7 @@ def test_the_worst_scenario_comes_first_and_the_headline_counts_the_bad_ones(doc
     bad = [each.id for each in document.scenarios if each.ends_badly]
     assert bad == ["link:0", "node:pve2", "cut:pve2", "storage:nas"]
     assert [each.id for each in document.scenarios[:4]] == bad
-    assert document.headline == "4 of 11 single failures end badly"
+    assert document.headline == "4 of 11 single failures are not tolerated"
     assert (document.criticality, document.as_of) == ("catastrophic", "2026-03-02T14:07:00.000Z")
 
 
@@ -97,9 +97,9 @@ def test_a_missing_file_is_named_and_the_line_does_not_claim_that_all_is_well(tm
 @pytest.mark.parametrize(
     ("bad", "uncertain", "sentence"),
     [
-        (1, 0, "1 of 9 single failures ends badly"),
-        (2, 3, "2 of 9 single failures end badly, and the outcome of 3 more is not certain"),
-        (0, 3, "The outcome of 3 of 9 single failures is not certain, and none is known to end badly"),
+        (1, 0, "1 of 9 single failures is not tolerated"),
+        (2, 3, "2 of 9 single failures are not tolerated, and the outcome of 3 more is not certain"),
+        (0, 3, "The outcome of 3 of 9 single failures is not certain, and none is known to cause harm"),
     ],
 )
 def test_uncertain_failures_are_counted_separately(bad, uncertain, sentence):
@@ -116,9 +116,9 @@ def test_every_form_of_the_post_mortem_has_the_line(bundle):
     assert "Next time" not in terminal_summary(replace(case.document, next_failure=None))
 
 
-def test_the_line_says_so_if_no_failure_ends_badly(tmp_path):
+def test_the_line_says_so_if_every_failure_is_tolerated(tmp_path):
     SampleCluster(guests=(REPLICATED,), links=2, storages=WITHOUT_NAS).write(tmp_path)
-    assert pf.analyze(tmp_path).document.next_failure.text == "None of 11 single failures ends badly."
+    assert pf.analyze(tmp_path).document.next_failure.text == "The cluster tolerates all 11 single failures."
 
 
 def test_there_is_no_line_without_the_ha_configuration(tmp_path):
@@ -143,7 +143,7 @@ def test_unchecked_memory_is_stated_once_and_makes_no_scenario_uncertain(tmp_pat
     assert not any(each.is_uncertain for each in document.scenarios)
     assert any("meminfo" in text for text in scenario_of(document, "node:pve2").not_known)
     assert whatif_terminal(document).count("meminfo") == 1
-    assert document.headline == "None of 11 single failures is known to end badly"
+    assert document.headline == "None of 11 single failures is known to cause harm"
     assert pf.analyze(tmp_path).document.next_failure.text == f"{document.headline}. {note}"
 
 
