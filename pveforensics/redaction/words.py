@@ -20,17 +20,7 @@ _EXAMPLES = re.compile(r"^(?:examples|tests):.*?(?=^\w|\Z)", re.MULTILINE | re.D
 _SAMPLE_LINE = re.compile(r"\d\d:\d\d:\d\d|\b(?:line|fields|sample):")
 _HOST_OF_SAMPLE = re.compile(r":\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:?\d\d)? ([a-z][a-z0-9-]*) (?:kernel|[\w-]+\[\d+\]): ")
 _REMARK = re.compile(r'^ *r?""".*?"""|(?:^ *|  )# [^\n]*', re.MULTILINE | re.DOTALL)
-_PACKAGES_WITH_TEXTS = (
-    "case",
-    "excerpts",
-    "findings",
-    "history",
-    "inventory",
-    "report",
-    "summary",
-    "timeline",
-    "whatif",
-)
+_PACKAGES_WITH_TEXTS = ("case", "findings", "history", "inventory", "report", "summary", "timeline", "whatif")
 _REACH = 120
 """The number of characters before a word that can tell that it is a name."""
 
