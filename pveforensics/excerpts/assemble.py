@@ -19,6 +19,7 @@ from pveforensics.rulepack.alarms import TROUBLE
 from pveforensics.sources.logfiles import SYSTEM_LOG_KINDS
 from pveforensics.sources.read import Sources
 from pveforensics.sources.readings import NodeNames
+from pveforensics.summary.failures import is_failure
 from pveforensics.timebase import HOUR, MINUTE, Instant
 
 _LONGEST_STEP_NOTE = 70
@@ -68,7 +69,7 @@ class _ExcerptWriter:
         self._events = [event for event in dated.common.events if event.at is not None]
         self._logs = {log.path: LogLines(log, names, dated) for log in sources.logs}
         self._system_logs = [lines for lines in self._logs.values() if lines.log.blocks]
-        self._in_findings = _places(proof for finding in case.findings for proof in finding.evidence)
+        self._in_findings = _places(_lines_of_failures(case))
         self._benign = {location for benign in case.benign for location in benign.places}
         self._first_of_kind = {(log.path, log.line_in_file(line.line)) for log in sources.logs for line in log.alarming}
 
@@ -177,7 +178,9 @@ class _ExcerptWriter:
         is_trouble = signature.is_error or signature.is_trouble
         is_followed = signature.everyday is None and not signature.timeline
         is_expected = (event.node, event.signature) in habits or not self._benign.isdisjoint(places)
-        is_error = is_trouble and not (is_expected and self._in_findings.isdisjoint(places))
+        # A message such as a lost link is also logged at each shutdown, so it is an error only if a failure cites it.
+        is_fault = signature.may_be_trouble and not self._in_findings.isdisjoint(places)
+        is_error = is_fault or (is_trouble and not is_expected)
         return RatedLine(line, Relevance.NOTABLE if is_trouble or is_followed else Relevance.ROUTINE, is_error)
 
     def _rate_unknown(self, line: DatedLine) -> RatedLine:
@@ -212,6 +215,14 @@ def _count_missing(
             total = sum(line.node == node for line in kept) + lost // len(log.nodes)
             missing[node] = max(missing.get(node, 1), total - present[node])
     return missing
+
+
+def _lines_of_failures(case: Case) -> Iterator[Evidence]:
+    """Yield the lines that show a failure or speak for its most likely cause."""
+    for finding in filter(is_failure, case.findings):
+        yield from finding.evidence
+        for cause in finding.causes[:1]:
+            yield from (proof for reason in cause.speaks_for for proof in reason.evidence)
 
 
 def _places(evidence: Iterable[Evidence]) -> set[Place]:

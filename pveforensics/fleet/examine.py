@@ -43,7 +43,7 @@ class ReportOrder(msgspec.Struct, frozen=True):
 
 def settings_key(options: RunOptions) -> str:
     """Return a hash of everything except the bundle that changes a result: the program, the rules and the options."""
-    analysis = replace(options.analysis, rules=(), now=None, jobs=1, logs=False)
+    analysis = replace(options.analysis, rules=(), now=None, jobs=1)
     return _hash_values(__version__, options.rules_sha256, msgspec.to_builtins(analysis))
 
 
@@ -74,7 +74,7 @@ def examine(source: BundleSource, options: RunOptions) -> Examination:
             name = name_document(_hash_values(case_id, settings_key(options), names))
             if earlier := store.find_result(name):
                 return earlier
-            case, document = finish_case(analyze(paths, pack, replace(options.analysis, jobs=1)), None)
+            case, document = finish_case(analyze(paths, pack, replace(options.analysis, jobs=1, logs=False)), None)
         rows = rows_of_document(document)
     except Exception as error:  # noqa: BLE001 - Whatever goes wrong with one bundle, the others are still analyzed.
         problem, reason = _explain_failure(error)

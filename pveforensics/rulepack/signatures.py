@@ -77,6 +77,8 @@ class Signature(Struct, frozen=True):
     """True for the copy of a signature that matches one of its short forms."""
     is_trouble: bool = False
     """True if its verdict is `trouble`, whatever the fields of the line."""
+    may_be_trouble: bool = False
+    """True if any of its verdicts is `trouble` or `depends`."""
     rules: tuple[str, ...] = ()
     """For an error or other trouble, the finding rules that its verdict names. Their checks cannot pass next to it."""
 

@@ -109,7 +109,8 @@ def _with_verdict(signature: Signature, entries: Sequence[VerdictEntry], rules: 
     if general is None:
         return signature
     is_trouble = all(entry.verdict is LineVerdict.TROUBLE for entry in own[: own.index(general) + 1])
-    judged = replace(signature, is_trouble=is_trouble)
+    may_be_trouble = any(entry.verdict in (LineVerdict.TROUBLE, LineVerdict.DEPENDS) for entry in own)
+    judged = replace(signature, is_trouble=is_trouble, may_be_trouble=may_be_trouble)
     if not judged.is_error:
         return replace(judged, rules=general.rules if is_trouble else ())
     starting = (rule.id for rule in rules if tests_of_kind(rule.find[0].clause, signature.kind))

@@ -104,6 +104,15 @@ def test_render_draws_the_same_report_from_the_case_document(fenced, tmp_path):
     assert (fenced / "bundle-postmortem.html").read_bytes() == (tmp_path / "again.html").read_bytes()
 
 
+def test_no_logs_renders_the_page_without_the_stored_excerpts(fenced, tmp_path):
+    assert json.loads((fenced / "case.json").read_text())["log_excerpts"]
+    run("render", fenced / "case.json", "--no-logs", "-o", "rendered.html", cwd=tmp_path)
+    document = {**json.loads((fenced / "case.json").read_text()), "log_excerpts": []}
+    (tmp_path / "case.json").write_text(json.dumps(document))
+    run("render", "case.json", "-o", "expected.html", cwd=tmp_path)
+    assert (tmp_path / "rendered.html").read_bytes() == (tmp_path / "expected.html").read_bytes()
+
+
 def test_document_has_every_part_of_the_contract(fenced):
     document = json.loads((fenced / "case.json").read_text())
     assert document["schema"] == "pveforensics.case/1"
