@@ -10,7 +10,7 @@ from pveforensics.excerpts.copies import merge_logs, wording_of
 from pveforensics.excerpts.log_lines import DatedLine, LogLines, Period, Place
 from pveforensics.excerpts.notes import name_node_ids
 from pveforensics.excerpts.relevance import RatedLine, Relevance, choose_lines, shape_of, shorten
-from pveforensics.excerpts.steps import Extent, IncidentStep, choose_incidents, periods_around, steps_of
+from pveforensics.excerpts.steps import BACKGROUND, Extent, IncidentStep, choose_incidents, periods_around, steps_of
 from pveforensics.known_secrets import KnownSecrets
 from pveforensics.masking import collect_secrets, secrets_in
 from pveforensics.model import Case, Event, Evidence, ExcerptLine, LogExcerpt
@@ -35,10 +35,12 @@ class _Passage(NamedTuple):
 
 
 class _Citations(NamedTuple):
-    """The lines that the steps of an incident cite. `required` has the first line of each step, with its note."""
+    """The lines that the steps of an incident cite. `required` has one copy of each, with its note."""
 
     lines: dict[Place, DatedLine]
     required: dict[Place, str]
+    of_incident: set[Place]
+    """The required lines that show more than a background fact."""
 
 
 def make_excerpts(
@@ -78,11 +80,17 @@ class _ExcerptWriter:
         steps = steps_of(self._case, incident)
         citations = self._find_citations(steps)
         times = {step.at.us for step in steps if step.at is not None}
-        times |= {citations.lines[location].at.us for location in citations.required}
-        steps_us = sorted(times)
-        passages = [self._read(period, citations) for period in periods_around(steps_us, extent, self._window)]
+        times |= {citations.lines[location].at.us for location in citations.of_incident}
+        periods = periods_around(sorted(times), extent, self._window)
+        passages = [self._read(period, citations) for period in periods]
         self._mark_first_error(passages)
-        chosen = choose_lines([passage.lines for passage in passages], steps_us, extent)
+        cited_at = (citations.lines[location].at for location in citations.required)
+        outside = {at.us for at in cited_at if not any(period.holds(at) for period in periods)}
+        passages += [
+            self._read(period, citations) for period in periods_around(sorted(outside), BACKGROUND, self._window)
+        ]
+        passages.sort(key=lambda passage: passage.period)
+        chosen = choose_lines([passage.lines for passage in passages], sorted(times | outside), extent)
         for period, lines, missing in passages:
             shown = tuple(_for_report(rated) for rated in lines if rated in chosen)
             omitted = Counter(rated.line.node for rated in lines if rated not in chosen) + Counter(missing)
@@ -92,7 +100,7 @@ class _ExcerptWriter:
 
     def _find_citations(self, steps: Iterable[IncidentStep]) -> _Citations:
         """Return the dated log lines that the steps cite. The line of a system log is preferred as that of a step."""
-        citations = _Citations({}, {})
+        citations = _Citations({}, {}, set())
         for step in steps:
             lines = [line for line in map(self._line_of, step.evidence) if line is not None]
             citations.lines.update((line.location, line) for line in lines)
@@ -103,6 +111,8 @@ class _ExcerptWriter:
                 citations.required[own.location] = citations.required.get(own.location) or step.text
             for line in merge_logs(lines, citations.required, _places(step.evidence[:1])) if lines else ():
                 citations.required.setdefault(line.location, "")
+                if not step.background:
+                    citations.of_incident.add(line.location)
         return citations
 
     def _line_of(self, proof: Evidence) -> DatedLine | None:

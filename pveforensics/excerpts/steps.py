@@ -4,10 +4,11 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.excerpts.log_lines import Period
-from pveforensics.model import NODE_ENDING_CLASSES, Case, Evidence, IncidentSummary
+from pveforensics.model import NODE_ENDING_CLASSES, Case, Evidence, IncidentSummary, NarrativeRole
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 MOST_OTHER_INCIDENTS = 10
+_BACKGROUND = frozenset({NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN})
 _OUTAGE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss"}
 
 
@@ -23,14 +24,20 @@ class Extent(NamedTuple):
 
 LEADING = Extent(2 * MINUTE, MINUTE, 3 * MINUTE, 1_000, 120_000)
 OTHER = Extent(20 * SECOND, 10 * SECOND, 2 * MINUTE, 60, 8_000)
+BACKGROUND = Extent(0, 0, MINUTE, 0, 0)
+"""The lines of a background fact get no margin, and share the limits of their incident."""
 
 
 class IncidentStep(NamedTuple):
-    """A row of the timeline or a sentence of the narrative. Only a logged row has a `text` that describes its line."""
+    """A row of the timeline or a sentence of the narrative. Only a logged row has a `text` that describes its line.
+
+    The lines of a `background` fact, such as the links that corosync set up weeks ago, are no part of the incident.
+    """
 
     at: Instant | None
     evidence: tuple[Evidence, ...]
     text: str = ""
+    background: bool = False
 
 
 def choose_incidents(case: Case) -> Iterator[tuple[str, Extent]]:
@@ -60,7 +67,9 @@ def steps_of(case: Case, incident: str) -> list[IncidentStep]:
     sentences = list(case.summary.narrative) if is_leading else []
     for summary in case.summary.incidents:
         sentences += summary.narrative if summary.incident == incident else ()
-    return steps + [IncidentStep(None, sentence.evidence) for sentence in sentences]
+    return steps + [
+        IncidentStep(None, sentence.evidence, background=sentence.role in _BACKGROUND) for sentence in sentences
+    ]
 
 
 def periods_around(times: Sequence[int], extent: Extent, window: tuple[Instant | None, Instant | None]) -> list[Period]:
