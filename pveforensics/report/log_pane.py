@@ -120,10 +120,12 @@ def _place_of(line: schema.Evidence | schema.ExcerptLine) -> _Place:
 
 
 def _key_places(report: ReportContent, incident: str) -> set[_Place]:
-    """Return the lines that the narrative and the timeline of an incident link to."""
+    """Return the lines that the narrative and the timeline of an incident link to, and those that prove its findings."""
     summary = report.summaries.get(incident)
     statements = [*(summary.narrative if summary else ()), *report.stories[incident]]
-    keys = (key for statement in statements for key in statement.evidence[:1])
+    keys = [key for statement in statements for key in statement.evidence[:1]]
+    findings = report.look_up([key for role in (summary.roles if summary else ()) for key in role.findings[:1]])
+    keys += [key for finding in findings for key in report.proof_of(finding)]
     return {_place_of(report.doc.evidence[key]) for key in keys if key in report.doc.evidence}
 
 

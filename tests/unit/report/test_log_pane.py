@@ -64,7 +64,7 @@ def test_an_excerpt_without_lines_gives_no_pane():
     assert '<div class="pane' not in page_of(case)
 
 
-def test_paper_gets_a_limited_number_of_lines_with_those_of_the_timeline():
+def test_paper_gets_a_limited_number_of_lines_with_the_key_evidence():
     printed = [row for row in rows_of(page_of(log_cases.fenced_with_logs())) if re.match(r'<tr[^>]*[" ]p"', row)]
     assert len(printed) == MOST_PRINTED
     assert "fencing: acknowledged" in printed[-1]
