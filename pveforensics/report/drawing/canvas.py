@@ -10,7 +10,7 @@ from pveforensics.report.drawing.time_breaks import Span, TimeAxis
 from pveforensics.timebase import DAY, MINUTE, SECOND
 
 WIDE, NARROW = 1120.0, 358.0
-_BREAK_SHARE = 0.14
+_BREAK_SHARE = 0.18
 """The share of the axis that each break takes, however long it is."""
 _STEPS_S = (
     *(1, 2, 5, 10, 15, 30),
@@ -129,15 +129,15 @@ class Canvas:
         self.text(0, bottom + 14, fit_text(self.clock.label, self.margin - 6), "s", utc="UTC")
         self.height = bottom + 18
         for wait in self._axis.breaks:
-            self._mark_break(wait, top, bottom)
+            self._mark_break(wait, top - 3, self.height)
 
     def _mark_break(self, wait: Span, top: float, bottom: float) -> None:
         """Shade a part that is not to scale, between two zigzag edges. It is painted below all other shapes."""
-        left, right = map(self.x, wait)
+        start_x, end_x = map(self.x, wait)
         teeth = max(1, round((bottom - top) / 10))
         rise = (bottom - top) / teeth / 2
         down, up = (f" l4 {dy:.2f} l-4 {dy:.2f}" * teeth for dy in (rise, -rise))
-        outline = f"M{left:.1f} {top:.0f}{down} H{right - 4:.1f}{up} Z"
+        outline = f"M{start_x:.1f} {top:.0f}{down} H{end_x - 4:.1f}{up} Z"
         self.shapes.insert(0, Shape("path", "break", {"d": outline}))
 
     def _step(self) -> int:

@@ -20,7 +20,7 @@ class EventLabel(NamedTuple):
     us: int
     time: str
     utc: str
-    words: str
+    text: str
 
     @property
     def time_width(self) -> float:
@@ -40,17 +40,17 @@ def _draw_side_by_side(canvas: Canvas, labels: Sequence[EventLabel], lanes_heigh
     positions = [canvas.x(label.us) for label in labels]
     widest = canvas.width / len(labels) - _GAP
     spaces = [following - x - _GAP for x, following in pairwise([*positions, canvas.width])]
-    blocks = [_wrap_into(label.words, space, widest) for label, space in zip(labels, spaces, strict=True)]
+    blocks = [_wrap_into(label.text, space, widest) for label, space in zip(labels, spaces, strict=True)]
     widths = [max(label.time_width, *map(text_width, lines)) for label, lines in zip(labels, blocks, strict=True)]
-    lefts = _spread(positions, widths, canvas.width)
+    label_xs = _spread(positions, widths, canvas.width)
     text_bottom = _LINE_HEIGHT * (1 + max(map(len, blocks))) + 2
-    is_moved = lefts != positions
+    is_moved = label_xs != positions
     top = text_bottom + (18 if is_moved else 4)
-    for label, lines, left, x in zip(labels, blocks, lefts, positions, strict=True):
-        canvas.add("path", "lead", d=f"M{left:.1f} 0 V{text_bottom:.0f} L{x:.1f} {top:.0f} v{lanes_height:.0f}")
-        canvas.text(left + 5, 11, label.time, "b", utc=label.utc)
+    for label, lines, label_x, x in zip(labels, blocks, label_xs, positions, strict=True):
+        canvas.add("path", "lead", d=f"M{label_x:.1f} 0 V{text_bottom:.0f} L{x:.1f} {top:.0f} v{lanes_height:.0f}")
+        canvas.text(label_x + 5, 11, label.time, "b", utc=label.utc)
         for number, line in enumerate(lines, 1):
-            canvas.text(left + 5, 11 + number * _LINE_HEIGHT, line, "i")
+            canvas.text(label_x + 5, 11 + number * _LINE_HEIGHT, line, "i")
     return top
 
 
@@ -59,31 +59,31 @@ def _spread(positions: Sequence[float], widths: Sequence[float], page_width: flo
 
     A label moves right to clear the previous one, but no further than leaves space for all labels after it.
     """
-    lefts: list[float] = []
+    label_xs: list[float] = []
     first_free = 0.0
     for number, x in enumerate(positions):
         needed = sum(width + _GAP for width in widths[number:])
-        lefts.append(min(max(x, first_free), page_width - needed))
-        first_free = lefts[-1] + widths[number] + _GAP
-    return lefts
+        label_xs.append(min(max(x, first_free), page_width - needed))
+        first_free = label_xs[-1] + widths[number] + _GAP
+    return label_xs
 
 
 def _draw_stacked(canvas: Canvas, labels: Sequence[EventLabel], lanes_height: float) -> float:
     """Draw the labels as a list for a phone. Each is indented further, so that the lines pass to the left of the text."""
-    words_left = _INDENT * len(labels) + max(label.time_width for label in labels) + 4
-    blocks = [_wrap(label.words, canvas.width - words_left) for label in labels]
+    text_x = _INDENT * len(labels) + max(label.time_width for label in labels) + 4
+    blocks = [_wrap(label.text, canvas.width - text_x) for label in labels]
     text_bottom = sum(_LINE_HEIGHT * len(lines) + 3 for lines in blocks)
     top = text_bottom + _ELBOW_STEP * len(labels) + 6
     y = 0.0
     for number, (label, lines) in enumerate(zip(labels, blocks, strict=True)):
-        left = 1 + _INDENT * number
+        label_x = 1 + _INDENT * number
         # A later event lies further to the right, so its line turns first and crosses no other.
         elbow = text_bottom + _ELBOW_STEP * (len(labels) - number)
-        route = f"M{left:.0f} {y + 1:.0f} V{elbow:.0f} H{canvas.x(label.us):.1f} V{top + lanes_height:.0f}"
+        route = f"M{label_x:.0f} {y + 1:.0f} V{elbow:.0f} H{canvas.x(label.us):.1f} V{top + lanes_height:.0f}"
         canvas.add("path", "lead", d=route)
-        canvas.text(left + 4, y + 11, label.time, "b", utc=label.utc)
+        canvas.text(label_x + 4, y + 11, label.time, "b", utc=label.utc)
         for line in lines:
-            canvas.text(words_left, y + 11, line, "i")
+            canvas.text(text_x, y + 11, line, "i")
             y += _LINE_HEIGHT
         y += 3
     return top

@@ -65,8 +65,8 @@ def _event_label(us: int, row: schema.StoryRow, clock: ReportClock) -> EventLabe
     """Return the label of a row. A time that is not exact is qualified, as in `By 02:16:05`."""
     is_estimate = row.bound == "exact" and row.basis == "inferred"
     qualifier = _BOUND_WORDS.get("about" if is_estimate else row.bound, "")
-    words = plain_prose(row.label or row.text.removesuffix("."), clock, us)
-    return EventLabel(us, qualifier + clock.stamp(us), qualifier + clock.utc.stamp(us), words)
+    text = plain_prose(row.label or row.text.removesuffix("."), clock, us)
+    return EventLabel(us, qualifier + clock.stamp(us), qualifier + clock.utc.stamp(us), text)
 
 
 def _draw(canvas: Canvas, lanes: Sequence[Lane], labels: Sequence[EventLabel]) -> set[str]:
@@ -93,7 +93,7 @@ def _draw_bar(canvas: Canvas, bar: Bar, y: float) -> str:
     width = max(2.0, end - start)
     canvas.add("rect", bar.state, x=start, y=y - _BAR_HEIGHT / 2, width=width, height=_BAR_HEIGHT)
     choices = (bar.label, *bar.shorter_labels)
-    words = next((choice for choice in choices if choice and text_width(choice) <= width - 8), "")
-    if words:
-        canvas.text(start + 5, y + 4, words, "ondown" if bar.state == "down" else "i")
-    return words
+    text = next((choice for choice in choices if choice and text_width(choice) <= width - 8), "")
+    if text:
+        canvas.text(start + 5, y + 4, text, "ondown" if bar.state == "down" else "i")
+    return text

@@ -176,7 +176,18 @@ def _flatten(bars: Iterable[Bar], window: tuple[int, int]) -> list[Bar]:
         before = [each._replace(end=min(each.end, start)) for each in visible if each.start < start]
         after = [each._replace(start=max(each.start, end)) for each in visible if each.end > end]
         visible = [*before, bar._replace(start=start, end=end), *after]
-    return visible
+    return _join_neighbors(visible)
+
+
+def _join_neighbors(bars: Iterable[Bar]) -> list[Bar]:
+    """Return the bars with those that continue each other as one, which has more space for its label."""
+    joined: list[Bar] = []
+    for bar in bars:
+        if joined and joined[-1] == bar._replace(start=joined[-1].start, end=bar.start):
+            joined[-1] = joined[-1]._replace(end=bar.end)
+        else:
+            joined.append(bar)
+    return joined
 
 
 def _guest_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lane]:
@@ -262,5 +273,5 @@ def _shared_lane(group: Sequence[Lane], noun: str) -> Lane:
 def _shared_bar(bars: Sequence[Bar]) -> Bar:
     first = bars[0]
     label = first.label if all(bar.label == first.label for bar in bars) else ""
-    shorter = tuple(words for words in first.shorter_labels if all(words in bar.shorter_labels for bar in bars))
+    shorter = tuple(text for text in first.shorter_labels if all(text in bar.shorter_labels for bar in bars))
     return first._replace(label=label, shorter_labels=shorter)
