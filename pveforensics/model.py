@@ -1212,7 +1212,29 @@ class IncidentSummary(Struct, frozen=True):
     impact: str = ""
     impact_level: ImpactLevel = ImpactLevel.UNKNOWN
     impact_reason: str = ""
+    chart_label: str = ""
     narrative: tuple[NarrativeSentence, ...] = ()
+
+
+class OverviewRow(Struct, frozen=True):
+    """An outage or ongoing failure with its repeats. `incidents` holds their ids, the newest first."""
+
+    incidents: tuple[str, ...]
+    title: str
+    impact_level: ImpactLevel = ImpactLevel.UNKNOWN
+    status: Status = Status.UNKNOWN
+    duration: str = ""
+    effect: str = ""
+    cause: str = ""
+    pattern: str = ""
+
+
+class Overview(Struct, frozen=True):
+    """The outages of a bundle that has several. `newest` and `warnings` hold the ids of incidents."""
+
+    rows: tuple[OverviewRow, ...] = ()
+    newest: str = ""
+    warnings: tuple[str, ...] = ()
 
 
 class WallClock(Struct, frozen=True):
@@ -1244,6 +1266,7 @@ class Summary(Struct, frozen=True):
     narrative: tuple[NarrativeSentence, ...] = ()
     facts: tuple[KeyFact, ...] = ()
     incidents: tuple[IncidentSummary, ...] = ()
+    overview: Overview = Overview()
 
 
 class Downtime(Struct, frozen=True):

@@ -13,6 +13,8 @@ MONTHS = (
 )
 """The names of the months. Those of the standard library follow the locale, and reports are in English."""
 
+WEEKDAYS = ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday")
+
 # Code and quotations come first, so that a guest id inside them is matched as a part of them and stays as it is.
 _GUEST_ID = re.compile(r"`[^`]*`|“[^”]*”|(?<![\w/'\"-])(vm|ct)[: ](\d+)\b")
 

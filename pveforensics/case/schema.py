@@ -514,7 +514,25 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     impact: str = ""
     impact_level: str = "unknown"
     impact_reason: str = ""
+    chart_label: str = ""
     narrative: list[NarrativeSentence] = []
+
+
+class OverviewRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    incidents: list[str] = []
+    title: str = ""
+    impact_level: str = "unknown"
+    status: str = "unknown"
+    duration: str = ""
+    effect: str = ""
+    cause: str = ""
+    pattern: str = ""
+
+
+class Overview(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    rows: list[OverviewRow] = []
+    newest: str = ""
+    warnings: list[str] = []
 
 
 class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -536,6 +554,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     narrative: list[NarrativeSentence] = []
     facts: list[KeyFact] = []
     incidents: list[IncidentSummary] = []
+    overview: Overview = Overview()
 
 
 class Downtime(msgspec.Struct, frozen=True, kw_only=True, gc=False):

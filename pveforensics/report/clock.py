@@ -9,9 +9,7 @@ from pveforensics.case import schema
 from pveforensics.model import WallClock
 from pveforensics.report.phrases import known_times, stamp_words, time_us
 from pveforensics.timebase import DAY, Instant
-from pveforensics.wording import MONTHS, date_words, local_time, time_words
-
-_WEEKDAYS = ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday")
+from pveforensics.wording import MONTHS, WEEKDAYS, date_words, local_time, time_words
 
 
 class ReportClock:
@@ -95,7 +93,7 @@ class ReportClock:
             return "Date unknown"
         local = self.local(self.day)
         date = f"{local.day} {MONTHS[local.month - 1]} {local.year}"
-        return f"{date} (year assumed)" if self.wall.year_assumed else f"{_WEEKDAYS[local.weekday()]} {date}"
+        return f"{date} (year assumed)" if self.wall.year_assumed else f"{WEEKDAYS[local.weekday()]} {date}"
 
     @property
     def zone_line(self) -> str:

@@ -103,7 +103,9 @@ class ReportContent:
     @property
     def story_title(self) -> str:
         """Return the heading of the narrative and the key facts."""
-        return "What happened" if self.summary.narrative else "Summary"
+        start = time_us(self.lead.start) if self.lead and self.summary.overview.rows else None
+        when = "" if start is None else f" on {self.clock.date(start)} at {self.clock.time(start)}"
+        return f"What happened{when}" if self.summary.narrative else "Summary"
 
     @property
     def status(self) -> str:

@@ -14,6 +14,7 @@ from pveforensics.report import details, labels
 from pveforensics.report.clock import ReportClock, timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.overview import MOST_DATES, when_words
 from pveforensics.report.page import Page
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import Piece, plain_prose, split_prose
@@ -40,7 +41,10 @@ def report_html(document: AnyDocument | ReportContent) -> str:
         markdown=markdown_summary(report),
         report=report,
         page=Page(report),
-        extra_style=("log_pane.css",),
+        extra_style=(
+            "log_pane.css",
+            "overview.css",
+        ),
         extra_script="log_pane.js",
     )
 
@@ -114,6 +118,7 @@ def template_environment() -> Environment:
     environment.filters.update(sentence=as_sentence, timestamp=timestamp, us=time_us, counted=count_words)
     environment.filters.update(unbroken=_keep_together)
     environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS, prose_on=prose_html)
+    environment.globals.update(when_words=when_words, most_dates=MOST_DATES)
     return environment
 
 

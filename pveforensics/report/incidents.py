@@ -11,6 +11,7 @@ from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent, paragraphs_of
 from pveforensics.report.impact_table import impact_cells
 from pveforensics.report.labels import STATUSES, label_of
+from pveforensics.report.overview import MOST_DATES
 from pveforensics.wording import sort_names
 
 MOST_IN_FULL = 60
@@ -84,12 +85,18 @@ class IncidentKind(NamedTuple):
 
 
 def other_incidents(report: ReportContent) -> list[IncidentKind]:
-    """Return the other incidents by kind, newest first. The kinds take turns in using the available space."""
+    """Return the other incidents by kind, newest first, with outages before warnings.
+
+    The incidents of the overview get the available space first. After them, the kinds take turns.
+    """
     others = [each for each in report.summary.incidents if each.incident != report.lead_id]
     others.sort(key=lambda each: each.start or each.end or "", reverse=True)
-    kinds = list(group_by_key((each.kind, each) for each in others).values())
+    others.sort(key=lambda incident: not incident.chart_label)
+    kinds = list(group_by_key(((each.kind, bool(each.chart_label)), each) for each in others).values())
     in_turns = (each for turn in zip_longest(*kinds) for each in turn if each is not None)
-    places = {each.incident: position for position, each in enumerate(in_turns)}
+    linked = [key for row in report.summary.overview.rows for key in row.incidents[:MOST_DATES]]
+    ordered = dict.fromkeys([*linked, *(incident.incident for incident in in_turns)])
+    places = {key: position for position, key in enumerate(ordered)}
     return [_group_of_equal_incidents(report, members, places) for members in kinds[:MOST_LISTED]]
 
 

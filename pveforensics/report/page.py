@@ -11,10 +11,12 @@ from pveforensics.report.drawing.incident import draw_incident
 from pveforensics.report.drawing.weeks import draw_weeks
 from pveforensics.report.incidents import IncidentPart, other_incidents
 from pveforensics.report.log_pane import LogPanes
+from pveforensics.report.overview import listed_outages, warnings_by_kind
 from pveforensics.report.quotes import Quotes
 
 _OPEN_CARDS = 4
 _OPEN_CARDS_AMONG_INCIDENTS = 2
+_OPEN_OUTAGES = 6
 _MOST_OTHER_CARDS = 100
 _MOST_CITED_PER_PART = 40
 _RANKS = {each.value: each.rank for each in Criticality}
@@ -30,6 +32,9 @@ class Page:
         self.quotes = Quotes(report.doc.evidence, self.panes)
         self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
         self.kinds = other_incidents(report)
+        self.outages, self.more_outages = listed_outages(report, _OPEN_OUTAGES)
+        self.warnings = warnings_by_kind(report)
+        self._incidents = {report.lead_id, *(other.summary.incident for kind in self.kinds for other in kind.incidents)}
         self.open_cards, self.folded_cards = self._split_cards()
         other_cards = self._other_cards()
         self.other_cards = other_cards[:_MOST_OTHER_CARDS]
@@ -84,6 +89,10 @@ class Page:
         cards = [*self.lead.cards, *(card for part in parts for card in part.cards), *self.other_cards]
         counted = {key: card.finding.id for card in cards for key in card.ids}
         return counted | {each.id: each.id for card in cards for each in (card.finding, *card.equals)}
+
+    def has_incident(self, incident: str) -> bool:
+        """Return whether a link can lead to an incident. Of very many incidents, some are only counted."""
+        return incident in self._incidents
 
     def target(self, finding: str) -> str:
         """Return the anchor that a link to a finding leads to; empty if the finding is not on the page."""

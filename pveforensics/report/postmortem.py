@@ -16,6 +16,7 @@ from pveforensics.report.details import accepted_findings
 from pveforensics.report.impact_table import impact_sentence
 from pveforensics.report.labels import STATUSES, TOPICS, label_of
 from pveforensics.report.markdown import MARKDOWN
+from pveforensics.report.overview import listed_outages, outage_sentences
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.postmortem_outline import Chapter, Outline
 from pveforensics.report.safe_text import as_one_line, show_whole_name
@@ -103,6 +104,9 @@ class _Postmortem:
     def _summary(self) -> Iterator[str]:
         report, outline = self.report, self.outline
         yield self._prose(report.summary.headline)
+        outages, _ = listed_outages(report, len(report.summary.overview.rows))
+        yield _bullets(self._prose(outage_sentences(self.clock, outage)) for outage in outages)
+        yield f"The rest of this summary is about incident {outline.lead.number}." if outages and outline.lead else ""
         for paragraph in report.paragraphs:
             text = self._prose(paragraph.text)
             yield _labeled(paragraph.label, text) if paragraph.label else text
@@ -112,7 +116,9 @@ class _Postmortem:
             yield "Some files could not be read completely, so events may be missing. They are listed under Evidence."
         yield from self._facts("confidence", "scope", "accepted")
         if outline.has_several:
-            main = f" The sentences above describe incident {outline.lead.number}." if outline.lead else ""
+            main = (
+                f" The sentences above describe incident {outline.lead.number}." if outline.lead and not outages else ""
+            )
             yield f"This post-mortem covers {count_words(len(outline.chapters), 'incident')}.{main}"
             header = ("Incident", f"Time ({self.clock.label})", "Description", "Impact", "Status")
             yield MARKDOWN.table(header, [self._overview_row(each) for each in outline.chapters])

@@ -6,6 +6,7 @@ from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.impact_table import impact_sentence
 from pveforensics.report.labels import TOPICS, label_of
+from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, shorten, wrap_lines
@@ -14,6 +15,7 @@ from pveforensics.wording import count_words
 
 WIDTH = 80
 _MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 5, 3
+_MOST_OUTAGES = 5
 _LONGEST_LINE = 220
 VERBATIM = " " * 5  # The indentation of commands and log lines. Commands are never wrapped, so that they can be copied.
 BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
@@ -34,6 +36,7 @@ def terminal_summary(
         status = f"{RED if report.summary.status == 'ongoing' else BOLD}{status}{PLAIN}"
     context = screen.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
     sections = {
+        "OUTAGES": [screen.wrap(line, "-  ") for line in overview_lines(report, _MOST_OUTAGES)],
         report.story_title.upper(): list(screen.story()),
         "WHAT TO DO": list(screen.actions()),
         "IMPACT": list(screen.impact()),

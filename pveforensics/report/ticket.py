@@ -9,6 +9,7 @@ from pveforensics.report.content import ReportContent, describe_occurrences, loc
 from pveforensics.report.impact_table import impact_sentence
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.markup import TextMarkup
+from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.what_to_do import Action, ActionGroup
@@ -19,21 +20,22 @@ _LONGEST_SENTENCE = 600
 
 
 class _Extent(NamedTuple):
-    """How many guests, timeline rows, log lines and unrecognized errors a ticket shows."""
+    """How many outages, guests, timeline rows, log lines and unrecognized errors a ticket shows."""
 
     guests: int
     has_timeline: bool
     lines: int
     errors: int
     has_next_failure: bool = True
+    outages: int = 4
 
 
 _EXTENTS = (
     _Extent(guests=8, has_timeline=True, lines=5, errors=3),
     _Extent(guests=3, has_timeline=True, lines=4, errors=1),
     _Extent(guests=1, has_timeline=True, lines=2, errors=1),
-    _Extent(guests=3, has_timeline=False, lines=3, errors=1),
-    _Extent(guests=0, has_timeline=False, lines=1, errors=0, has_next_failure=False),
+    _Extent(guests=3, has_timeline=False, lines=3, errors=1, outages=2),
+    _Extent(guests=0, has_timeline=False, lines=1, errors=0, has_next_failure=False, outages=0),
 )
 
 
@@ -76,6 +78,7 @@ class _Ticket:
             f"{status} {impact} {self._prose(report.impact_reason)}".rstrip(),
             self._status_line(),
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
+            self._overview(extent.outages),
             self._story(),
             self._actions(),
             self._next_failure() if extent.has_next_failure else "",
@@ -144,6 +147,9 @@ class _Ticket:
     def _next_failure(self) -> str:
         line = self.report.next_failure
         return f"{self.markup.bold('Next time:')} {self._prose(line)}" if line else ""
+
+    def _overview(self, most: int) -> str:
+        return self._section("Outages", self._list([self._prose(line) for line in overview_lines(self.report, most)]))
 
     def _story(self) -> str:
         report = self.report

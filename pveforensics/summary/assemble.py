@@ -9,7 +9,6 @@ from pveforensics.model import (
     Case,
     Criticality,
     Finding,
-    IncidentSummary,
     KeyFact,
     NarrativeRole,
     NarrativeSentence,
@@ -24,58 +23,39 @@ from pveforensics.summary.accepted_findings import (
     describe_ongoing_accepted,
     without_accepted,
 )
+from pveforensics.summary.assessment import IncidentAssessment
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.certainty import settle_causes
 from pveforensics.summary.failures import failure_time, is_risk
 from pveforensics.summary.fences import add_mechanisms
 from pveforensics.summary.gaps import describe_gaps
 from pveforensics.summary.headline import plain_text, write_headline
-from pveforensics.summary.impact import find_impact
 from pveforensics.summary.impact_level import rate_impact
-from pveforensics.summary.incident_summary import most_severe, summarize_impact, summarize_incident
+from pveforensics.summary.incident_summary import most_severe, summarize_impact
 from pveforensics.summary.incident_view import (
     IncidentView,
-    choose_leading_incident,
     count_repeats,
     is_planned_work,
-    prefer_later_outage,
-    prefer_ongoing,
     view_alone,
     view_incidents,
 )
-from pveforensics.summary.narrative import write_narrative
+from pveforensics.summary.leading_incident import choose_lead
+from pveforensics.summary.overview import add_overview, count_outages_in_headline
 from pveforensics.summary.recent_changes import describe_recent_changes
-from pveforensics.summary.root_cause import explain, find_risks, find_root
-from pveforensics.summary.status import overall_status, status_of_incident
+from pveforensics.summary.root_cause import find_risks
+from pveforensics.summary.status import overall_status
 from pveforensics.summary.status_line import write_status_line
 from pveforensics.summary.steps import arrange_steps
 from pveforensics.summary.story import write_story
 from pveforensics.summary.times import TimePhrases
-from pveforensics.summary.without_failure import Opening, admit_accepted_failures, open_without_failure
+from pveforensics.summary.without_failure import (
+    Opening,
+    admit_accepted_failures,
+    open_with_later_work,
+    open_without_failure,
+)
 from pveforensics.timebase import Instant
 from pveforensics.wording import name_guests
-
-
-class IncidentAssessment:
-    """Everything that is worked out about one incident."""
-
-    def __init__(self, index: CaseIndex, view: IncidentView, status: Status | None = None) -> None:
-        self.view = view
-        self.explanation = explain(index, view)
-        self.root = find_root(view)
-        self.impact = find_impact(index, view)
-        self.status = status or status_of_incident(index, view, self.impact)
-        self.rating = rate_impact(index, view.findings, self.impact, self.status)
-        self.story = write_story(index, view, self.root)
-        self.narrative = write_narrative(index, view, self.root, self.explanation, self.impact)
-
-    def summarize(self, index: CaseIndex) -> IncidentSummary:
-        """Return the incident as the first screen lists it."""
-        summary = summarize_incident(index, self.view, self.root, self.status, self.impact)
-        return replace(
-            summary, impact_level=self.rating.level, impact_reason=self.rating.reason, narrative=self.narrative
-        )
-
 
 ChooseOpening = Callable[[CaseIndex, TimePhrases, Mapping[IncidentView, IncidentAssessment]], Opening]
 
@@ -101,6 +81,7 @@ def write_summary(case: Case, choose_opening: ChooseOpening) -> Case:
     statement, detail = write_status_line(index, status, leading)
     detail = f"{detail} {describe_ongoing_accepted(case)}".strip()
     summary = _summarize(index, times, opening, status, lead, list(assessments.values()))
+    summary = add_overview(index, summary, list(assessments.values()))
     return replace(
         case,
         summary=replace(summary, facts=(*summary.facts, *describe_accepted(case))),
@@ -116,15 +97,15 @@ def _choose_opening(
 ) -> Opening:
     """Return the headline of the leading incident, or one without a failure if there was at most planned work."""
     views = [view for view in assessments if not is_planned_work(view, index.case.at_end.ongoing)]
-    view = choose_leading_incident(views)
+    view = choose_lead(index, views, assessments)
     if view is None:
         return open_without_failure(index, times, has_side_effects=bool(assessments))
-    if assessments[view].status is Status.RECOVERED:
-        view = prefer_ongoing(index, view, views)
-    else:
-        view = prefer_later_outage(index, view, views)
+    failures = [assessments[failure] for failure in views]
+    if planned := open_with_later_work(index, times, failures):
+        return planned
     lead = assessments[view]
-    headline = write_headline(index, view, times, lead.explanation, lead.impact, count_repeats(views, view))
+    headline = count_outages_in_headline(index, times, lead, failures)
+    headline = headline or write_headline(index, view, times, lead.explanation, lead.impact, count_repeats(views, view))
     return Opening(headline, lead.status, view)
 
 

@@ -1,7 +1,4 @@
-"""Which incident leads the report, and which of its findings the headline describes.
-
-An ongoing incident ranks above a recovered one, and one that affected guests ranks above one that did not.
-"""
+"""An incident with its main failure, and how much each incident and finding deserves the headline."""
 
 from collections.abc import Collection, Iterable, Sequence
 
@@ -10,7 +7,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.model import NODE_ENDING_CLASSES, Criticality, Finding, Incident
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.failures import is_problem
-from pveforensics.timebase import DAY, MINUTE
+from pveforensics.timebase import MINUTE
 
 _SIDE_EFFECTS = frozenset(
     {"task_failure", "replication_failure", "service_failure", "storage_failure", "network_failure", "ha_failure"}
@@ -18,7 +15,6 @@ _SIDE_EFFECTS = frozenset(
 """The classes of what fails while a node is down and resumes automatically when it is back."""
 
 _SETTLED_US = 10 * MINUTE
-_RECENT_US = 7 * DAY
 
 _CLASS_WEIGHTS = {
     "fencing": 96,
@@ -194,31 +190,6 @@ def choose_leading_incident(views: Sequence[IncidentView]) -> IncidentView | Non
     # ended and the worst one has not, does not take the lead.
     repeats = [view for view in views if view.kind == worst.kind and view.weight >= worst.weight - _AFFECTS_GUESTS]
     return max(repeats, key=time_us)
-
-
-def prefer_ongoing(index: CaseIndex, recovered: IncidentView, views: Sequence[IncidentView]) -> IncidentView:
-    """Return the worst ongoing incident instead of a recovered one. A minor failure yields to a recent outage."""
-    is_severe = any(problem.criticality.rank >= Criticality.HIGH.rank for problem in recovered.problems)
-    is_recent = index.end is None or recovered.end is None or index.end.us - recovered.end.us < _RECENT_US
-    least = Criticality.MEDIUM if is_severe and is_recent else Criticality.LOW
-    failures = (index.findings[name] for name in index.case.at_end.ongoing if name in index.findings)
-    urgent = {failure.id for failure in failures if failure.criticality.rank >= least.rank}
-    ongoing = [view for view in views if any(problem.id in urgent for problem in view.problems)]
-    return choose_leading_incident(ongoing) or recovered
-
-
-def prefer_later_outage(index: CaseIndex, earlier: IncidentView, views: Sequence[IncidentView]) -> IncidentView:
-    """Return a later, catastrophic incident that is ongoing instead of one in which no failure is known to last."""
-    ongoing = set(index.case.at_end.ongoing)
-    if earlier.end is None or any(problem.id in ongoing for problem in earlier.problems):
-        return earlier
-    ended_us = earlier.end.us
-
-    def is_later_outage(view: IncidentView) -> bool:
-        lasting = (problem.criticality for problem in view.problems if problem.id in ongoing)
-        return view.start is not None and view.start.us > ended_us and Criticality.CATASTROPHIC in lasting
-
-    return choose_leading_incident(list(filter(is_later_outage, views))) or earlier
 
 
 def count_repeats(views: Iterable[IncidentView], lead: IncidentView) -> int:

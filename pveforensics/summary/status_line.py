@@ -10,7 +10,6 @@ from pveforensics.model import (
     NODE_ENDING_CLASSES,
     AtEnd,
     Course,
-    Criticality,
     Finding,
     GuestAtEnd,
     GuestState,
@@ -21,7 +20,6 @@ from pveforensics.model import (
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.downtime import presumably_down_guests
-from pveforensics.summary.failures import is_failure
 from pveforensics.summary.incident_view import is_mirror, is_same_failure, weigh_finding
 from pveforensics.summary.last_messages import seconds_of_silence
 from pveforensics.timebase import duration_words
@@ -87,7 +85,7 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
 
     `has_known_effect` means that the status line already names something that is still wrong.
     """
-    if all(each.class_ == "task_failure" for each in leading):
+    if {finding.class_ for finding in leading} - {"planned_shutdown"} == {"task_failure"}:
         # Where the logs show a retry that failed too, only what followed that one is unknown.
         is_repeated = any(each.intermittent for each in leading)
         attempt = "an attempt after the last failure" if is_repeated else "a later attempt"
@@ -153,14 +151,13 @@ def _is_member(index: CaseIndex, node: NodeAtEnd) -> bool:
 
 
 def _without_unrelated_guests(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> AtEnd:
-    """Leave out the guests that only a lesser past failure outside the leading incident names, such as a backup."""
+    """Leave out the guests that only an incident that is neither leading nor ongoing affected, unless they are down."""
     if index.case.guest_story is not None:
         return at_end
-    serious = (finding for finding in index.case.findings if finding.criticality.rank >= Criticality.HIGH.rank)
-    current = (*leading, *filter(is_failure, serious), *(index.findings[key] for key in at_end.ongoing))
-    related = {guest for finding in current for guest in finding.guests}
-    hits = (hit for incident in index.case.incidents for hit in incident.guests)
-    related.update(hit.guest for hit in hits if hit.planned is not True)
+    current = {*(finding.id for finding in leading), *at_end.ongoing}
+    incidents = [incident for incident in index.case.incidents if not current.isdisjoint(incident.findings)]
+    related = {guest for key in current for guest in index.findings[key].guests}
+    related.update(hit.guest for incident in incidents for hit in incident.guests if hit.planned is not True)
     impaired = (GuestState.DOWN, GuestState.HUNG)
     guests = (guest for guest in at_end.guests if guest.guest in related or guest.state in impaired)
     return replace(at_end, guests=tuple(guests))

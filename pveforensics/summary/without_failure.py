@@ -6,11 +6,13 @@ from itertools import pairwise
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.findings.incidents.links import start_us
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Case, Criticality, Event, Finding, Phrase, Status, StoryRow
+from pveforensics.summary.assessment import IncidentAssessment
 from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.clauses import describe
+from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.headline import (
     MOST_WORDS,
     count_headline_words,
@@ -174,6 +176,32 @@ def _is_same_round(one: Finding, other: Finding) -> bool:
     if one.start is None or other.start is None:
         return one.start is other.start
     return abs(one.start.us - other.start.us) <= _MAINTENANCE_ROUND_US
+
+
+def open_with_later_work(
+    index: CaseIndex, times: TimePhrases, failures: Sequence[IncidentAssessment]
+) -> Opening | None:
+    """Return a headline about planned work that came after some failed tasks, if nothing else went wrong."""
+    planned = [finding for finding in index.case.findings if finding.class_ == "planned_shutdown" and finding.start]
+    last = max(planned, key=start_us, default=None)
+    if last is None or not all(_is_failed_task_before(failure, last) for failure in failures):
+        return None
+    group = [stop for stop in planned if is_same_failure(last, stop) and _is_same_round(stop, last)]
+    earlier = f"{len(failures)} tasks failed"
+    if len(failures) == 1:
+        earlier = in_mid_sentence(describe(failures[0].view.group, index.count_nodes()), index.nodes)
+    headline = (*state_failure(index, group, times), Phrase(f". Earlier, {earlier}."))
+    if count_headline_words(headline) > MOST_WORDS:
+        return None
+    return Opening(headline, Status.NO_FAILURE, findings=[*group, *(failure.view.head for failure in failures)])
+
+
+def _is_failed_task_before(failure: IncidentAssessment, stop: Finding) -> bool:
+    """Return whether an incident is only a failed task without downtime that ended before a planned shutdown."""
+    view = failure.view
+    is_task = all(task.class_ == "task_failure" and task.criticality is Criticality.LOW for task in view.problems)
+    is_over = failure.status is not Status.ONGOING and view.end is not None and view.end.us < start_us(stop)
+    return is_task and is_over and not failure.is_outage
 
 
 def _planned_work(index: CaseIndex, times: TimePhrases, *, has_side_effects: bool) -> Opening | None:

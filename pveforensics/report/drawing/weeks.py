@@ -1,48 +1,109 @@
-"""The overview of a report with many incidents: a lane for each node, and a mark for each incident."""
+"""The chart of the whole period: a lane for each node, a labeled mark for each outage and a circle for each warning."""
 
 from collections.abc import Mapping, Sequence
+from typing import NamedTuple
 
+from pveforensics.case import schema
 from pveforensics.grouping import group_by_key
+from pveforensics.model import ImpactLevel
 from pveforensics.report.content import ReportContent
-from pveforensics.report.drawing.canvas import NARROW, WIDE, Canvas
+from pveforensics.report.drawing.canvas import NARROW, WIDE, Canvas, text_width
 from pveforensics.report.phrases import time_us
 from pveforensics.wording import count_words, sort_names
 
 _LEAST_INCIDENTS = 5
 _MOST_LANES = 6
-_LANE_HEIGHT = 17.0
+_LANE_HEIGHT = 26.0
+_LEAST_MARK_WIDTH = 5.0
+_LABEL_GAP = 4.0
+_RANKS = {level.value: level.rank for level in ImpactLevel}
+
+
+class PeriodMark(NamedTuple):
+    """One incident in a lane. A warning has no label."""
+
+    incident: str
+    start: int
+    end: int
+    label: str
 
 
 def draw_weeks(report: ReportContent) -> tuple[Canvas, Canvas] | None:
-    """Return the overview for a wide page and for a phone, or None if there are only a few incidents."""
-    incidents = report.summary.incidents
-    starts = group_by_key((node, us) for each in incidents if (us := time_us(each.start)) for node in each.nodes)
-    if len(incidents) < _LEAST_INCIDENTS or not starts:
+    """Return the chart for a wide page and for a phone, or None if there is no overview and only a few incidents."""
+    worst_first = sorted(report.summary.incidents, key=lambda incident: -_RANKS.get(incident.impact_level, 0))
+    dated = [(incident, mark) for incident in worst_first if (mark := _mark_of(report, incident))]
+    marks = group_by_key((node, mark) for incident, mark in dated for node in incident.nodes or ["Cluster"])
+    if not marks or (len(worst_first) < _LEAST_INCIDENTS and not report.summary.overview.rows):
         return None
-    times = [*(report.clock.span or ()), *(us for each in starts.values() for us in each)]
-    lanes = _share_lanes(starts)
+    times = [*(report.clock.span or ()), *(us for _, mark in dated for us in (mark.start, mark.end))]
+    lanes = _share_lanes(marks, report.doc.nodes)
     wide, narrow = (Canvas(width, lanes, (min(times), max(times)), report.clock) for width in (WIDE, NARROW))
     for canvas in (wide, narrow):
         _draw(canvas, lanes)
     return wide, narrow
 
 
-def _share_lanes(starts: Mapping[str, list[int]]) -> dict[str, list[int]]:
-    """Return a lane for each of the nodes with the most incidents, and one for all the others."""
-    names = sorted(sort_names(starts), key=lambda name: -len(starts[name]))
+def _mark_of(report: ReportContent, incident: schema.IncidentSummary) -> PeriodMark | None:
+    """Return the mark of a dated incident. That of an ongoing one reaches the end of the logs."""
+    start = time_us(incident.start or incident.end)
+    if start is None:
+        return None
+    end = report.end_of_logs if incident.status == "ongoing" else time_us(incident.end)
+    return PeriodMark(incident.incident, start, max(start, end or start), incident.chart_label)
+
+
+def _share_lanes(marks: Mapping[str, list[PeriodMark]], nodes: Sequence[schema.Node]) -> dict[str, list[PeriodMark]]:
+    """Return a lane for each node. Of many nodes, those with the most outages get one, and the others share one."""
+    quiet_nodes = [node.name for node in nodes if node.coverage and node.name not in marks]
+    if len(marks) + len(quiet_nodes) <= _MOST_LANES:
+        return {name: marks.get(name, []) for name in sort_names([*marks, *quiet_nodes])}
+    names = sorted(sort_names(marks), key=lambda name: -sum(bool(mark.label) for mark in marks[name]))
     own = names if len(names) <= _MOST_LANES else names[: _MOST_LANES - 1]
-    lanes = {name: starts[name] for name in sort_names(own)}
+    lanes = {name: marks[name] for name in sort_names(own)}
     if others := names[len(own) :]:
-        lanes[count_words(len(others), "other")] = [us for name in others for us in starts[name]]
+        lanes[count_words(len(others), "other")] = [mark for name in others for mark in marks[name]]
     return lanes
 
 
-def _draw(canvas: Canvas, lanes: Mapping[str, Sequence[int]]) -> None:
-    """Draw the time axis and one row for each entry of `lanes`, with a mark at the start time of each incident."""
+def _draw(canvas: Canvas, lanes: Mapping[str, Sequence[PeriodMark]]) -> None:
+    """Draw the time axis and the lanes. An outage of several nodes is labeled once."""
     canvas.axis(0, _LANE_HEIGHT * len(lanes))
-    for position, (name, times) in enumerate(lanes.items()):
-        y = _LANE_HEIGHT * (position + 0.5)
+    labeled: set[str] = set()
+    for position, (name, marks) in enumerate(lanes.items()):
+        y = _LANE_HEIGHT * (position + 0.65)
         canvas.name_lane(name, y)
-        canvas.line("grid", canvas.margin, y, canvas.width, y)
-        for x in sorted({round(canvas.x(us)) for us in times}):
-            canvas.add("rect", "num", x=x - 2, y=y - 5, width=3, height=10)
+        canvas.line("up", canvas.margin, y, canvas.width, y)
+        for x in sorted({round(canvas.x(mark.start)) for mark in marks if not mark.label}):
+            canvas.add("circle", "warning", cx=x, cy=y, r=3.5)
+        outages = {mark: _extent(canvas, mark) for mark in marks if mark.label}
+        taken = list(dict.fromkeys(outages.values()))
+        for begin, end in taken:
+            canvas.add("rect", "down", x=begin, y=y - 7, width=end - begin, height=14)
+        for mark, extent in outages.items():
+            if mark.incident not in labeled and _add_label(canvas, mark.label, extent, y, taken):
+                labeled.add(mark.incident)
+
+
+def _extent(canvas: Canvas, mark: PeriodMark) -> tuple[float, float]:
+    """Return the left and right edge of an outage, which is visible however short it was."""
+    begin = min(round(canvas.x(mark.start)), canvas.width - _LEAST_MARK_WIDTH)
+    return begin, max(round(canvas.x(mark.end)), begin + _LEAST_MARK_WIDTH)
+
+
+def _add_label(
+    canvas: Canvas, label: str, extent: tuple[float, float], y: float, taken: list[tuple[float, float]]
+) -> bool:
+    """Write a label inside its mark or next to it, and return whether there was space. `taken` gains that space."""
+    begin, end = extent
+    width = text_width(label, bold=True)
+    is_alone = sum(first < end and begin < last for first, last in taken) == 1
+    if is_alone and width + 2 * _LABEL_GAP <= end - begin:
+        canvas.text(begin + _LABEL_GAP, y + 4, label, "b ondown")
+        return True
+    for x, anchor in ((end + _LABEL_GAP, ""), (begin - _LABEL_GAP - width, "end")):
+        is_inside = canvas.margin <= x and x + width <= canvas.width
+        if is_inside and all(last <= x or x + width <= first for first, last in taken):
+            canvas.text(x + width if anchor else x, y - 6, label, "b", anchor)
+            taken.append((x - _LABEL_GAP, x + width + _LABEL_GAP))
+            return True
+    return False

@@ -22,7 +22,8 @@ from pveforensics.model import (
     StoryRow,
 )
 from pveforensics.summary.accepted_findings import describe_accepted
-from pveforensics.summary.assemble import IncidentAssessment, write_summary
+from pveforensics.summary.assemble import write_summary
+from pveforensics.summary.assessment import IncidentAssessment
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, title_of
 from pveforensics.summary.downtime import row_of_hits

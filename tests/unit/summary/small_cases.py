@@ -139,3 +139,31 @@ def account(*findings, intervals=(), nodes=(), changes=(), **keys):
 def fact(case, topic):
     found = next(each for each in case.summary.facts if each.topic == topic)
     return f"{found.answer} {found.detail}".strip()
+
+
+DAY_S = 86400
+
+
+def weeks(*findings, intervals=(), days=21, **keys):
+    """The case of three nodes with weeks of logs. A node is back at the end of each of its resets."""
+    end = days * DAY_S
+    nodes = []
+    for name in NODES:
+        resets = [each for each in findings if each.class_ == "fencing" and each.nodes == (name,)]
+        starts = [None, *(each.end for each in resets)]
+        boots = [
+            Boot(name, start, each.start, "unclean", next_start=each.end, evidence=each.evidence[:1])
+            for start, each in zip(starts, resets, strict=False)
+        ]
+        nodes.append(node(name, end, (*boots, Boot(name, starts[-1], at(end)))))
+    return account(*findings, intervals=intervals, nodes=nodes, **keys)
+
+
+def several_outages():
+    """Nine hours without beta, then a reset of alpha every Sunday, and two link flaps."""
+    weekly = [reset(start=day * DAY_S + day * 20, end=day * DAY_S + day * 20 + 120) for day in (1, 8, 15)]
+    long_start, long_end = 4 * DAY_S, 4 * DAY_S + 9 * 3600
+    keys = {"rule": "flapping-link", "class_": "network_failure", "headline": Headline(says="lost a link")}
+    flaps = [finding("gamma", day * DAY_S, day * DAY_S + 1, **keys) for day in (6, 19)]
+    guest = downtime("vm:104", long_start, long_end + 60, node_before="beta")
+    return weeks(*weekly, reset("beta", long_start, long_end), *flaps, intervals=guest)

@@ -1,0 +1,87 @@
+"""The overview of several outages, as the page, the ticket, the terminal and the post-mortem list it."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.grouping import group_by_key
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.content import ReportContent
+from pveforensics.report.phrases import as_sentence, capitalize, time_us
+from pveforensics.wording import count_words
+
+MOST_DATES = 4
+
+
+class ListedOutage(NamedTuple):
+    """A row of the overview with its incidents, the newest first."""
+
+    row: schema.OverviewRow
+    incidents: Sequence[schema.IncidentSummary]
+    is_newest: bool
+
+    @property
+    def is_ongoing(self) -> bool:
+        """Whether the failure persists at the end of the logs."""
+        return self.row.status == "ongoing"
+
+
+def listed_outages(report: ReportContent, most: int) -> tuple[list[ListedOutage], list[ListedOutage]]:
+    """Return about `most` rows to show, and the rest. The worst outage that is over and the newest are always shown."""
+    overview = report.summary.overview
+    outages = [
+        ListedOutage(row, incidents, overview.newest in row.incidents)
+        for row in overview.rows
+        if (incidents := _look_up(report, row.incidents))
+    ]
+    worst_past = next((outage for outage in outages if not outage.is_ongoing), None)
+    shown: list[ListedOutage] = []
+    rest: list[ListedOutage] = []
+    for position, outage in enumerate(outages):
+        is_shown = position < most or outage.is_newest or outage is worst_past
+        (shown if is_shown else rest).append(outage)
+    return shown, rest
+
+
+def _look_up(report: ReportContent, ids: Sequence[str]) -> list[schema.IncidentSummary]:
+    return [report.summaries[key] for key in ids if key in report.summaries]
+
+
+def warnings_by_kind(report: ReportContent) -> list[list[schema.IncidentSummary]]:
+    """Return the warnings without downtime in groups of one kind, the largest first. Each begins with its newest."""
+    warnings = _look_up(report, report.summary.overview.warnings)
+    warnings.sort(key=lambda warning: warning.start or "", reverse=True)
+    return sorted(group_by_key((warning.kind, warning) for warning in warnings).values(), key=len, reverse=True)
+
+
+def when_words(clock: ReportClock, incident: schema.IncidentSummary) -> str:
+    """Return `8 Sep 22:31`. The date is always given, because an overview spans several days."""
+    start, end = time_us(incident.start), time_us(incident.end)
+    if start is not None:
+        return f"{clock.date(start)} {clock.time(start)}{clock.zone_if_different(start)}"
+    return "Time unknown" if end is None else f"Before {clock.date(end)} {clock.time(end)}"
+
+
+def outage_sentences(clock: ReportClock, outage: ListedOutage) -> str:
+    """Return a row of the overview as running text."""
+    row = outage.row
+    dates = ", ".join(when_words(clock, incident) for incident in outage.incidents[:MOST_DATES])
+    earlier = f" and {len(outage.incidents) - MOST_DATES} earlier" if outage.incidents[MOST_DATES:] else ""
+    parts = (
+        as_sentence(f"{capitalize(row.impact_level)} impact, {dates}{earlier}: {row.title}"),
+        row.pattern,
+        "It is ongoing." if outage.is_ongoing else row.duration and f"Duration: {row.duration}.",
+        row.effect or "The effect on guests is unknown.",
+        f"Cause: {row.cause}" if row.cause else "The cause is unknown.",
+    )
+    return " ".join(filter(None, parts))
+
+
+def overview_lines(report: ReportContent, most: int) -> list[str]:
+    """Return the items of the overview for a text: the outages, and a count of what only the page lists."""
+    shown, rest = listed_outages(report, most)
+    omitted = [count_words(sum(len(outage.incidents) for outage in rest), "more incident")] if rest else []
+    if warnings := report.summary.overview.warnings:
+        omitted.append(f"{count_words(len(warnings), 'warning')} without logged downtime")
+    pointer = [f"The full report lists {' and '.join(omitted)}."] if omitted else []
+    return [*(outage_sentences(report.clock, outage) for outage in shown), *pointer]

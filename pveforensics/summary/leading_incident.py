@@ -1,0 +1,81 @@
+"""Which incident leads the report: what is ongoing, or else the newest outage, which is why most bundles exist."""
+
+from collections.abc import Mapping, Sequence
+
+from pveforensics.model import Criticality, ImpactLevel, Status
+from pveforensics.summary.assessment import IncidentAssessment
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.failures import is_risk
+from pveforensics.summary.incident_view import IncidentView, choose_leading_incident
+from pveforensics.timebase import DAY, MINUTE
+
+_SAME_EPISODE_US = 5 * MINUTE
+"""A failure without a recovery that is logged this shortly before an outage may be a part of it."""
+
+_RECENT_US = 7 * DAY
+
+_Assessments = Mapping[IncidentView, IncidentAssessment]
+
+
+def choose_lead(index: CaseIndex, views: Sequence[IncidentView], assessments: _Assessments) -> IncidentView | None:
+    """Return the one of `views` that the headline describes."""
+    ongoing = [view for view in views if assessments[view].status is Status.ONGOING]
+    if critical := [view for view in ongoing if assessments[view].rating.level is ImpactLevel.CRITICAL]:
+        return choose_leading_incident(critical)
+    current = _without_superseded(views, assessments)
+    worst = choose_leading_incident(current)
+    if worst is None or worst in ongoing:
+        return worst
+    urgent = [view for view in ongoing if _takes_precedence(index, assessments[view], assessments[worst])]
+    return choose_leading_incident(urgent or _risks_that_matter_more(index, assessments[worst], views)) or worst
+
+
+def _without_superseded(views: Sequence[IncidentView], assessments: _Assessments) -> list[IncidentView]:
+    """Leave out the incidents that were over when the newest outage began."""
+    outages = (view for view in views if assessments[view].is_outage)
+    newest = max(filter(None, (view.start for view in outages)), default=None)
+    if newest is None:
+        return list(views)
+
+    def is_superseded(view: IncidentView) -> bool:
+        status = assessments[view].status
+        if view.end is None or status is Status.ONGOING:
+            return False
+        return view.end.us < newest.us - (0 if status is Status.RECOVERED else _SAME_EPISODE_US)
+
+    return [view for view in views if not is_superseded(view)]
+
+
+def _takes_precedence(index: CaseIndex, ongoing: IncidentAssessment, past: IncidentAssessment) -> bool:
+    """Return whether an ongoing incident leads instead of a heavier one in which nothing is known to last.
+
+    A failure of low severity yields to a recent, severe incident. An incident that may not be over yields only to a
+    later one with a major impact or catastrophic severity.
+    """
+    lasting = (finding for finding in ongoing.view.findings if finding.id in index.case.at_end.ongoing)
+    rank = max(finding.criticality.rank for finding in lasting)
+    if past.status is Status.RECOVERED or _is_older_than(index, past.view, DAY):
+        is_severe = any(problem.criticality.rank >= Criticality.HIGH.rank for problem in past.view.problems)
+        is_recent = not _is_older_than(index, past.view, _RECENT_US)
+        return rank >= (Criticality.MEDIUM if is_severe and is_recent else Criticality.LOW).rank
+    start, end = ongoing.view.start, past.view.end
+    is_later = start is not None and end is not None and start.us > end.us
+    return is_later and (rank == Criticality.CATASTROPHIC.rank or ongoing.rating.level is ImpactLevel.MAJOR)
+
+
+def _is_older_than(index: CaseIndex, view: IncidentView, age_us: int) -> bool:
+    return index.end is not None and view.end is not None and index.end.us - view.end.us >= age_us
+
+
+def _risks_that_matter_more(
+    index: CaseIndex, past: IncidentAssessment, views: Sequence[IncidentView]
+) -> list[IncidentView]:
+    """Return the serious risks, if the incident is a minor one that recovered long ago or before the system logs."""
+    end = past.view.end
+    system_logs = (source for source in index.case.sources if source.kind in ("syslog", "journal"))
+    first_line = min(filter(None, (source.first for source in system_logs)), default=None)
+    is_before_logs = first_line is not None and end is not None and end.us < first_line.us
+    is_old = is_before_logs or _is_older_than(index, past.view, _RECENT_US)
+    if not is_old or past.status is not Status.RECOVERED or past.rating.level.rank > ImpactLevel.MINOR.rank:
+        return []
+    return [view for view in views if is_risk(view.head) and view.head.criticality.rank >= Criticality.HIGH.rank]

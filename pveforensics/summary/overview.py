@@ -1,0 +1,193 @@
+"""The overview of a bundle with several outages: what is ongoing, then the outages by impact, with their repeats."""
+
+from collections import Counter
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.grouping import group_by_key
+from pveforensics.model import CONFIRMED, ImpactLevel, Overview, OverviewRow, Phrase, Status, Summary
+from pveforensics.summary.assessment import IncidentAssessment
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.certainty import claimed_causes, doubt_about
+from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
+from pveforensics.summary.failures import confidence_word
+from pveforensics.summary.headline import MOST_WORDS, count_headline_words, write_headline
+from pveforensics.summary.impact import describe_impact
+from pveforensics.summary.incident_view import is_planned_work
+from pveforensics.summary.outages import outage_length
+from pveforensics.summary.patterns import describe_pattern
+from pveforensics.summary.root_cause import cause_name, certainty_of_root, limit_of_link
+from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.timebase import DAY, HOUR
+from pveforensics.wording import count_words, date_words, time_words
+
+
+def add_overview(index: CaseIndex, summary: Summary, assessments: Sequence[IncidentAssessment]) -> Summary:
+    """Return the summary with its overview, and with the impact of an incident that is worse than the leading one."""
+    if index.case.guest_story is not None:
+        return summary
+    failures = [incident for incident in assessments if not is_planned_work(incident.view, index.case.at_end.ongoing)]
+    summary = replace(summary, overview=_write_overview(index, failures))
+    ongoing = [incident for incident in failures if incident.status is Status.ONGOING]
+    candidates = ongoing or (_dated_outages(failures) if summary.overview.rows else [])
+    worst = max(candidates, key=_harm, default=None)
+    if worst is None or worst.rating.level.rank <= max(summary.impact_level.rank, ImpactLevel.MINOR.rank):
+        return summary
+    return replace(summary, impact_level=worst.rating.level, impact_reason=_introduce(index, worst))
+
+
+def _introduce(index: CaseIndex, worst: IncidentAssessment) -> str:
+    """Return the reason for the impact level of an incident that the headline is not about."""
+    if worst.status is Status.ONGOING or worst.at is None:
+        title = as_sentence(describe(worst.view.group, index.count_nodes()))
+        return f"{title} {worst.rating.reason}"
+    when = f"{date_words(worst.at, index.clock)} at about {time_words(worst.at, index.clock)}"
+    return f"The worst outage was on {when}. {worst.rating.reason}"
+
+
+def _write_overview(index: CaseIndex, assessments: Sequence[IncidentAssessment]) -> Overview:
+    """Return the overview of these incidents, which is empty unless there were outages at different times."""
+    outages = _dated_outages(assessments)
+    if _count_periods(outages) < 2:
+        return Overview()
+    failures = [incident for incident in assessments if incident.status is not Status.NO_FAILURE]
+    listed = [incident for incident in failures if incident.is_outage or incident.status is Status.ONGOING]
+    newest_first = sorted(listed, key=_start_us, reverse=True)
+    repeats = group_by_key((_kind(incident), incident) for incident in newest_first)
+    groups = sorted(repeats.values(), key=_urgency, reverse=True)
+    return Overview(
+        rows=tuple(_row(index, group) for group in groups),
+        newest=outages[-1].view.incident.id,
+        warnings=tuple(incident.view.incident.id for incident in failures if incident not in listed),
+    )
+
+
+def _dated_outages(assessments: Sequence[IncidentAssessment]) -> list[IncidentAssessment]:
+    """Return the outages that have a time, the oldest first."""
+    return sorted((incident for incident in assessments if incident.is_outage and incident.at), key=_start_us)
+
+
+def _start_us(incident: IncidentAssessment) -> int:
+    return incident.at.us if incident.at else 0
+
+
+def _count_periods(outages: Sequence[IncidentAssessment]) -> int:
+    """Return the number of separate periods. Incidents that overlap may be two views of one outage."""
+    count, covered_until = 0, -1
+    for outage in outages:
+        count += _start_us(outage) > covered_until
+        covered_until = max(covered_until, _start_us(outage), outage.view.end.us if outage.view.end else 0)
+    return count
+
+
+def _kind(incident: IncidentAssessment) -> tuple[object, ...]:
+    """Return a key that repeats share. One that is ongoing is never hidden among those that are over."""
+    head = incident.view.head
+    return incident.view.kind, head.headline.subject, incident.status is Status.ONGOING
+
+
+def _harm(incident: IncidentAssessment) -> tuple[int, float, int]:
+    """Return a key that orders incidents by impact level, then by the total downtime of their guests."""
+    downtime_s = sum(row.duration_s or 0 for row in incident.impact)
+    return incident.rating.level.rank, downtime_s, incident.view.weight
+
+
+def _urgency(group: Sequence[IncidentAssessment]) -> tuple[bool, tuple[int, float, int]]:
+    return group[0].status is Status.ONGOING, max(map(_harm, group))
+
+
+def _row(index: CaseIndex, group: Sequence[IncidentAssessment]) -> OverviewRow:
+    """Return the row of an outage and its repeats, which are given newest first."""
+    newest, worst = group[0], max(group, key=_harm)
+    title = doubt_about(newest.view.head) + describe(newest.view.group, index.count_nodes())
+    effect = _describe_effect(index, worst)
+    is_repeated = len(group) > 1
+    return OverviewRow(
+        incidents=tuple(incident.view.incident.id for incident in group),
+        title=as_sentence(title).removesuffix(".") + (f" ({len(group)} times)" if is_repeated else ""),
+        impact_level=worst.rating.level,
+        status=newest.status,
+        duration=_describe_duration(index, group),
+        effect=f"At worst: {effect}" if is_repeated and effect else effect,
+        cause=_common_cause(index, group),
+        pattern=describe_pattern(index, [incident.at for incident in group if incident.at], newest.view.head),
+    )
+
+
+def _describe_duration(index: CaseIndex, group: Sequence[IncidentAssessment]) -> str:
+    """Return how long the outage lasted, or the longest of the repeats whose length is known."""
+    if group[0].status is Status.ONGOING:
+        return ""
+    lengths = [length for incident in group if (length := outage_length(index, incident.view, incident.impact))]
+    if not lengths:
+        return ""
+    longest = max(lengths).text
+    if len(group) == 1:
+        return longest
+    return f"{longest} (the longest)" if len(lengths) == len(group) else f"{longest} (the longest known)"
+
+
+def _describe_effect(index: CaseIndex, incident: IncidentAssessment) -> str:
+    """Return the effect on guests in at most two sentences, or nothing if it is unknown."""
+    if incident.impact and all(row.effect in ("hung", "unreachable") for row in incident.impact):
+        return incident.rating.reason
+    if sentences := describe_impact(index, incident.impact, 2):
+        return " ".join(sentences[:2])
+    return "" if incident.rating.level is ImpactLevel.UNKNOWN else incident.rating.reason
+
+
+def _common_cause(index: CaseIndex, group: Sequence[IncidentAssessment]) -> str:
+    """Return the most frequent known cause, and how often it applies unless it always does."""
+    causes = Counter(filter(None, (_brief_cause(index, incident) for incident in group)))
+    if not causes:
+        return ""
+    cause, count = causes.most_common(1)[0]
+    return cause if count == len(group) else f"In {count} of {len(group)} cases: {cause}"
+
+
+def _brief_cause(index: CaseIndex, incident: IncidentAssessment) -> str:
+    """Return the root cause in a few words, or nothing if it is unknown."""
+    head, root, explanation = incident.view.head, incident.root, incident.explanation
+    if root.id != head.id and not (explanation and (explanation.is_complete or head.headline.because)):
+        clause = root.headline.because or describe([root], index.count_nodes())
+        return _hedge(clause, certainty_of_root(head, root, explanation))
+    if explanation is not None:
+        return _hedge(explanation.clause, explanation.confidence or limit_of_link(head, explanation.finding or head))
+    if causes := claimed_causes(head):
+        names = " or ".join(cause_name(cause.cause) for cause in causes)
+        return _hedge(names[0].upper() + names[1:], causes[0].confidence)
+    return ""
+
+
+def _hedge(clause: str, confidence: float) -> str:
+    """Return a cause as a sentence, followed by its confidence unless it is confirmed."""
+    return as_sentence(clause if confidence >= CONFIRMED else f"{clause} ({confidence_word(confidence)})")
+
+
+def count_outages_in_headline(
+    index: CaseIndex, times: TimePhrases, lead: IncidentAssessment, assessments: Sequence[IncidentAssessment]
+) -> Sentence:
+    """Return a headline that counts the outages and names the newest, or nothing if the lead needs all the words."""
+    outages = _dated_outages(assessments)
+    is_countable = _count_periods(outages) == sum(incident.is_outage for incident in assessments) > 1
+    is_grave = lead.rating.level is ImpactLevel.CRITICAL or any(row.data_age_s for row in lead.impact)
+    if not is_countable or lead is not outages[-1] or index.case.at_end.ongoing or is_grave:
+        return ()
+    span_us = _start_us(lead) - _start_us(outages[0])
+    if span_us < DAY or doubt_about(lead.view.head):
+        return ()
+    count = Phrase(f"{len(outages)} outages in {_period_words(span_us)}.", strong=True)
+    for explanation, impact in ((lead.explanation, lead.impact), (lead.explanation, ()), (None, ())):
+        first, *rest = write_headline(index, lead.view, times, explanation, impact)
+        opening = Phrase(f" Most recently, {in_mid_sentence(first.text, index.nodes)}")
+        headline = (count, opening, *(Phrase(part.text, quiet=part.quiet) for part in rest))
+        if count_headline_words(headline) <= MOST_WORDS:
+            return headline
+    return ()
+
+
+def _period_words(span_us: int) -> str:
+    """Return a period that includes the span. An hour is disregarded, so that a weekly failure adds no day."""
+    days = -(-(span_us - HOUR) // DAY)
+    return count_words(days, "day") if days <= 14 else count_words(-(-days // 7), "week")

@@ -1,0 +1,105 @@
+"""A bundle with several outages opens with an overview, and the newest outage leads unless something is ongoing."""
+
+import pytest
+from small_cases import DAY_S, account, at, downtime, finding, line, reset, several_outages, weeks
+
+from pveforensics.case.document import make_document
+from pveforensics.model import Course, Criticality, Event, GuestEffect, Headline
+from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.terminal import terminal_summary
+
+FAILED_BACKUP = {
+    "rule": "backup",
+    "class_": "task_failure",
+    "criticality": Criticality.LOW,
+    "course": Course.EVENT,
+    "headline": Headline(subject="A backup", about="thing", says="failed"),
+}
+
+
+def resets(*starts):
+    return [reset(start=start, end=start + 120) for start in starts]
+
+
+def test_outages_are_listed_by_impact_and_repeats_share_a_row():
+    overview = several_outages().summary.overview
+    assert [(row.title, row.impact_level, row.duration) for row in overview.rows] == [
+        ("beta was reset by its watchdog", "major", "9 h 1 min"),
+        ("alpha was reset by its watchdog (3 times)", "unknown", "up to 2 min (the longest)"),
+    ]
+    assert overview.newest == overview.rows[1].incidents[0]
+    assert len(overview.warnings) == 2
+
+
+def test_the_headline_names_the_newest_outage_and_the_impact_is_that_of_the_worst():
+    summary = several_outages().summary
+    assert summary.headline.startswith("4 outages in 14 days. Most recently, alpha was reset by its watchdog on 29 Mar")
+    assert summary.impact_level == "major"
+    assert summary.impact_reason.startswith("The worst outage was on 18 Mar")
+
+
+@pytest.mark.parametrize("output", [terminal_summary, markdown_summary])
+def test_the_texts_list_the_outages(output):
+    text = " ".join(output(make_document(several_outages())).split())
+    assert "Major impact, 18 Mar 02:00: beta was reset by its watchdog." in text
+    assert "2 warnings without logged downtime" in text
+
+
+@pytest.mark.parametrize(
+    ("hours", "pattern"),
+    [
+        ((24, 192, 360), "Each began on a Sunday at about 02:00."),
+        ((24, 197, 370), "Each began on a Sunday."),
+        ((21.9, 70.1, 94), "Each began at about 00:00."),
+        ((24, 192), ""),
+        ((24, 25, 26), ""),
+        ((24, 53, 130), ""),
+    ],
+)
+def test_a_pattern_needs_three_days_and_holds_for_every_repeat(hours, pattern):
+    case = weeks(*resets(*(round(hour * 3600) for hour in hours)))
+    assert [row.pattern for row in case.summary.overview.rows] == [pattern]
+
+
+@pytest.mark.parametrize(("backups", "is_claimed"), [(3, True), (2, False)])
+def test_a_backup_is_a_pattern_only_if_one_precedes_each_repeat(backups, is_claimed):
+    starts = (100_000, 300_000, 700_000)
+    events = tuple(
+        Event(kind="backup.job_start", node="alpha", at=at(start - 300), evidence=(line("alpha", start - 300),))
+        for start in starts[:backups]
+    )
+    pattern = weeks(*resets(*starts), events=events).summary.overview.rows[0].pattern
+    assert ("start of a backup" in pattern) == is_claimed
+
+
+def test_one_outage_or_two_views_of_one_have_no_overview():
+    assert not weeks(reset(), finding(start=DAY_S, end=DAY_S, **FAILED_BACKUP)).summary.overview.rows
+    assert not weeks(reset(), finding("beta", 610, 700)).summary.overview.rows
+
+
+def test_what_is_ongoing_comes_first_and_keeps_the_headline():
+    keys = {"class_": "network_failure", "guests": ("vm:100",), "impact": GuestEffect("unreachable")}
+    cut = finding("beta", 5 * DAY_S, None, criticality=Criticality.LOW, **keys)
+    summary = weeks(*resets(DAY_S, 20 * DAY_S), cut).summary
+    assert [row.status for row in summary.overview.rows] == ["ongoing", "recovered"]
+    assert summary.findings[0] == cut.id
+    assert summary.impact_level == "critical"
+
+
+def test_the_newest_outage_leads_over_a_heavier_one_whose_guests_leave_the_status_line():
+    newest = finding("beta", 9 * DAY_S, 9 * DAY_S + 300)
+    case = weeks(reset(), newest, intervals=downtime("vm:100", 600, 700))
+    assert case.summary.findings == (newest.id,)
+    assert "100" not in case.at_end.statement + case.at_end.detail
+
+
+def test_a_later_warning_does_not_take_the_lead_from_an_outage():
+    assert weeks(reset(), finding("beta", DAY_S, DAY_S + 5)).summary.headline.startswith("alpha was reset")
+
+
+def test_planned_work_leads_over_an_earlier_failed_task_without_hiding_it():
+    keys = {"class_": "planned_shutdown", "criticality": Criticality.INFO, "course": Course.EVENT}
+    reboot = finding("beta", 3000, 3100, headline=Headline(says="was rebooted as planned"), **keys)
+    summary = account(finding(end=600, **FAILED_BACKUP), reboot).summary
+    assert summary.headline == "beta was rebooted as planned at 02:50. Earlier, a backup failed."
+    assert summary.status != "no_failure"
