@@ -159,7 +159,7 @@ def _add_excerpts(case: Case, sources: Sources, names: NodeNames, dated: DatedEv
         return case
     notes = list(case.notes)
     loss = "the log excerpts were left out"
-    excerpts = attempt(notes, (), make_excerpts, case, sources, names, dated, pack, loss=loss)
+    excerpts = attempt(notes, case.log_excerpts, make_excerpts, case, sources, names, dated, pack, loss=loss)
     return replace(case, log_excerpts=excerpts, notes=tuple(notes))
 
 

@@ -19,8 +19,10 @@ class LineClock:
         self._dated = dated
         self._wrong_clocks = find_wrong_boot_clocks(log)
 
-    def own_time(self, line: int, stamp: WrittenStamp | None, after: Instant | None = None) -> Instant | None:
-        """Return the time of a line on its node's clock. The time `after` which it came decides a repeated hour."""
+    def own_time(self, line: int, stamp: WrittenStamp | None) -> Instant | None:
+        """Return the time of a line on its node's clock. In a repeated hour, the resolved line above it decides."""
+        above = bisect_right(self._resolved, line, key=lambda mark: mark[0])
+        after = self._resolved[above - 1][1] if above else None
         wrong = next((clock for clock in self._wrong_clocks if clock.first <= line < clock.end), None)
         return self._dated.clocks[self._log.path].instant(line, wrong.corrected(stamp) if wrong else stamp, after)
 
@@ -36,6 +38,11 @@ class LineClock:
                 _, seq = events[above - 1]
                 return shift_instant(own, offset_at_line(offsets, seq)) or own
         return on_common_clock(own, node, self._dated.shifts) or own
+
+    @functools.cached_property
+    def _resolved(self) -> list[tuple[int, Instant]]:
+        """The lines whose time was decided with the help of their neighbors, in order."""
+        return sorted((line, at) for (line, _), at in self._dated.clocks[self._log.path].resolved.items())
 
     @functools.cached_property
     def _events_by_node(self) -> dict[str, list[tuple[int, int]]]:

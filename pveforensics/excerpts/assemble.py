@@ -7,10 +7,17 @@ from typing import NamedTuple
 
 from pveforensics.clocks import DatedEvents
 from pveforensics.excerpts.copies import merge_logs, wording_of
-from pveforensics.excerpts.log_lines import DatedLine, LogLines, Period, Place
+from pveforensics.excerpts.log_lines import DatedLine, ExcerptPeriod, LineLocation, LogLines
 from pveforensics.excerpts.notes import name_node_ids
 from pveforensics.excerpts.relevance import RatedLine, Relevance, choose_lines, shape_of, shorten
-from pveforensics.excerpts.steps import BACKGROUND, Extent, IncidentStep, choose_incidents, periods_around, steps_of
+from pveforensics.excerpts.steps import (
+    BACKGROUND,
+    ExcerptExtent,
+    IncidentStep,
+    choose_incidents,
+    periods_around,
+    steps_of,
+)
 from pveforensics.known_secrets import KnownSecrets
 from pveforensics.masking import collect_secrets, secrets_in
 from pveforensics.model import Case, Event, Evidence, ExcerptLine, LogExcerpt
@@ -29,7 +36,7 @@ _HABIT_US = HOUR  # An error that was also logged this long before an excerpt di
 class _Passage(NamedTuple):
     """All known lines of a period, and the estimated number of lines that were not kept, by node."""
 
-    period: Period
+    period: ExcerptPeriod
     lines: list[RatedLine]
     missing: Mapping[str, int]
 
@@ -37,10 +44,15 @@ class _Passage(NamedTuple):
 class _Citations(NamedTuple):
     """The lines that the steps of an incident cite. `required` has one copy of each, with its note."""
 
-    lines: dict[Place, DatedLine]
-    required: dict[Place, str]
-    of_incident: set[Place]
+    lines: dict[LineLocation, DatedLine]
+    required: dict[LineLocation, str]
+    of_incident: set[LineLocation]
     """The required lines that show more than a background fact."""
+
+    def times_outside(self, periods: Sequence[ExcerptPeriod]) -> set[int]:
+        """Return the times of the required lines that are in none of the periods."""
+        times = (self.lines[location].at for location in self.required)
+        return {at.us for at in times if not any(period.holds(at) for period in periods)}
 
 
 def make_excerpts(
@@ -70,13 +82,13 @@ class _ExcerptWriter:
         self._signatures = {signature.id: signature for signature in pack.signatures}
         self._events = [event for event in dated.common.events if event.at is not None]
         self._logs = {log.path: LogLines(log, names, dated) for log in sources.logs}
-        self._system_logs = [lines for lines in self._logs.values() if lines.log.blocks]
+        self._system_logs = _choose_logs([lines for lines in self._logs.values() if lines.log.blocks])
         self._in_findings = _places(_lines_of_failures(case))
         self._benign = {location for benign in case.benign for location in benign.places}
         self._first_of_kind = {(log.path, log.line_in_file(line.line)) for log in sources.logs for line in log.alarming}
 
-    def write(self, incident: str, extent: Extent) -> Iterator[LogExcerpt]:
-        """Yield the excerpts of one incident."""
+    def write(self, incident: str, extent: ExcerptExtent) -> list[LogExcerpt]:
+        """Return the excerpts of one incident."""
         steps = steps_of(self._case, incident)
         citations = self._find_citations(steps)
         times = {step.at.us for step in steps if step.at is not None}
@@ -84,19 +96,14 @@ class _ExcerptWriter:
         periods = periods_around(sorted(times), extent, self._window)
         passages = [self._read(period, citations) for period in periods]
         self._mark_first_error(passages)
-        cited_at = (citations.lines[location].at for location in citations.required)
-        outside = {at.us for at in cited_at if not any(period.holds(at) for period in periods)}
+        outside = citations.times_outside(periods)
         passages += [
             self._read(period, citations) for period in periods_around(sorted(outside), BACKGROUND, self._window)
         ]
         passages.sort(key=lambda passage: passage.period)
         chosen = choose_lines([passage.lines for passage in passages], sorted(times | outside), extent)
-        for period, lines, missing in passages:
-            shown = tuple(_for_report(rated) for rated in lines if rated in chosen)
-            omitted = Counter(rated.line.node for rated in lines if rated not in chosen) + Counter(missing)
-            if shown or omitted:
-                start, end = Instant(period.start), Instant(period.end)
-                yield LogExcerpt(incident, start, end, shown, omitted.total(), tuple(sorted(omitted)))
+        excerpts = (_make_excerpt(incident, passage, chosen) for passage in passages)
+        return [excerpt for excerpt in excerpts if excerpt.lines or excerpt.omitted]
 
     def _find_citations(self, steps: Iterable[IncidentStep]) -> _Citations:
         """Return the dated log lines that the steps cite. The line of a system log is preferred as that of a step."""
@@ -130,10 +137,10 @@ class _ExcerptWriter:
         first = bisect_left(self._events, start_us, key=time_of)
         return self._events[first : bisect_right(self._events, end_us, key=time_of)]
 
-    def _read(self, period: Period, citations: _Citations) -> _Passage:
+    def _read(self, period: ExcerptPeriod, citations: _Citations) -> _Passage:
         """Return the merged lines of a period. Events and cited lines are known even where no text was kept."""
-        readings = {lines: lines.read(period) for lines in self._system_logs}
-        found = [line for kept, _ in readings.values() for line in kept]
+        readings = {lines: lines.read(period) for lines in self._system_logs.values()}
+        found = [line for available, _ in readings.values() for line in available]
         known = {location: line for location, line in citations.lines.items() if period.holds(line.at)}
         events = list(self._lines_of_events(period))
         known.update((line.location, line) for line, _ in events)
@@ -142,13 +149,12 @@ class _ExcerptWriter:
         merged = merge_logs(found, citations.required, citations.lines.keys() | self._in_findings)
         return _Passage(period, self._rate(merged, events, citations, period), _count_missing(readings, merged))
 
-    def _lines_of_events(self, period: Period) -> Iterator[tuple[DatedLine, Event]]:
+    def _lines_of_events(self, period: ExcerptPeriod) -> Iterator[tuple[DatedLine, Event]]:
         """Yield the lines of system logs that are evidence of an event in a period."""
         for event in self._events_between(*period):
             for proof in event.evidence:
-                lines = self._logs.get(proof.path)
                 # A boot separator or a clock step in a journal is an event without a message.
-                is_message = bool(event.program) and lines is not None and bool(lines.log.blocks)
+                is_message = bool(event.program) and proof.path in self._system_logs
                 line = self._line_of(proof) if is_message else None
                 if line is not None and period.holds(line.at):
                     yield line, event
@@ -158,7 +164,7 @@ class _ExcerptWriter:
         lines: Iterable[DatedLine],
         events: Sequence[tuple[DatedLine, Event]],
         citations: _Citations,
-        period: Period,
+        period: ExcerptPeriod,
     ) -> list[RatedLine]:
         """Rate each line. Only the first line of a storm has an event, which then stands for the others."""
         by_wording = {wording_of(line): event for line, event in events}
@@ -213,16 +219,24 @@ class _ExcerptWriter:
             return
 
 
+def _choose_logs(logs: Sequence[LogLines]) -> dict[str, LogLines]:
+    """Return the logs to merge by path. `dmesg` repeats a system log with less exact times, so it only stands in."""
+    covered = {node for lines in logs if lines.log.kind in SYSTEM_LOG_KINDS for node in lines.nodes}
+    return {lines.log.path: lines for lines in logs if lines.log.kind in SYSTEM_LOG_KINDS or lines.nodes - covered}
+
+
 def _count_missing(
     readings: Mapping[LogLines, tuple[list[DatedLine], int]], merged: Iterable[DatedLine]
 ) -> dict[str, int]:
     """Estimate for each node the lines that were not kept. None are missing if another full log of it has them."""
     present = Counter(line.node for line in merged)
-    complete = {line.node for log, (kept, lost) in readings.items() if log.log.whole and not lost for line in kept}
+    complete = {
+        line.node for log, (available, lost) in readings.items() if log.log.whole and not lost for line in available
+    }
     missing: dict[str, int] = {}
-    for log, (kept, lost) in readings.items():
+    for log, (available, lost) in readings.items():
         for node in log.nodes - complete if lost else ():
-            total = sum(line.node == node for line in kept) + lost // len(log.nodes)
+            total = sum(line.node == node for line in available) + lost // len(log.nodes)
             missing[node] = max(missing.get(node, 1), total - present[node])
     return missing
 
@@ -235,8 +249,16 @@ def _lines_of_failures(case: Case) -> Iterator[Evidence]:
             yield from (proof for reason in cause.speaks_for for proof in reason.evidence)
 
 
-def _places(evidence: Iterable[Evidence]) -> set[Place]:
+def _places(evidence: Iterable[Evidence]) -> set[LineLocation]:
     return {(proof.path, proof.line) for proof in evidence}
+
+
+def _make_excerpt(incident: str, passage: _Passage, chosen: set[RatedLine]) -> LogExcerpt:
+    """Return the chosen lines of a passage, with the count and the nodes of all others."""
+    shown = tuple(_for_report(rated) for rated in passage.lines if rated in chosen)
+    omitted = Counter(rated.line.node for rated in passage.lines if rated not in chosen) + Counter(passage.missing)
+    start, end = map(Instant, passage.period)
+    return LogExcerpt(incident, start, end, shown, omitted.total(), tuple(sorted(omitted)))
 
 
 def _for_report(rated: RatedLine) -> ExcerptLine:

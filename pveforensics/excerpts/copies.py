@@ -6,7 +6,7 @@ from collections.abc import Container, Iterable, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.excerpts.log_lines import DatedLine, Place
+from pveforensics.excerpts.log_lines import DatedLine, LineLocation
 from pveforensics.grouping import group_by_key
 from pveforensics.timebase import MINUTE, SECOND
 
@@ -21,7 +21,9 @@ def wording_of(line: DatedLine) -> tuple[str, str, str]:
     return line.node, line.program.lower(), _SPACING.sub("", line.message[: 2 * _COMPARED])[:_COMPARED]
 
 
-def merge_logs(lines: Iterable[DatedLine], required: Container[Place], cited: Container[Place]) -> list[DatedLine]:
+def merge_logs(
+    lines: Iterable[DatedLine], required: Container[LineLocation], cited: Container[LineLocation]
+) -> list[DatedLine]:
     """Return the lines in order of time, each once. A `required` copy always stays, and a `cited` one is preferred."""
     merged: list[DatedLine] = []
     for alike in group_by_key((wording_of(line), line) for line in lines).values():
@@ -34,7 +36,10 @@ def merge_logs(lines: Iterable[DatedLine], required: Container[Place], cited: Co
 
 
 def _add_log(
-    known: Sequence[DatedLine], added: Sequence[DatedLine], required: Container[Place], cited: Container[Place]
+    known: Sequence[DatedLine],
+    added: Sequence[DatedLine],
+    required: Container[LineLocation],
+    cited: Container[LineLocation],
 ) -> list[DatedLine]:
     """Pair equal lines of another log with the known ones by time. Each line is the copy of at most one other."""
     waiting = deque(sorted(known, key=lambda line: line.at.us))

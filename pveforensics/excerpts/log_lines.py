@@ -19,7 +19,7 @@ from pveforensics.sources.logs.scan.boot_separators import SEPARATOR
 from pveforensics.sources.readings import CoveredStretch, LineBlock, NodeNames, ScannedLog
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
-Place = tuple[str, int]
+LineLocation = tuple[str, int]
 """The path of a file and the number of a line in it."""
 
 _OUT_OF_ORDER_US = MINUTE  # Lines are logged in order of arrival, which can differ from that of their timestamps.
@@ -28,7 +28,7 @@ _KEY_TAIL = 2
 _NULS = re.compile(r"\0+")
 
 
-class Period(NamedTuple):
+class ExcerptPeriod(NamedTuple):
     """A period in microseconds, including both ends."""
 
     start: int
@@ -51,7 +51,7 @@ class DatedLine(Struct):
     message: str
 
     @property
-    def location(self) -> Place:
+    def location(self) -> LineLocation:
         """The path and the line number."""
         return self.path, self.line
 
@@ -70,9 +70,9 @@ class LogLines:
         self._offsets_us = round(min(offsets, default=0) * SECOND), round(max(offsets, default=0) * SECOND)
         self._starts: dict[int, Instant | None] = {}
 
-    def read(self, period: Period) -> tuple[list[DatedLine], int]:
+    def read(self, period: ExcerptPeriod) -> tuple[list[DatedLine], int]:
         """Return the kept lines of a period, and an estimate of how many others the log has in it."""
-        own = Period(period.start + self._offsets_us[0], period.end + self._offsets_us[1])
+        own = ExcerptPeriod(period.start + self._offsets_us[0], period.end + self._offsets_us[1])
         indexes: set[int] = set()
         missing = 0
         for run, span in self._runs:
@@ -95,17 +95,17 @@ class LogLines:
         return DatedLine(at, proof.node, proof.path, proof.line, order, program, message)
 
     @functools.cached_property
-    def _runs(self) -> list[tuple[CoveredStretch, Period]]:
+    def _runs(self) -> list[tuple[CoveredStretch, ExcerptPeriod]]:
         """The runs of ascending timestamps, each with its period on the node's own clock."""
         found = []
         for run in self.log.runs:
             first = self._clock.own_time(run.first_line, run.first)
-            last = self._clock.own_time(run.last_line, run.last, first)
+            last = self._clock.own_time(run.last_line, run.last)
             if first is not None and last is not None:
-                found.append((run, Period(min(first.us, last.us), max(first.us, last.us))))
+                found.append((run, ExcerptPeriod(min(first.us, last.us), max(first.us, last.us))))
         return found
 
-    def _blocks_around(self, run: CoveredStretch, own: Period) -> range:
+    def _blocks_around(self, run: CoveredStretch, own: ExcerptPeriod) -> range:
         """Return the indexes of the blocks of a run that may have lines of a period."""
         blocks = self.log.blocks
         first = max(bisect_right(blocks, run.first_line, key=lambda block: block.first) - 1, 0)
@@ -129,7 +129,7 @@ class LogLines:
             self._starts[index] = self._clock.own_time(block.first, stamp)
         return self._starts[index]
 
-    def _count_missing(self, index: int, run: CoveredStretch, span: Period, own: Period) -> int:
+    def _count_missing(self, index: int, run: CoveredStretch, span: ExcerptPeriod, own: ExcerptPeriod) -> int:
         """Estimate the lines that a block without text has in a period, as if they were evenly spread over time."""
         block = self.log.blocks[index]
         if block.packed is not None:
@@ -148,13 +148,12 @@ class LogLines:
 
     def _parse(self, indexes: Sequence[int]) -> Iterator[DatedLine]:
         """Yield the dated lines of some blocks. A line without a timestamp continues the line above it."""
-        own: Instant | None = None
         above: DatedLine | None = None
         for number, text in _numbered_lines([self.log.blocks[index] for index in indexes]):
             head, program, message = self._split(text)
             line = self.log.line_in_file(number)
             if head is not None and head.stamp is not None:
-                own, above = self._clock.own_time(number, head.stamp, own), None
+                own, above = self._clock.own_time(number, head.stamp), None
                 if own is not None:
                     node = self._names.node_of_line(head.host, self.log.path)
                     at = self._clock.common_time(number, node, own)

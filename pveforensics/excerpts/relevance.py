@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from msgspec import Struct
 
 from pveforensics.excerpts.log_lines import DatedLine
-from pveforensics.excerpts.steps import Extent
+from pveforensics.excerpts.steps import ExcerptExtent
 from pveforensics.grouping import group_by_key
 
 LONGEST_MESSAGE = 500
@@ -47,11 +47,13 @@ def shorten(message: str) -> str:
     """Return a message within the limit. No word is split, because half of a secret or name is not recognized."""
     if len(message) <= LONGEST_MESSAGE:
         return message
-    words, _, _ = message[:LONGEST_MESSAGE].rpartition(" ")
-    return f"{words} …".lstrip()
+    beginning, _, _ = message[:LONGEST_MESSAGE].rpartition(" ")
+    return f"{beginning} …".lstrip()
 
 
-def choose_lines(excerpts: Sequence[Sequence[RatedLine]], steps_us: Sequence[int], extent: Extent) -> set[RatedLine]:
+def choose_lines(
+    excerpts: Sequence[Sequence[RatedLine]], steps_us: Sequence[int], extent: ExcerptExtent
+) -> set[RatedLine]:
     """Return the lines that are shown of the excerpts of one incident.
 
     Within a level of relevance, the programs of all nodes take turns, each with its lines closest to a step first. The

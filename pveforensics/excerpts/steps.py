@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from pveforensics.excerpts.log_lines import Period
+from pveforensics.excerpts.log_lines import ExcerptPeriod
 from pveforensics.model import NODE_ENDING_CLASSES, Case, Evidence, IncidentSummary, NarrativeRole
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
@@ -12,7 +12,7 @@ _BACKGROUND = frozenset({NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN})
 _OUTAGE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss"}
 
 
-class Extent(NamedTuple):
+class ExcerptExtent(NamedTuple):
     """How much is shown of an incident. Periods that are at most `joined_us` apart become one excerpt."""
 
     before_us: int
@@ -22,9 +22,9 @@ class Extent(NamedTuple):
     characters: int
 
 
-LEADING = Extent(2 * MINUTE, MINUTE, 3 * MINUTE, 1_000, 120_000)
-OTHER = Extent(20 * SECOND, 10 * SECOND, 2 * MINUTE, 60, 8_000)
-BACKGROUND = Extent(0, 0, MINUTE, 0, 0)
+LEADING = ExcerptExtent(2 * MINUTE, MINUTE, 3 * MINUTE, 1_000, 120_000)
+OTHER = ExcerptExtent(20 * SECOND, 10 * SECOND, 2 * MINUTE, 60, 8_000)
+BACKGROUND = ExcerptExtent(0, 0, MINUTE, 0, 0)
 """The lines of a background fact get no margin, and share the limits of their incident."""
 
 
@@ -40,7 +40,7 @@ class IncidentStep(NamedTuple):
     background: bool = False
 
 
-def choose_incidents(case: Case) -> Iterator[tuple[str, Extent]]:
+def choose_incidents(case: Case) -> Iterator[tuple[str, ExcerptExtent]]:
     """Yield the leading incident, and then the most severe and most recent of the other outages."""
     leading = case.summary.incident
     if leading is not None:
@@ -72,15 +72,17 @@ def steps_of(case: Case, incident: str) -> list[IncidentStep]:
     ]
 
 
-def periods_around(times: Sequence[int], extent: Extent, window: tuple[Instant | None, Instant | None]) -> list[Period]:
+def periods_around(
+    times: Sequence[int], extent: ExcerptExtent, window: tuple[Instant | None, Instant | None]
+) -> list[ExcerptPeriod]:
     """Return the periods around sorted times. Their margins stay within the `window` of `--since` and `--until`."""
     since, until = window
     earliest, latest = since.us if since else -FOREVER_US, until.us if until else FOREVER_US
-    periods: list[Period] = []
+    periods: list[ExcerptPeriod] = []
     for at in times:
         start = min(at, max(at - extent.before_us, earliest))
         end = max(at, min(at + extent.after_us, latest))
         if periods and start - periods[-1].end <= extent.joined_us:
             start = periods.pop().start
-        periods.append(Period(start, end))
+        periods.append(ExcerptPeriod(start, end))
     return periods

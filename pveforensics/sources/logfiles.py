@@ -10,6 +10,7 @@ _DATED = re.compile(r"^(?P<stem>.+?)[-.](?P<date>20\d{6}(?:-?\d{2,6})?)(?P<tail>
 FEWEST_PROGRAMS = 4
 
 SYSTEM_LOG_KINDS = frozenset({"syslog", "journal", "corosync.log", "pacemaker.log"})
+EXCERPT_KINDS = SYSTEM_LOG_KINDS | {"dmesg"}
 """The kinds of logs whose lines the excerpts of a report show."""
 
 # Debian's rsyslog writes one file per facility. Each has several programs, but proves nothing about the rest.

@@ -105,6 +105,17 @@ def test_lines_are_on_the_common_clock(tmp_path):
     assert find(case, "watering").at.iso() == "2026-05-12T09:00:05.000Z"
 
 
+def test_lines_in_the_repeated_hour_keep_their_pass(tmp_path):
+    first_pass = [(second, f"gardener[32]: round {word(abs(second))}") for second in range(-30, 1_800, 600)]
+    second_pass = [(-1_700, "cron[7]: awake"), (-20, "gardener[32]: second round"), *QUINCE]
+    lines = [*first_pass, *sorted(second_pass, key=lambda line: line[0])]
+    half_past_two = dt.datetime(2026, 10, 25, 2, 30, tzinfo=dt.UTC)
+    text = "".join(f"{half_past_two + dt.timedelta(seconds=at):%b %d %H:%M:%S} quince {line}\n" for at, line in lines)
+    (tmp_path / "syslog").write_text(text)
+    case = pveforensics.analyze(tmp_path, timezone="Europe/Vienna", year=2026)
+    assert find(case, "round").at.iso() == "2026-10-25T01:29:40.000Z"
+
+
 def test_a_line_in_two_logs_appears_once_and_a_repeated_line_twice(tmp_path):
     twice = [(4, "gardener[32]: knock"), (4, "gardener[32]: knock")]
     write_bundle(tmp_path, quince=twice)

@@ -5,7 +5,7 @@ from itertools import chain
 
 from pveforensics.rulepack.required_literals import literal_bytes
 from pveforensics.rulepack.signatures import SignatureIndex
-from pveforensics.sources.logfiles import SYSTEM_LOG_KINDS, is_full_system_log
+from pveforensics.sources.logfiles import EXCERPT_KINDS, is_full_system_log
 from pveforensics.sources.logs.alarming_lines import MOST_KINDS
 from pveforensics.sources.logs.formats.recognize import HEAD, FileKind, recognize
 from pveforensics.sources.logs.scan import time_hints
@@ -93,7 +93,7 @@ def scan_log(
     seen = recognition or recognize(first[:HEAD], path)
     scan = TextScan(index, keeps_routine=keeps_routine)
     scan.collector.is_padded = is_padded
-    if keeps_lines and seen.kind in SYSTEM_LOG_KINDS:
+    if keeps_lines and seen.kind in EXCERPT_KINDS:
         scan.keeper = LineKeeper(scan.collector)
     read = scan_by_line
     if fast and len(first) >= READ_BY_LINE_BELOW:

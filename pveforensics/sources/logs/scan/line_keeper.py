@@ -116,7 +116,7 @@ class LineKeeper:
         self._joined = 0
         if len(self._reasons) > MOST_BLOCKS:
             count_of = self._counts.__getitem__
-            index = max(self._reasons, key=lambda kept: min(map(count_of, self._reasons[kept])))
+            index = max(self._reasons, key=lambda candidate: min(map(count_of, self._reasons[candidate])))
             del self._reasons[index]
             self._blocks[index] = replace(self._blocks[index], packed=None)
 
