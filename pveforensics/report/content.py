@@ -119,7 +119,8 @@ class ReportContent:
     def impact_reason(self) -> str:
         """Return what follows `Impact: minor.` A serious risk that has no known impact yet adds its severity."""
         summary = self.summary
-        is_risk = summary.status in ("no_failure", "ongoing") and summary.impact_level in ("none", "unknown")
+        status = self.lead.status if self.lead else summary.status
+        is_risk = status in ("no_failure", "ongoing") and summary.impact_level in ("none", "unknown")
         if not is_risk or summary.severity in ("info", "low"):
             return summary.impact_reason
         ending = f", because {as_sentence(summary.severity_reason)}" if summary.severity_reason else "."

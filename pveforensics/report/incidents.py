@@ -94,7 +94,9 @@ def other_incidents(report: ReportContent) -> list[IncidentKind]:
     others.sort(key=lambda incident: not incident.chart_label)
     kinds = list(group_by_key(((each.kind, bool(each.chart_label)), each) for each in others).values())
     in_turns = (each for turn in zip_longest(*kinds) for each in turn if each is not None)
-    linked = [key for row in report.summary.overview.rows for key in row.incidents[:MOST_DATES]]
+    linked = [
+        key for row in report.summary.overview.rows for key in row.incidents[:MOST_DATES] if key != report.lead_id
+    ]
     ordered = dict.fromkeys([*linked, *(incident.incident for incident in in_turns)])
     places = {key: position for position, key in enumerate(ordered)}
     return [_group_of_equal_incidents(report, members, places) for members in kinds[:MOST_LISTED]]

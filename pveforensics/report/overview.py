@@ -59,7 +59,7 @@ def when_words(clock: ReportClock, incident: schema.IncidentSummary) -> str:
     start, end = time_us(incident.start), time_us(incident.end)
     if start is not None:
         return f"{clock.date(start)} {clock.time(start)}{clock.zone_if_different(start)}"
-    return "Time unknown" if end is None else f"Before {clock.date(end)} {clock.time(end)}"
+    return "time unknown" if end is None else f"before {clock.date(end)} {clock.time(end)}"
 
 
 def outage_sentences(clock: ReportClock, outage: ListedOutage) -> str:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.model import Finding, ImpactLevel, ImpactRow, NodeState, Status
 from pveforensics.resources import read_table
 from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.failures import is_failure
+from pveforensics.summary.failures import is_failure, is_risk
 from pveforensics.summary.times import bounded_duration, duration_of, joint_duration
 from pveforensics.wording import count_words
 
@@ -38,7 +38,9 @@ def rate_impact(
     if outages:
         return _rate_small_outage(outages, status)
     if status is Status.NO_FAILURE:
-        return ImpactRating(ImpactLevel.NONE, "No failure was found that affected a guest.")
+        is_only_risk = bool(findings) and all(map(is_risk, findings))
+        reason = "This is a risk, not a failure." if is_only_risk else "No failure was found that affected a guest."
+        return ImpactRating(ImpactLevel.NONE, reason)
     return _rate_without_downtime(index, failures, status)
 
 

@@ -105,7 +105,7 @@ def _row(index: CaseIndex, group: Sequence[IncidentAssessment]) -> OverviewRow:
     is_repeated = len(group) > 1
     return OverviewRow(
         incidents=tuple(incident.view.incident.id for incident in group),
-        title=as_sentence(title).removesuffix(".") + (f" ({len(group)} times)" if is_repeated else ""),
+        title=as_sentence(title).removesuffix(".") + (f", {len(group)} times" if is_repeated else ""),
         impact_level=worst.rating.level,
         status=newest.status,
         duration=_describe_duration(index, group),

@@ -25,7 +25,7 @@ def test_outages_are_listed_by_impact_and_repeats_share_a_row():
     overview = several_outages().summary.overview
     assert [(row.title, row.impact_level, row.duration) for row in overview.rows] == [
         ("beta was reset by its watchdog", "major", "9 h 1 min"),
-        ("alpha was reset by its watchdog (3 times)", "unknown", "up to 2 min (the longest)"),
+        ("alpha was reset by its watchdog, 3 times", "unknown", "up to 2 min (the longest)"),
     ]
     assert overview.newest == overview.rows[1].incidents[0]
     assert len(overview.warnings) == 2
@@ -103,3 +103,14 @@ def test_planned_work_leads_over_an_earlier_failed_task_without_hiding_it():
     summary = account(finding(end=600, **FAILED_BACKUP), reboot).summary
     assert summary.headline == "beta was rebooted as planned at 02:50. Earlier, a backup failed."
     assert summary.status != "no_failure"
+
+
+@pytest.mark.parametrize(("day", "is_risk_leading"), [(1, True), (20, False)])
+def test_a_serious_risk_leads_only_over_a_minor_outage_that_is_old(day, is_risk_leading):
+    keys = {"class_": "ha_replication_mismatch", "course": Course.FAULT, "headline": Headline(says="has no replica")}
+    risk = finding("beta", None, None, **keys)
+    start = day * DAY_S
+    case = weeks(*resets(start), risk, intervals=downtime("vm:100", start, start + 80))
+    assert (case.summary.findings == (risk.id,)) == is_risk_leading
+    text = " ".join(terminal_summary(make_document(case)).split())
+    assert ("Impact: none. This is a risk, not a failure. Risk: high." in text) == is_risk_leading
