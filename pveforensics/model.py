@@ -705,7 +705,7 @@ class Remedy(Struct, frozen=True):
     goal: str = ""
     """What the step achieves. Steps with the same goal are one action, however their rules word it."""
     cause: str = ""
-    """The step applies only if this is the finding's leading cause, or with `unknown`, if no cause is likely."""
+    """The step applies only if one of these words is the finding's leading cause, or with `unknown`, if no cause is likely."""
     follows_return: bool = False
     """The step needs a node that another step brings back."""
     requires: "Precondition | None" = None

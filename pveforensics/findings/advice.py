@@ -237,7 +237,8 @@ def _fits_cause(remedy: Remedy, finding: Finding) -> bool:
     if not remedy.cause or not finding.causes:
         return True
     leading = finding.causes[0]
-    return leading.cause == remedy.cause or (remedy.cause == "unknown" and leading.confidence < LIKELY)
+    wanted = remedy.cause.split()
+    return leading.cause in wanted or ("unknown" in wanted and leading.confidence < LIKELY)
 
 
 def _ends_with_problem(remedy: Remedy, finding: Finding) -> bool:

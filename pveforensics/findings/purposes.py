@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.model import AdvisedStep, AtEnd, Course, Finding, Purpose
+from pveforensics.model import AdvisedStep, AtEnd, Course, Finding, GuestState, Purpose
 
 _DATA_AT_RISK = frozenset({"overwritten", "doubtful"})
 _IMPAIRED = frozenset({"off", "unprotected"})
@@ -17,6 +17,7 @@ def assign_purposes(
     steps: Sequence[AdvisedStep], findings: Mapping[str, Finding], at_end: AtEnd, is_current: IsCurrent
 ) -> list[AdvisedStep]:
     """Return the steps with their purposes. A check or a caution is for now if a change for its finding is."""
+    down = {guest.guest for guest in at_end.guests if guest.state is GuestState.DOWN}
 
     def is_needed_now(step: AdvisedStep) -> bool:
         if step.remedy.restores:
@@ -24,6 +25,11 @@ def assign_purposes(
         if step.remedy.step == "later":
             return False
         if step.haste in _DATA_AT_RISK:
+            return True
+        is_about_down_guest = any(
+            not down.isdisjoint(findings[name].guests) for name in step.findings if name in findings
+        )
+        if is_about_down_guest and step.remedy.step == "press" and (step.remedy.while_down or step.haste == "off"):
             return True
         current = [findings[name] for name in step.findings if name in findings and is_current(step, findings[name])]
         return any(_addresses_state(step, finding, at_end) for finding in current)

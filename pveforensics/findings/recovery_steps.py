@@ -165,7 +165,7 @@ def _guest_steps(
         naming = [each for each in findings if _is_failure(each) and not set(each.guests).isdisjoint(guests)]
         on_node = [each for each in findings if each.class_ in ENDS_A_NODE and node in each.nodes]
         if reasons := [*losses.get(node, ()), *naming[-1:]] or on_node[-1:]:
-            yield AdvisedStep(_guest_remedy(guests, node if node in losses else ""), "off", _ids(reasons))
+            yield AdvisedStep(_guest_remedy(guests, node, is_node_lost=node in losses), "off", _ids(reasons))
 
 
 def _start_command(guest: str) -> str:
@@ -185,12 +185,14 @@ def _starts_guest(step: AdvisedStep, guest: str, findings: Mapping[str, Finding]
     return is_about_guest and (remedy.while_down or remedy.haste == "off")
 
 
-def _guest_remedy(guests: Sequence[str], unavailable_node: str) -> Remedy:
+def _guest_remedy(guests: Sequence[str], node: str, *, is_node_lost: bool) -> Remedy:
     labels = join_names([guest_label(guest) for guest in sort_names(guests)], _MOST_GUESTS_NAMED)
     verb = "is" if len(guests) == 1 else "are"
-    condition = f"{unavailable_node} is online again" if unavailable_node else "the cause is fixed"
+    condition = f"{node} is online again" if is_node_lost else "the cause is fixed"
+    # A shortened list does not identify the guests, but their node does.
+    where = f" on {node}" if node and not is_node_lost and len(guests) > _MOST_GUESTS_NAMED else ""
     return Remedy(
-        f"Start {labels}, which {verb} still down, once {condition}",
+        f"Start {labels}, which {verb} still down{where}, once {condition}",
         caution="Do not start a guest that may be running on another node.",
         acts=tuple(map(_start_command, guests)),
         restores="guest",

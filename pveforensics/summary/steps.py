@@ -1,5 +1,6 @@
 """Completes and orders the recommended steps once the leading incident is known."""
 
+import math
 from collections.abc import Iterable, Sequence
 
 from pveforensics.findings.actions import order_actions
@@ -21,7 +22,15 @@ def arrange_steps(
 
 
 def _cited_failures(case: Case, leading: Sequence[Finding]) -> list[Finding]:
-    """Return the failures outside the incident on whose lines it rests, such as a QDevice that was lost long before."""
-    cited = {(line.path, line.line) for finding in leading for line in finding.evidence if line.line}
-    failures = filter(is_failure, case.counted_findings)
-    return [finding for finding in failures if any((line.path, line.line) in cited for line in finding.evidence)]
+    """Return the failures outside the incident on whose lines it rests, such as a QDevice that was lost long before.
+
+    The latest failure of each such kind is included, because it shows whether that cause persists.
+    """
+    lines = {(line.path, line.line) for finding in leading for line in finding.evidence if line.line}
+    ids = {finding.id for finding in leading}
+    others = [finding for finding in case.counted_findings if is_failure(finding) and finding.id not in ids]
+    cited = [finding for finding in others if any((line.path, line.line) in lines for line in finding.evidence)]
+    rules = {finding.rule for finding in cited}
+    by_time = sorted(others, key=lambda finding: finding.end.us if finding.end else math.inf)
+    latest = {finding.rule: finding for finding in by_time if finding.rule in rules}
+    return [*cited, *latest.values()]

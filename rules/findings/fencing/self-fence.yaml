@@ -57,6 +57,7 @@ look:
     command: "pvecm status"
     expect: "`Total votes` equals `Expected votes`. Do not reboot a node while a vote is missing."
   - text: "[[Check the corosync links on {linked.node}]]"
+    cause: network unknown
     on: "{node}"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. Any other state means the fault persists."

@@ -28,8 +28,10 @@ look:
     on: "{node}"
     command: "corosync-qdevice-tool -sv"
     expect: "the output shows `State: Connected`. Otherwise, check the QDevice server and the network path to it."
+    haste: unprotected
 hold:
   - text: "Do not reboot a node while the QDevice is unreachable, because the remaining nodes may lose quorum"
+    haste: unprotected
 press:
   - text: "Start the QDevice server, or restore the network path to it (TCP port 5403)"
     while: lasting

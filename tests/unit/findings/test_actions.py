@@ -185,3 +185,27 @@ def test_a_pacemaker_cluster_gets_no_proxmox_commands(daemon, is_proxmox):
     )
     assert any("pvecm" in step.remedy.command for step in result.steps) == is_proxmox
     assert ("not Proxmox VE" in repr(result.summary.facts)) != is_proxmox
+
+
+def test_steps_with_one_goal_are_one_step_with_the_fullest_caution():
+    plain = finding("a", Remedy("Add a link", "later", goal="link"))
+    careful = finding("b", Remedy("Add link 1", "later", caution="Edit a copy.", goal="link"), start=1)
+    (step,) = order(plain, careful)
+    assert (step.remedy.caution, len(step.findings)) == ("Edit a copy.", 2)
+
+
+def test_a_step_for_several_nodes_names_them_in_one_sentence():
+    def on(node):
+        return finding("a", Remedy(f"Check that {node} is connected", "look", "status", node=node), node=node)
+
+    assert texts(order(on("beta"), on("alpha"))) == ["Check that each of alpha and beta is connected"]
+
+
+def test_a_long_list_keeps_one_check_for_past_failures_of_a_kind_and_none_for_planned_work():
+    def past(rule, number, **more):
+        return finding(rule, Remedy(f"{rule} {number}", "look", f"{rule} {number}"), start=number, **more)
+
+    lead = finding("lead", Remedy("lead", "look"))
+    reboots = [past("reboot", number, class_="planned_shutdown") for number in range(9)]
+    crashes = [past("crash", number) for number in range(9)]
+    assert texts(order(lead, *reboots, *crashes, leading=[lead])) == ["lead", "crash 8"]

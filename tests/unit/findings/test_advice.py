@@ -7,10 +7,13 @@ import pytest
 from facts import at, line, span
 from msgspec.structs import replace
 
+from pveforensics.findings.actions import order_actions
 from pveforensics.findings.advice import give_advice
+from pveforensics.findings.state_checks import write_state_checks
 from pveforensics.model import (
     AtEnd,
     Boot,
+    Cause,
     Cluster,
     Course,
     Criticality,
@@ -19,9 +22,11 @@ from pveforensics.model import (
     GuestAtEnd,
     GuestState,
     History,
+    Interval,
     Member,
     NodeAtEnd,
     NodeState,
+    Precondition,
     Remedy,
 )
 
@@ -180,3 +185,45 @@ def test_a_precaution_for_a_lost_node_ends_once_it_is_online_and_no_guest_is_dow
     assert advise(fence, alpha=NodeState.ONLINE)[0][0].remedies == ()
     assert advise(fence, alpha=NodeState.UNKNOWN)[0][0].remedies == fence.remedies
     assert advise(fence, guests=down, alpha=NodeState.ONLINE)[0][0].remedies == fence.remedies
+
+
+def test_a_node_comes_back_after_its_data_is_protected_and_before_a_change_on_it():
+    remedies = (Remedy("Rename the disks on alpha", haste="overwritten"), replace(HOLD, haste="overwritten"))
+    lost, stale = finding("lost", "node_lost"), finding("stale", "replication_divergence", *remedies)
+    findings, steps = advise(lost, stale, alpha=NodeState.DOWN)
+    ordered = order_actions(steps, findings, [stale.id], AtEnd())
+    assert [step.remedy.text.split()[0] for step in ordered] == ["Keep", "Check", "Rename"]
+
+
+def test_a_proven_precondition_is_checked_again_before_the_change():
+    check = Remedy("Check the status", "look", "qm list", expect="the guest is stopped.")
+    disable = Remedy("Disable it", command="disable", requires=Precondition(check, id="guest-stopped"))
+    failed = replace(finding("error", "ha_failure", disable), guests=("vm:7",))
+    (advised,), _ = advise(failed, guests=[GuestAtEnd("vm:7", GuestState.DOWN)])
+    assert commands([advised]) == ["qm list", "disable"]
+    assert advised.remedies[1].caution.endswith("Proceed only if the guest is stopped.")
+
+
+@pytest.mark.parametrize(
+    ("cause", "expected"),
+    [(Cause("network", 0.9), ["link"]), (Cause("network", 0.3), ["search", "link"]), (Cause("starved_host", 0.9), [])],
+)
+def test_a_step_for_one_cause_follows_the_leading_cause(cause, expected):
+    remedies = (Remedy("s", "look", "search", cause="unknown"), Remedy("l", "later", "link", cause="network"))
+    assert commands(advise(replace(finding("fence", "fencing", *remedies), causes=(cause,)))[0]) == expected
+
+
+def test_the_journal_is_read_until_the_node_was_last_seen():
+    def until(moment):
+        return f"journalctl --until '{moment.utc_words()}'"
+
+    seen = Interval("node:alpha", "outlived_log", at(0), at(600))
+    crash = finding("crash", "unclean_boot", Remedy("Read", "look", until(at(1)), node="alpha"))
+    assert commands(advise(crash, intervals=[seen])[0]) == [until(at(601))]
+
+
+@pytest.mark.parametrize(("state", "count"), [(GuestState.UNKNOWN, 1), (GuestState.RUNNING, 0)])
+def test_a_guest_without_a_logged_restart_gets_a_check(state, count):
+    at_end = AtEnd(guests=(GuestAtEnd("vm:7", state),))
+    checks = write_state_checks((), [finding("fence", "fencing")], at_end, {"vm:7"})
+    assert sum("VM 7" in step.remedy.text for step in checks) == count
