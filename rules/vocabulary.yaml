@@ -89,7 +89,7 @@ states:
     quorate_apart: {fields: other votes expected other_votes other_expected, seen_by: any}
     short_of_votes: {fields: votes expected needed count, seen_by: any}
     unreachable: {fields: manner seen_by observers side meanwhile own_log closed_by, seen_by: any}
-    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps link_state redundancy quorum shape explained_by decided nic drops times peer_names own_log presence peers_off peer_may_be_down one_sided reporter_names several_links repeated closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
+    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps link_state redundancy quorum shape explained_by decided nic nic_fault bridge drops times peer_names own_log presence peers_off peer_may_be_down one_sided reporter_names several_links repeated closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
     join_aborted: {fields: ring, seen_by: any}
     key_refused: {fields: peer_names closed_by, seen_by: any}
     contact_lost: {seen_by: any}
@@ -188,6 +188,7 @@ states:
   card:
     hung: {fields: card driver pci interface how condition count closed_by has_gap intermittent}
     taken: {fields: card driver pci guest count closed_by}
+    slowed: {fields: card speed before closed_by}
     cut_off: {fields: card ports number count closed_by}
     damaged: {fields: card errors packets percent, shown_by: interface_counters}
 

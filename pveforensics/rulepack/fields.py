@@ -110,6 +110,10 @@ parse_count = accept(
     "an integer from 1 to 1000000",
     lambda value: is_number(value) and isinstance(value, int) and 1 <= value <= 1_000_000,
 )
+parse_signed_count = accept(
+    "an integer from -1000000 to 1000000",
+    lambda value: is_number(value) and isinstance(value, int) and abs(value) <= 1_000_000,
+)
 parse_flag = accept("true or false", lambda value: isinstance(value, bool))
 parse_scalar = accept(
     "a string",

@@ -288,7 +288,7 @@ _HEADLINE: Table = {
     "logged": fields.parse_flag,
     "nodes_after": fields.parse_text,
     "node_state": fields.parse_one_of(("no_quorum", "cluster_stopped")),
-    "weight": fields.parse_count,
+    "weight": fields.parse_signed_count,
 }
 _SUBJECTS = {"": "nodes", "{node}": "nodes", "{nodes}": "nodes", "{guests}": "guests"}
 

@@ -21,6 +21,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.connectivity import NetworkFault, count_lost_at_once, find_faults, members_before
 from pveforensics.history.trackers.links import ALL as ALL_LINKS
 from pveforensics.history.trackers.mirrored_losses import mark_mirrors
+from pveforensics.history.trackers.network_cards import HANGS, LOST, bridge_behind
 from pveforensics.history.trackers.network_outages import count_outages, find_end, links_that_failed_apart
 from pveforensics.history.trackers.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
 from pveforensics.history.trackers.quorum import track as quorum_windows
@@ -314,6 +315,7 @@ def _trouble_interval(
     is_stall = _is_stall(episode, start, end, pauses)
     fields = {
         **_name_parties(view, episode, start, end),
+        **_describe_nic(view, episode),
         **_name_links(signs),
         **_count_signs(signs),
         "flaps": str(flaps),
@@ -355,9 +357,9 @@ def _name_parties(view: TimelineIndex, episode: _NetworkEpisode, start: Instant,
     signs, node = episode.signs, episode.node
     reporters = {sign.reporter for sign in signs}
     peers = _lost_peers(view, episode)
-    nic = next((sign.card for sign in signs if sign.card and sign.reporter == node), "")
+    has_nic_error = any(sign.card and sign.reporter == node for sign in signs)
     is_brief = end is not None and end.us - start.us <= _TOO_SHORT_FOR_A_REBOOT_US
-    is_one_sided = not nic and _is_no_peer_shown_alive(view, peers, reporters, start)
+    is_one_sided = not has_nic_error and _is_no_peer_shown_alive(view, peers, reporters, start)
     peer_may_be_down = "no"
     if is_one_sided and not is_brief:
         peer_may_be_down = "yes" if len(peers) == 1 else "all"
@@ -367,12 +369,20 @@ def _name_parties(view: TimelineIndex, episode: _NetworkEpisode, start: Instant,
         "one_sided": "yes" if is_one_sided else "no",
         "peers": _sorted_names(peers),
         "peer_names": join_names(peers, most=None),
-        "nic": nic,
         "own_log": "yes" if node in reporters else "no",
         "presence": "alive" if node in reporters else _presence_without_report(view, node, start),
         "peer_may_be_down": peer_may_be_down,
         "peers_off": "yes" if is_one_sided and _are_powered_off(view, peers, start) else "no",
     }
+
+
+def _describe_nic(view: TimelineIndex, episode: _NetworkEpisode) -> dict[str, str]:
+    """Return the fields on the node's first NIC that logged an error: its name, the error and its bridge."""
+    first = next((sign for sign in episode.signs if sign.card and sign.reporter == episode.node), None)
+    if first is None:
+        return {"nic": "", "nic_fault": "", "bridge": ""}
+    fault = "hang" if first.mark in HANGS else "link" if first.mark == LOST else "other"
+    return {"nic": first.card, "nic_fault": fault, "bridge": bridge_behind(view, episode.node, first.card)}
 
 
 def _are_powered_off(view: TimelineIndex, nodes: list[str], start: Instant) -> bool:

@@ -291,6 +291,17 @@ def _unused_cards(view: TimelineIndex, node: str) -> frozenset[str]:
     return without_address - mentioned - vlan_parents
 
 
+def bridge_behind(view: TimelineIndex, node: str, card: str) -> str:
+    """Return the configured bridge whose only uplink is this NIC, directly or through a VLAN or bond, or nothing."""
+    rows = [row for dump in view.snapshots_of(node, "interfaces") for row in dump.rows]
+    bonds = {row["iface"] for row in rows if row.get("bond-slaves", "").split() == [card]}
+    for row in rows:
+        ports = row.get("bridge-ports", "").split()
+        if len(ports) == 1 and ports[0].partition(".")[0] in {card, *bonds}:
+            return row["iface"]
+    return ""
+
+
 @remembered
 def _reloads(view: TimelineIndex, node: str) -> tuple[tuple[int, int], ...]:
     """Return the spans in which network settings were applied in the web interface, which resets the changed NICs."""

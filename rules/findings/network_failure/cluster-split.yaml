@@ -6,7 +6,7 @@ title: "{nodes} lost corosync connectivity[[ at least {trouble.fields.repeated} 
 summary: "{nodes} lost corosync connectivity to some or all of the cluster[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] {trouble.fields.closed_by}"
 phrases:
   trouble.fields.one_sided:
-    "yes": "the cluster network connection[[ of {elsewhere}]] was lost"
+    "yes": "the cluster network connection[[ of {elsewhere}]][[ to {trouble.fields.peer_names}]] was lost"
     "no": "the cluster network failed[[ on {elsewhere}]]"
     "": "the cluster network connection[[ of {elsewhere}]] was lost"
   trouble.fields.closed_by:
@@ -17,7 +17,7 @@ phrases:
     last_message: "[[No recovery was detected after {trouble.start}.]]"
     "": "[[No recovery was detected after {trouble.start}.]]"
 headline:
-  says: "lost corosync connectivity"
+  says: "lost corosync connectivity[[ to {unseen.fields.peer_names}]]"
   since: "has been cut off from other cluster nodes"
   since_many: "have been cut off from other cluster nodes"
   now: "is cut off from other cluster nodes"
@@ -36,6 +36,7 @@ per: node
 merge: {within: 30s, on: any, edges: both}
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: [partition, outage, churn, receive], pattern: "", explained_by: ""}, on: same}
+  - {as: unseen, state: node.network_trouble, where: {peer_may_be_down: [all, "yes"], shape: partition}, on: same, between: [trouble.start, trouble.start], optional: true}
 causes:
   - name: network
     cause: network
@@ -67,6 +68,8 @@ causes:
     prior: -1.5
     for:
       - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
+    against:
+      - {weight: 3.5, disproves: false, because: "the node was still running when it logged the loss of quorum", state: node.inquorate, where: {opened_by: lost}, on: same, between: [trouble.start, trouble.start + 15s]}
     asks_for: bmc_log
     decided_by: "the node's BMC event log"
 look:

@@ -3,8 +3,9 @@ class: network_failure
 check: "Nodes cut off from corosync"
 component: cluster
 title: "{nodes} lost corosync connectivity[[ at least {trouble.fields.repeated} times]]"
-summary: "{nodes} lost corosync connectivity[[ to {trouble.fields.peer_names}]][[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]][[ The kernel reported a link loss or hang of NIC {trouble.fields.nic}.]] {trouble.fields.closed_by}"
+summary: "{nodes} lost corosync connectivity[[ to {trouble.fields.peer_names}]][[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]][[ The kernel reported {trouble.fields.nic_fault} {trouble.fields.nic}.]] {trouble.fields.closed_by}"
 phrases:
+  trouble.fields.nic_fault: {link: "a link loss of NIC", hang: "a hang of NIC", other: "a failure of interface"}
   trouble.fields.one_sided:
     "yes": "the cluster network connection[[ of {elsewhere}]] was lost"
     "no": "the node[[ {elsewhere}]] lost the cluster network"
@@ -24,13 +25,15 @@ headline:
   now_many: "have no corosync connectivity"
   recovered: "regained corosync connectivity"
   reason: "{trouble.fields.one_sided}[[ (NIC {trouble.fields.nic})]]"
-  lead: "[[The kernel reported a link loss or hang of NIC {trouble.fields.nic}.]]"
+  lead: "[[The kernel reported {trouble.fields.nic_fault} {trouble.fields.nic}.]]"
 criticality: high
 severity_reason: "an isolated node can lose quorum, and is then fenced if HA is active"
 criticality_when:
   - {to: catastrophic, because: "a node had no quorum for a minute or more, or was not seen to regain it", when: {any: [{state: node.inquorate, where: {opened_by: {not: start}}, min: 60s, on: any, between: [trouble.start - 5s, trouble.end]}, {state: node.inquorate, where: {opened_by: {not: start}, closed_by: {not: gained}}, on: any, between: [trouble.start - 5s, trouble.end]}]}}
   - {to: catastrophic, because: "the node went down unexpectedly, or its watchdog expired, during the outage or just after it", when: {any: [{state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start, trouble.end + 2m]}, {event: watchdog_expired, on: same, between: [trouble.start, trouble.end + 2m]}]}}
 confidence: 0.92
+confidence_when:
+  - {add: 0.05, because: "the node itself logged the loss of its last link, and nothing suggests that its peers went down", when: {state: node.network_trouble, where: {own_log: "yes", one_sided: "no", redundancy: lost}, on: same, between: [trouble.start, trouble.start]}}
 course: outage
 intermittent: {repeated: {above: 1}}
 per: node
@@ -75,6 +78,8 @@ causes:
     prior: -1.5
     for:
       - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
+    against:
+      - {weight: 3.5, disproves: false, because: "the node was still running when it logged the loss of quorum", state: node.inquorate, where: {opened_by: lost}, on: same, between: [trouble.start, trouble.start + 15s]}
     asks_for: bmc_log
     decided_by: "the node's BMC event log"
 look:
