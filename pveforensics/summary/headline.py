@@ -199,18 +199,21 @@ def write_headline(
         failure = (Phrase(qualifier), *failure)
     short = (*failure, Phrase("."))
     full = short if explanation is None else _with_reason(failure, explanation, qualifier)
-    on_guests = list(_impact_options(index, view, impact))
+    # Why HA left a guest down says more than that it is down.
+    on_guests = [*_why_guests_are_down(index, view, impact), *_impact_options(index, view, impact)]
+    on_nodes = list(_absent_nodes(index, view))
     on_others = list(_other_ongoing_failure(index, view, explanation))
     has_grave_impact = any(map(_is_grave, impact))
     # Data that can still be saved matters more than a downtime that is over.
     is_data_at_risk = _is_data_at_risk(index)
-    impacts = on_others + on_guests if is_data_at_risk and not has_grave_impact else on_guests + on_others
-    extras = list(_other_second_sentences(view, explanation, repeats, MOST_WORDS - count_headline_words(full)))
+    urgent = on_guests if has_grave_impact else on_others if is_data_at_risk else []
+    impacts = [*on_guests, *on_nodes, *on_others]
+    extras = list(_ha_failure(index, view))
+    extras += _other_second_sentences(view, explanation, repeats, MOST_WORDS - count_headline_words(full))
     extras += _failed_operation(index, view, explanation)
     extras += _later_planned_work(index, view)
-    options = [(*full, second) for second in impacts]
-    if has_grave_impact or is_data_at_risk:
-        options += [(*short, second) for second in impacts]
+    options = [(*first, second) for first in (full, short) for second in urgent]
+    options += [(*full, second) for second in impacts]
     extra_options = [(*full, second) for second in extras]
     # The log's own words and a known bug explain more than a guest that the first sentence already names.
     options = options + extra_options if not view.head.headline.known else extra_options + options
@@ -242,15 +245,44 @@ def _conjunction(explanation: Explanation, qualifier: str) -> str:
 
 
 def _impact_options(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
-    """Yield the sentence on guests, with their names and with their number, and then the one on absent nodes."""
+    """Yield the sentence on guests, with their names and then with their number."""
     rows = _rows_that_add_news(view, rows)
     for most_names in (3, 1):
         for sentence in describe_impact(index, rows, most_names)[:1]:
             yield Phrase(f" {sentence}", strong=True)
+
+
+def _absent_nodes(index: CaseIndex, view: IncidentView) -> Iterator[Phrase]:
+    """Yield the sentence on the nodes that went down and have not returned."""
     absent = [node.name for node in index.case.at_end.nodes if node.absent and node.name in nodes_of(view.group)]
     if absent and view.head.class_ in NODE_ENDING_CLASSES and view.head.course is Course.EVENT:
         verb = "has" if len(absent) == 1 else "have"
         yield Phrase(f" {list_nodes(absent)} {verb} not rejoined the cluster.", strong=True)
+
+
+def _ha_failures(view: IncidentView) -> list[Finding]:
+    """Return the serious failures of HA that followed the main failure, the weightiest first."""
+    effects = {link.effect for link in view.incident.links}
+    followed = (finding for finding in view.problems if finding.id in effects and finding not in view.group)
+    serious = (finding for finding in followed if finding.criticality.rank >= Criticality.HIGH.rank)
+    return sorted((finding for finding in serious if finding.class_ == "ha_failure"), key=weigh_finding, reverse=True)
+
+
+def _why_guests_are_down(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
+    """Yield the stated reason why HA has not recovered guests that are not known to be running again."""
+    missing = {row.guest for row in rows if row.effect == "down" and row.end is None}
+    for failure in _ha_failures(view):
+        if failure.headline.because and failure.impact.effect == "down" and missing.intersection(failure.guests):
+            group = [finding for finding in view.problems if is_same_failure(failure, finding)]
+            clause = f"{describe(group, index.count_nodes())} because {failure.headline.because}"
+            yield Phrase(f" {as_sentence(clause)}", strong=True)
+
+
+def _ha_failure(index: CaseIndex, view: IncidentView) -> Iterator[Phrase]:
+    """Yield the worst thing that HA did, or failed to do, after the main failure."""
+    for failure in _ha_failures(view)[:1]:
+        group = [finding for finding in view.problems if is_same_failure(failure, finding)]
+        yield Phrase(f" {as_sentence(describe(group, index.count_nodes()))}", strong=True)
 
 
 def _other_ongoing_failure(index: CaseIndex, view: IncidentView, explanation: Explanation | None) -> Iterator[Phrase]:

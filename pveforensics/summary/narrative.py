@@ -35,10 +35,17 @@ from pveforensics.summary.headline import quote_error
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_failure, weigh_finding
 from pveforensics.summary.milestones import Milestone, find_milestones
-from pveforensics.summary.root_cause import Explanation, cause_name, certainty_of_root, find_ancestors, find_risks
+from pveforensics.summary.root_cause import (
+    Explanation,
+    cause_name,
+    certainty_of_root,
+    find_ancestors,
+    find_lead_up,
+    find_risks,
+)
 from pveforensics.summary.start_times import first_seen
 from pveforensics.summary.times import opening_time, sentence_time
-from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning, duration_words
 from pveforensics.wording import guest_label, list_guests, list_nodes, name_guests, repeats_error, start_with_nodes
 
 _MOST_STEPS_BETWEEN = 2
@@ -97,6 +104,7 @@ class _Narrator:
         yield from self._tell_repeats(self._equals(self._root))
         for finding in self._steps_between():
             yield self._state(self._equals(finding), NarrativeRole.MECHANISM, _stated_reason(finding))
+            yield from self._tell_repeats(self._equals(finding), NarrativeRole.MECHANISM)
         yield from self._about_fence(describe_lost_locks(self._index, view.group), NarrativeRole.MECHANISM)
         # The reader looks for the time of the main failure, so it is never given relative to another.
         self._previous_time = None
@@ -112,12 +120,12 @@ class _Narrator:
             if at is not None and recoveries and at > recoveries[0][0]:
                 late.append(group)
             else:
-                yield self._state(group, NarrativeRole.EFFECT)
+                yield self._state(group, NarrativeRole.EFFECT, _reason_of_ha(group[0]))
         yield from self._tell_impact(impact)
         yield from (sentence for _, sentence in recoveries)
         self._previous_time = None
         for group in late:
-            yield self._state(group, NarrativeRole.EFFECT)
+            yield self._state(group, NarrativeRole.EFFECT, _reason_of_ha(group[0]))
 
     def _find_consequences(self, impact: Sequence[ImpactRow]) -> list[_Group]:
         """Return the worst failures that the main one led to, and those of the incident that persist."""
@@ -159,9 +167,22 @@ class _Narrator:
             return
         if earlier_fault := describe_earlier_fault(self._index, view.head):
             yield NarrativeSentence(NarrativeRole.CONTRIBUTING, earlier_fault, _lines_of(view.group))
+        yield from self._tell_lead_up()
         for risk in find_risks(self._index, view)[:1]:
             if risk not in self._mentioned:
                 yield NarrativeSentence(NarrativeRole.CONTRIBUTING, as_sentence(title_of(risk)), _lines_of([risk]))
+
+    def _tell_lead_up(self) -> _Sentences:
+        """Yield the earlier failure that made the consequences worse, and how long before the main one it began."""
+        failed = failure_time(self._view.head)
+        for finding in find_lead_up(self._view)[:1]:
+            if failed is not None and finding.start is not None:
+                group = self._equals(finding)
+                clause = describe(group, self._index.count_nodes())
+                lead = duration_words(failed.seconds_since(finding.start))
+                first = "first " if finding.intermittent or len(group) > 1 else ""
+                text = as_sentence(f"{clause}, {first}{sentence_time(finding.start)}, {lead} before the outage")
+                yield NarrativeSentence(NarrativeRole.CONTRIBUTING, text, _lines_of(group))
 
     def tell_unknown(self) -> _Sentences:
         """Yield what the logs leave open about this incident, and what would settle it."""
@@ -215,8 +236,8 @@ class _Narrator:
             return f"It is {word} that {in_mid_sentence(clause, self._index.nodes)}"
         return clause
 
-    def _tell_repeats(self, group: _Group) -> _Sentences:
-        """Yield until when the first fault kept recurring, so that a long lead-up does not read like one event."""
+    def _tell_repeats(self, group: _Group, role: NarrativeRole = NarrativeRole.TRIGGER) -> _Sentences:
+        """Yield until when a fault kept recurring, so that a long lead-up does not read like one event."""
         first = self._time_of(group)
         ends = [(at, finding) for finding in group if (at := finding.end or failure_time(finding))]
         if first is None or not ends:
@@ -227,7 +248,7 @@ class _Narrator:
             self._previous_time = None
             lines = self._index.lines_at(last, _all_lines([latest])) or latest.evidence[-1:]
             text = f"This was logged repeatedly until {last.utc_words()}."
-            yield NarrativeSentence(NarrativeRole.TRIGGER, text, _first_lines(lines), link="logged repeatedly")
+            yield NarrativeSentence(role, text, _first_lines(lines), link="logged repeatedly")
 
     def _reason_of_main_failure(self) -> str:
         """Return the words that join the main failure to its cause, with the certainty of that step."""
@@ -290,7 +311,10 @@ class _Narrator:
         """Return whether a consequence restates a failure or the impact, or is the noise of a node that went down."""
         head = self._view.head
         if head.class_ in NODE_ENDING_CLASSES and consequence.class_ in _SIGNS_OF_LOST_NODE:
-            return True
+            is_on_survivors = set(consequence.nodes).isdisjoint(
+                node for lost in self._view.group for node in lost.nodes
+            )
+            return not (consequence.class_ == "quorum_loss" and is_on_survivors)
         if {head.class_, consequence.class_} == {"replication_divergence", "replication_failure"}:
             return True
         with_old_data = {row.guest for row in impact if row.data_age_s or row.restart == "doubled"}
@@ -354,6 +378,11 @@ def _has_stated_reason(finding: Finding) -> bool:
 
 def _stated_reason(finding: Finding) -> str:
     return f" because {name_guests(finding.headline.because)}" if finding.headline.because else ""
+
+
+def _reason_of_ha(consequence: Finding) -> str:
+    """Return why HA failed. The reason of any other consequence is the failure that was just told."""
+    return _stated_reason(consequence) if consequence.class_ == "ha_failure" else ""
 
 
 def _with_guest_name(text: str, rows: Sequence[ImpactRow]) -> str:

@@ -5,18 +5,31 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from pveforensics.findings.incidents.links import CLASSES, names_as_cause, reach
-from pveforensics.model import CONFIRMED, LIKELY, NODE_ENDING_CLASSES, POSSIBLE, Cause, Criticality, Finding
+from pveforensics.findings.incidents.links import CLASSES, names_as_cause, reach, time_order
+from pveforensics.grouping import group_by_key
+from pveforensics.model import (
+    CONFIRMED,
+    LIKELY,
+    NODE_ENDING_CLASSES,
+    POSSIBLE,
+    Cause,
+    Course,
+    Criticality,
+    Ending,
+    Finding,
+)
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.certainty import CAUSES, ONLY_POSSIBLE, certainty_as_cause, claimed_causes
 from pveforensics.summary.clauses import nodes_of
-from pveforensics.summary.failures import failure_time, is_problem, is_risk
+from pveforensics.summary.failures import failure_time, is_failure, is_problem, is_risk
 from pveforensics.summary.fences import mechanism_clause, missing_votes_clause
 from pveforensics.summary.incident_view import IncidentView, is_same_failure
 from pveforensics.timebase import MINUTE
 
 _BMC_CLOCK_US = 10 * MINUTE
 """A BMC has its own clock, so its record of a failure may be this far from the node's."""
+_LEAD_UP_US = 30 * MINUTE
+"""A failure that began at least this long before the main failure is not part of the same event."""
 
 
 class Explanation(Struct, frozen=True):
@@ -54,8 +67,16 @@ def find_root(view: IncidentView) -> Finding:
     if crash := _crash_during_planned_work(view, ancestors):
         return crash
     if view.incident.root in {each.id for each in ancestors}:
-        return next(each for each in ancestors if each.id == view.incident.root)
-    return ancestors[0] if ancestors else view.head
+        return _first_of_series(view, next(each for each in ancestors if each.id == view.incident.root))
+    return _first_of_series(view, ancestors[0]) if ancestors else view.head
+
+
+def _first_of_series(view: IncidentView, cause: Finding) -> Finding:
+    """Return the first occurrence of a hardware fault, such as the first of the errors that a disk had over weeks."""
+    if cause.class_ != "hardware_error":
+        return cause
+    series = (other for other in view.findings if (other.rule, other.subject) == (cause.rule, cause.subject))
+    return min(series, key=time_order)
 
 
 def _crash_during_planned_work(view: IncidentView, ancestors: Sequence[Finding]) -> Finding | None:
@@ -107,6 +128,25 @@ def find_ancestors(view: IncidentView) -> list[Finding]:
     ids = set().union(*(reach(finding.id, causes_of) for finding in view.group))
     linked = (each for each in view.findings if each.id in ids)
     return [each for each in linked if not _restates(each, view.head) and not _is_outweighed(each, view.head)]
+
+
+def find_lead_up(view: IncidentView) -> list[Finding]:
+    """Return the earlier failures that did not cause the main failure but made its consequences worse.
+
+    An example is a replication job that had been failing for days when HA recovered its guest from the replica.
+    """
+    failed = failure_time(view.head)
+    if failed is None:
+        return []
+    effects_of = group_by_key((link.cause, link.effect) for link in view.incident.links)
+    consequences = reach(view.head.id, effects_of)
+    lead_up = []
+    for finding in filter(is_failure, view.findings):
+        is_earlier = finding.start is not None and finding.start.us < failed.us - _LEAD_UP_US
+        effects = reach(finding.id, effects_of)
+        if is_earlier and view.head.id not in effects and not effects.isdisjoint(consequences):
+            lead_up.append(finding)
+    return lead_up
 
 
 def _is_outweighed(cause: Finding, head: Finding) -> bool:
@@ -161,7 +201,12 @@ def _linked_reason(view: IncidentView, weighed: Cause | None) -> Finding | None:
 
 def _was_over(cause: Finding, effect: Finding) -> bool:
     """Return whether a cause had ended well before its effect, so that a finding between the two says more."""
-    return cause.end is not None and effect.start is not None and cause.end.us < effect.start.us - 2 * MINUTE
+    if cause.end is None or effect.start is None:
+        return False
+    # Storage that fails after a link has returned is not explained by the loss of that link.
+    has_recovered = cause.ending is Ending.RECOVERY and cause.course is Course.OUTAGE
+    margin_us = 0 if has_recovered and effect.class_ == "storage_failure" else 2 * MINUTE
+    return cause.end.us < effect.start.us - margin_us
 
 
 def _describes(finding: Finding, cause: Cause) -> bool:
@@ -242,7 +287,10 @@ def find_risks(index: CaseIndex, view: IncidentView) -> list[Finding]:
     faults = [fault for fault in (*find_ancestors(view), *view.group) if not _has_other_cause(fault)]
     rules = {rule for fault in faults for rule in CLASSES.get(fault.class_, {}).get("repeated_by", ())}
     related = [finding for finding in index.case.findings if finding.rule in rules and finding not in own]
-    return [risk for risk in (*own, *related) if risk.id != view.head.id]
+    risks = [risk for risk in (*own, *related) if risk.id != view.head.id]
+    # The placement risk of a guest can be part of an incident in which it played no role.
+    causes = {link.cause for link in view.incident.links}
+    return sorted(risks, key=lambda risk: risk.class_ == "ha_replication_mismatch" and risk.id not in causes)
 
 
 def _has_other_cause(fault: Finding) -> bool:
