@@ -67,6 +67,33 @@
 
 - causes: network_failure
   effects: network_failure
+  cause_rules: [nic-trouble, card-lost-link, card-hung]
+  effect_rules: card-link-slow
+  shared: same
+  within: 1m
+  because: a NIC negotiates its speed again after it loses its link
+
+# Ceph reports slow operations on every OSD that waits for the slow node.
+- causes: network_failure
+  effects: storage_failure
+  cause_rules: card-link-slow
+  effect_rules: [ceph-unhealthy, ceph-osd-unheard]
+  shared: any
+  within: 10m
+  while_it_lasts: true
+  because: a slow link delays any Ceph traffic that uses the NIC
+
+- causes: network_failure
+  effects: storage_failure
+  cause_rules: card-link-slow
+  effect_rules: [slow-storage, storage-commands]
+  shared: same
+  within: 10m
+  while_it_lasts: true
+  because: a slow link delays any storage traffic that uses the NIC
+
+- causes: network_failure
+  effects: network_failure
   cause_rules: nic-trouble
   effect_rules: card-hung
   shared: same
@@ -311,8 +338,7 @@
   effect_rules: recovered-without-majority
   shared: any
   within: 10m
-  only_related: true
-  because: HA recovers the guests of nodes that it cannot reach
+  because: once quorum is forced, HA recovers the guests of nodes that it cannot reach
 
 - causes: quorum_loss
   effects: [fencing, ha_failure, ha_replication_mismatch]
@@ -582,6 +608,16 @@
   within: 1m
   because: a task that the OOM killer terminates cannot remove its guest lock
 
+# Command output shows the shortage only at collection, so the hang must cite it and name it as a cause.
+- causes: resource_exhaustion
+  effects: storage_failure
+  cause_rules: [pressure-high, memory-nearly]
+  effect_rules: tasks-hang
+  shared: line
+  standing: true
+  logged_late: 1d
+  because: a process hangs while it waits for swap or for the kernel to reclaim memory
+
 - causes: resource_exhaustion
   effects: [resource_exhaustion, storage_failure, task_failure]
   cause_rules: memory-short
@@ -657,6 +693,14 @@
   shared: same
   within: 10m
   because: faulty memory or a faulty CPU can corrupt data on its way to or from the disks
+
+- causes: hardware_error
+  effects: hardware_error
+  cause_rules: disk-unhealthy
+  effect_rules: [disk-errors, disk-vanished]
+  shared: device
+  within: 30d
+  because: a disk with SMART warnings can later fail I/O or disappear
 
 - causes: hardware_error
   effects: hardware_error

@@ -732,6 +732,9 @@
 - kinds: [fuse_wait]
   verdict: trouble
   look: [blocked, kernel-log]
+- kinds: [memory_wait]
+  verdict: trouble
+  look: [memory, kernel-log]
 - kinds: [oom_kill, host.oom_detail, host.oom_invoked, service.oom_killed]
   verdict: trouble
   look: [oom, memory]
@@ -801,7 +804,7 @@
     It is expected at boot, at shutdown and during planned changes to the network or the NIC. Otherwise, the node lost
     this connection.
   look: [interfaces, nic-errors]
-  rules: [nic-trouble]
+  rules: [nic-trouble, card-lost-link]
 - kinds: [nic_tx_hang, net.nic_reset, nic_firmware_failed]
   verdict: trouble
   look: [nic-errors, kernel-log]

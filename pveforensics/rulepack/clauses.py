@@ -310,7 +310,8 @@ class CausalPath(Struct, frozen=True):
     """One way in which findings of some classes lead to findings of others.
 
     `shared` says what cause and effect must have in common: `same` (a node), `guest`, `storage`, a replication `job`,
-    or a cited `line`. With `other`, the effect is on a node that the cause is not about, and `any` requires nothing.
+    a `device` of one node, or a cited `line`. With `other`, the effect is on a node that the cause is not about, and
+    `any` requires nothing.
     `cause_rules` and `effect_rules` limit the two sides to rules with these id prefixes, and `except_rules` excludes
     rules on both sides.
 

@@ -322,6 +322,19 @@
       fields: {}
   not:
     - 'Mar 14 02:14:07 alpha kernel:  ? request_wait_answer+0x133/0x210'
+- id: kernel.memory_wait
+  kind: memory_wait
+  says: A call trace shows a process that is waiting for a page from swap, or for the kernel to reclaim memory.
+  program: [kernel]
+  match: '^\s*(?:\[<[0-9a-f]+>\] )?(?:do_swap_page|shmem_swapin_folio|try_to_free_pages|throttle_direct_reclaim)\+0x'
+  versions: all
+  source: 'torvalds/linux:mm/memory.c, mm/shmem.c, mm/vmscan.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:14:07 alpha kernel:  do_swap_page+0x2a4/0xb10'
+      fields: {}
+  not:
+    - 'Mar 14 02:14:07 alpha kernel:  ? do_swap_page+0x2a4/0xb10'
 - id: kernel.oom
   kind: oom_kill
   says: The OOM killer terminated a process because the host or a cgroup ran out of memory.

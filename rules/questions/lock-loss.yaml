@@ -12,6 +12,14 @@ hypotheses:
       - {weight: 2.5, because: "the membership changed and the HA manager had been waiting for quorum just before", all: [{event: crm_status_changed, where: {from: wait_for_quorum}, on: same, between: [end.start - 2m, end.start]}, {event: [totem_membership_changed, corosync_sync_members], on: same, between: [end.start - 2m, end.start]}, {absence: {state: node.inquorate, on: same, between: [end.start - 5m, end.start]}, coverage: best_effort}]}
       - {weight: 2.0, because: "at least one other node lost corosync connectivity and quorum shortly before", state: node.network_trouble, on: other, where: {explained_by: "", quorum: lost, own_log: {not: "no"}}, between: [end.start - 3m, end.start]}
       - {weight: 2.0, because: "a NIC of the node lost its link or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang], where: {state: {not: up}}, on: same, between: [end.start - 5m, end.start]}
+      - weight: 1.5
+        stated: true
+        because: "the node logged the loss of its links, the loss of quorum and the expiry of its watchdog in that order"
+        all:
+          - {state: node.network_trouble, where: {explained_by: "", own_log: "yes", one_sided: "no", redundancy: lost}, on: same, between: [end.start - 2m, end.start]}
+          - {state: node.lock_renewal, where: {mechanism: no_quorum}, on: same, between: [end.start, end.start]}
+          - {event: watchdog_expired, on: same, between: [end.start - 30s, end.start + 1s]}
+          - {absence: {state: node.paused, on: same, between: [end.start - 3m, end.start]}, coverage: best_effort}
     against:
       - {weight: 2.0, disproves: false, because: "the node's metrics show that its memory was nearly exhausted, and a stalled node appears disconnected", state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end]}
       - {weight: 4.0, disproves: false, because: "corosync was not running on the node", state: node.lock_renewal, where: {mechanism: corosync_down}, on: same, between: [end.start, end.start]}

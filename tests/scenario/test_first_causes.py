@@ -87,6 +87,99 @@ Mar 14 02:08:20 alpha systemd-journald[301]: Journal stopped
     assert "purpose" not in sentence
 
 
+def journal(*lines):
+    """A journal of alpha in March 2026. Each line begins with the day and the time."""
+    return "".join(f"2026-03-{line[:2]}T{line[3:11]}+0100 alpha {line[12:]}\n" for line in lines)
+
+
+def root_and_story(doc):
+    root = next(finding for finding in doc.findings if finding.id == doc.summary.root_cause)
+    return root, " ".join(sentence.text for sentence in doc.summary.narrative)
+
+
+ALIVE = "CRON[2201]: (root) CMD (true)"
+ISOLATION = (
+    f"14 02:00:00 {ALIVE}",
+    "14 02:13:07 kernel: ice 0000:17:00.0 ens2f0: NIC Link is Down",
+    "14 02:13:09 corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down",
+    "14 02:13:09 corosync[1532]:   [KNET  ] host: host: 2 has no active links",
+    "14 02:13:09 corosync[1532]:   [KNET  ] link: host: 3 link: 0 is down",
+    "14 02:13:09 corosync[1532]:   [KNET  ] host: host: 3 has no active links",
+    "14 02:13:16 corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.",
+    "14 02:13:20 pve-ha-lrm[1702]: lost lock 'ha_agent_alpha_lock - cfs lock update failed - Permission denied",
+    "14 02:13:25 pve-ha-lrm[1702]: status change active => lost_agent_lock",
+)
+EXPIRY = "14 02:14:11 watchdog-mux[903]: client watchdog expired - disable watchdog updates"
+BOOT = "14 02:17:00 kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP"
+
+
+@pytest.mark.parametrize(("ports", "is_cut_off"), [("ens2f0", True), ("ens2f0.20", True), ("ens2f1", False)])
+def test_the_lost_link_of_a_nic_is_the_first_fault_of_a_fence(tmp_path, pack, ports, is_cut_off):
+    interfaces = (
+        "iface ens2f0 inet static\n\taddress 192.0.2.11/24\n\n"
+        f"auto vmbr4\niface vmbr4 inet manual\n\tbridge-ports {ports}\n"
+    )
+    files = {"alpha/journal.txt": journal(*ISOLATION, EXPIRY, BOOT), "alpha/etc/network/interfaces": interfaces}
+    sentence, doc = told(tmp_path, pack, files)
+    root, story = root_and_story(doc)
+    assert root.rule == "card-lost-link"
+    assert ") because NIC ens2f0 lost its link" in sentence
+    assert ("only uplink of bridge vmbr4" in story) is is_cut_off
+
+
+def test_without_a_logged_expiry_the_cause_of_a_reset_is_hedged(tmp_path, pack):
+    sentence, _ = told(tmp_path, pack, {"alpha/journal.txt": journal(*ISOLATION, BOOT)})
+    assert "likely" in sentence.lower()
+
+
+@pytest.mark.parametrize("is_excerpt", [False, True])
+def test_weeks_of_errors_of_one_disk_are_the_root_cause_of_its_pool_failure(tmp_path, pack, is_excerpt):
+    error = "kernel: I/O error, dev {}, sector 4096 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 2"
+    lines = [f"{day:02} 03:00:00 {error.format('sdb')}" for day in (2, 5, 9, 13)]
+    lines.insert(0, f"01 11:00:00 {error.format('sdf')}")
+    lines += (
+        f"14 02:13:00 {error.format('sdb')}",
+        "14 02:13:01 kernel: WARNING: Pool 'vault' has encountered an uncorrectable I/O failure and has been suspended.",
+    )
+    if not is_excerpt:
+        lines += (f"{day:02} {hour:02}:17:00 {ALIVE}" for day in range(1, 14) for hour in range(24))
+    _, doc = told(tmp_path, pack, {"alpha/journal.txt": journal(*sorted(lines))})
+    root, _ = root_and_story(doc)
+    assert (root.subject, root.start[:10]) == ("disk:sdb@alpha", "2026-03-02")
+    assert len(doc.incidents) == 2
+
+
+@pytest.mark.parametrize(("log_end", "rule"), [("14 02:40:00", "pressure-high"), ("19 02:40:00", "tasks-hang")])
+def test_memory_pressure_explains_only_a_recent_hung_task(tmp_path, pack, log_end, rule):
+    log = journal(
+        f"14 02:00:00 {ALIVE}",
+        "14 02:13:07 kernel: INFO: task kvm:4021 blocked for more than 120 seconds.",
+        f"{log_end} {ALIVE}",
+    )
+    pressure = (
+        "==> /proc/pressure/memory <==\n"
+        "some avg10=71.00 avg60=70.00 avg300=69.00 total=900\nfull avg10=66.00 avg60=65.00 avg300=64.00 total=800\n"
+    )
+    _, doc = told(tmp_path, pack, {"alpha/journal.txt": log, "alpha/pressure.txt": pressure})
+    rules = {finding.id: finding.rule for finding in doc.findings}
+    (incident,) = (incident for incident in doc.incidents if "tasks-hang" in map(rules.get, incident.findings))
+    assert rules[incident.findings[0]] == rule
+
+
+def test_a_link_that_came_back_slower_explains_slow_ceph_operations_and_their_status(tmp_path, pack):
+    log = journal(
+        "14 02:00:00 kernel: ixgbe 0000:3b:00.0 ens1f0: NIC Link is Up 10 Gbps, Flow Control: RX/TX",
+        "14 02:13:07 kernel: ixgbe 0000:3b:00.0 ens1f0: NIC Link is Down",
+        "14 02:13:12 kernel: ixgbe 0000:3b:00.0 ens1f0: NIC Link is Up 1 Gbps, Flow Control: RX/TX",
+        "14 02:15:00 ceph-osd[3100]: osd.4 77 get_health_metrics reporting 6 slow ops, oldest is osd_op(client.9.0:1)",
+        f"14 02:15:30 {ALIVE}",
+    )
+    health = "HEALTH_WARN 6 slow ops\n[WRN] SLOW_OPS: 6 slow ops, oldest one blocked for 35 sec, osd.4 has slow ops\n"
+    sentence, doc = told(tmp_path, pack, {"alpha/journal.txt": log, "alpha/ceph-health-detail.txt": health})
+    assert "NIC ens1f0 on alpha came back at only 1 Gbit/s" in sentence
+    assert len(doc.incidents) == 1
+
+
 def metrics(end, samples):
     """An RRD file as rrdtool writes it, with a sample each minute up to `end`: memory in percent, swap in percent, load."""
     names = (b"loadavg", b"maxcpu", b"iowait", b"memtotal", b"memused", b"swaptotal", b"swapused")

@@ -69,7 +69,8 @@ def test_no_missing_log_blames_the_watchdog_or_a_node_that_kept_running(report, 
     assert not any(row.effect == "down" and row.guest != "vm:203" for row in case.impact)
     assert not any(each.state == "down" for each in (*case.at_end.nodes, *case.at_end.guests))
     if reset or missing != ("ash",):  # Until the merge, the majority cannot tell a forced node from a fenced one.
-        assert "forced" in case.summary.headline
+        assert "forced" in case.summary.headline or "two nodes at once" in case.summary.headline
+        assert any("forced" in sentence.text for sentence in case.summary.narrative)
 
 
 def test_two_nodes_that_are_both_forced_run_both_guests_twice(report):

@@ -6,12 +6,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import product
 
 from pveforensics.findings.incidents.links import CLASSES, LOOKED_BACK, end_us, reach, start_us
-from pveforensics.model import Criticality, Finding
-from pveforensics.timebase import SECOND
+from pveforensics.model import Course, Criticality, Ending, Finding
+from pveforensics.timebase import DAY, SECOND
 
 OUTAGE_S = 120.0  # The kernel, pvestatd and other nodes report one storage outage up to this many seconds apart.
 SAME_TIME_S = 5.0  # Findings whose lines adjoin are one failure if they begin at most this far apart.
 ADJOINING_LINES = 3  # Lines of one file adjoin if their numbers differ by at most this much.
+SAME_DISK_US = 14 * DAY  # After a longer silence, the name of a disk may belong to its replacement.
 
 STORAGE_CLASSES = ("storage_failure", "hardware_error", "task_failure")
 """The classes whose undated findings are one incident if they name the same storage or device on the same node."""
@@ -33,6 +34,8 @@ def group_findings(findings: Sequence[Finding], pairs: Iterable[tuple[str, str]]
         *_undated_on_same_storage(findings),
         *_on_adjoining_lines([each for each in failures if not _is_status(each)]),
         *_statuses_of_guests(failures),
+        *_statuses_of_open_failures(failures),
+        *_on_same_disk(failures),
     ):
         related[one].add(other)
         related[other].add(one)
@@ -116,6 +119,40 @@ def _statuses_of_guests(failures: Sequence[Finding]) -> Iterator[tuple[str, str]
             latest.update(dict.fromkeys(keys, finding))
         elif known := [latest[key] for key in keys if key in latest]:
             yield max(known, key=start_us).id, finding.id
+
+
+def _statuses_of_open_failures(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids that join an undated status to the latest logged failure of the same rule and subject.
+
+    A failure whose recovery is logged does not explain the status. `failures` must be in time order, with the undated
+    ones last.
+    """
+    latest: dict[tuple[str, str], Finding] = {}
+    for finding in failures:
+        if finding.course is Course.EVENT or not finding.subject:
+            continue
+        key = (finding.rule, finding.subject)
+        if finding.start is not None:
+            latest[key] = finding
+        elif finding.end is None and key in latest and latest[key].ending is not Ending.RECOVERY:
+            yield latest[key].id, finding.id
+
+
+def _on_same_disk(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids that chain the hardware errors of one disk, which can fail for weeks.
+
+    `failures` must be in time order, with the undated ones last. An undated SMART report thus joins the latest errors.
+    """
+    latest: dict[tuple[str, str], Finding] = {}
+    for finding in failures:
+        if finding.class_ != "hardware_error":
+            continue
+        disks = [device for device in finding.devices if device.startswith("disk:")]
+        for key in product(finding.nodes, disks):
+            before = latest.get(key)
+            if before is not None and (finding.start is None or start_us(finding) - end_us(before) <= SAME_DISK_US):
+                yield before.id, finding.id
+            latest[key] = finding
 
 
 def _on_several_nodes(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:

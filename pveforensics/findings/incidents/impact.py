@@ -4,6 +4,7 @@ from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 
+from pveforensics.findings.incidents.links import is_active_between
 from pveforensics.model import Finding, GoodBackup, GuestImpact, Incident, Interval, LastBackup
 from pveforensics.timebase import SECOND, Instant
 
@@ -49,6 +50,7 @@ class _IncidentScope:
     def __init__(self, incident: Incident, start: Instant, by_id: Mapping[str, Finding]) -> None:
         findings = [by_id[name] for name in incident.findings]
         self.incident = incident
+        self.findings = findings
         self.start = start.us
         self.since = start.us - start.error_us - EARLY_S * SECOND
         self.until = (incident.end or start).us
@@ -66,6 +68,8 @@ def _is_in_scope(down: Interval, area: _IncidentScope) -> bool:
     moment = down.start or down.end
     error_us = down.start.error_us if down.start else 0
     if moment is None or not area.since - error_us <= moment.us <= until:
+        return False
+    if not is_named and not is_active_between(area.findings, moment.us - error_us, moment.us + error_us):
         return False
     node_before = down.fields.get("node_before", "")
     # A guest whose node is unknown may have run on a node of the incident.

@@ -30,6 +30,8 @@ _REJOIN_S = 180.0  # HA has recovered the guests of a lost node, or the node has
 LOOKED_BACK = 64  # At most this many causes of one class, the latest ones, are considered for one effect.
 TASK_LOG_LINES = 20  # An undated failure explains a task's error only if it is logged at most this many lines earlier.
 CONTEXT_S = 60.0  # An informational finding belongs to an incident if it is at most this far from it.
+QUIET_S = 900.0  # During a long lead-up, anything further than this from every finding is unrelated.
+_LEAD_UP_CLASSES = ("hardware_error", "replication_failure")  # These can persist for weeks without causing an outage.
 
 
 def find_links(
@@ -214,13 +216,17 @@ def _near_causes(leads: CausalPath, findings: Sequence[Finding], effect: Finding
     return [
         cause
         for cause in near
-        if cause.start is not None and (_is_still_blocking(leads, cause) or _last_seen_us(cause) >= earliest)
+        if cause.start is not None and (_is_still_blocking(leads, cause) or _last_seen_us(cause, effect) >= earliest)
     ]
 
 
-def _last_seen_us(cause: Finding) -> int:
-    """Return the end of a cause. A job that keeps failing has none, but lasted at least until its last error."""
-    if cause.end is not None or cause.class_ != "replication_failure":
+def _last_seen_us(cause: Finding, effect: Finding) -> int:
+    """Return the end of a cause. A job or disk that keeps failing has none, but lasted at least until its last error.
+
+    The later errors of a disk count only for its storage, because they need not explain anything else on the node.
+    """
+    is_under_storage = cause.class_ == "hardware_error" and effect.class_ == "storage_failure"
+    if cause.end is not None or not (cause.class_ == "replication_failure" or is_under_storage):
         return end_us(cause)
     return max((start_us(cause), *(line.at.us for line in cause.evidence if line.at)))
 
@@ -292,7 +298,7 @@ def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
     longest_delay_us = math.inf if _is_still_blocking(leads, cause) else _latest_effect_us(leads, lasted_us)
     # For a cause without an end, the allowed delay counts from when it was last seen, not from its start.
     if lasted_us is None:
-        longest_delay_us += _last_seen_us(cause) - cause.start.us
+        longest_delay_us += _last_seen_us(cause, effect) - cause.start.us
     return -doubt_us - leads.logged_late * SECOND <= delay_us <= longest_delay_us + doubt_us
 
 
@@ -310,8 +316,10 @@ def _is_same_subject(what: str, cause: Finding, effect: Finding) -> bool:
     """Return whether two findings share what the `shared` key of a causal path requires.
 
     `any` requires nothing, and `other` requires that the effect has a node that the cause does not. The remaining
-    values require a common node (`same`), guest, storage, job or line.
+    values require a common node (`same`), guest, storage, job, device or line.
     """
+    if what == "device":  # Names such as `sdb` are unique only per node.
+        return _is_same_subject("same", cause, effect) and not set(cause.devices).isdisjoint(effect.devices)
     if what in ("any", "other"):
         return what == "any" or not set(effect.nodes).issubset(cause.nodes)
     names = {"same": "nodes", "guest": "guests", "storage": "storages", "job": "jobs", "line": "evidence"}[what]
@@ -428,7 +436,20 @@ class _Surroundings(NamedTuple):
         if self.start is None or self.end is None or not _is_relevant_to_incident(finding, self.nodes, self.group):
             return False
         margin_us = CONTEXT_S * SECOND
-        return start_us(finding) <= self.end.us + margin_us and end_us(finding) >= self.start.us - margin_us
+        is_in_period = start_us(finding) <= self.end.us + margin_us and end_us(finding) >= self.start.us - margin_us
+        return is_in_period and is_active_between(self.group, start_us(finding), end_us(finding))
+
+
+def is_active_between(group: Iterable[Finding], first_us: int, last_us: int) -> bool:
+    """Return whether an incident showed around a span of time, as opposed to being in a quiet part of its lead-up."""
+    margin_us = QUIET_S * SECOND
+    for finding in group:
+        if finding.start is None or last_us < finding.start.us - margin_us:
+            continue
+        is_open_outage = finding.end is None and finding.class_ not in _LEAD_UP_CLASSES
+        if is_open_outage or first_us <= end_us(finding) + margin_us:
+            return True
+    return False
 
 
 def surrounding_findings(incidents: Sequence[Sequence[Finding]], loose: Iterable[Finding]) -> list[list[Finding]]:

@@ -43,7 +43,7 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
     start, end = time_of_findings(group)
     later = [each for each in consequences_of[root.id] if _is_known_to_follow(root, each)]
     worst = max(later, key=lambda each: (each.criticality.rank, start_us(each), each.id), default=None)
-    led_to = f", followed by: {worst.title}" if worst and worst.criticality.rank >= root.criticality.rank else ""
+    led_to = f". Consequence: {worst.title}" if worst and worst.criticality.rank >= root.criticality.rank else ""
     return Incident(
         title=f"{root.title}{led_to}",
         root=root.id,

@@ -31,6 +31,8 @@ REMOTE = (*SAN_OUTAGES, "storage.nfs_down", "storage.ceph_down")
 """While a network storage is unreachable, its disks log the same generic I/O errors as failing local disks."""
 
 NEAR_US = 10 * MINUTE
+_AT_ONCE_US = 10 * SECOND
+_PORT_RESETS_US = 70 * SECOND  # libata tries to reset a port for about a minute before it fails the I/O of the disk.
 
 SEVERAL = 3
 """Two disks may fail together by chance or as a mirror. Three indicate a shared controller, cable or power supply."""
@@ -103,20 +105,22 @@ def _kind_of_name(name: str) -> str:
 def _drop_duplicate_names(disks: list[Interval]) -> list[Interval]:
     """Drop the failures under an ATA port or ZFS name that duplicate those under a kernel name.
 
-    The ATA layer reports `ata3` and the SCSI layer reports `sdc` for the same fault, within seconds. Such names are
-    dropped if at least as many disks with kernel names began to fail at the same time.
+    The ATA layer reports `ata3` and the SCSI layer reports `sdc` for the same fault, within seconds or when the resets of
+    the port have failed. Such names are dropped if at least as many disks with kernel names began to fail by then.
     """
     onsets = [(_kind_of_name(disk.fields["dev"]), _began_us(disk)) for disk in disks]
 
-    def count(kind: str, at: int | None) -> int:
-        """Return how many disks with this kind of name began to fail within 10 s of `at`, or are undated as it is."""
-        times = (time for other_kind, time in onsets if other_kind == kind)
-        return sum(at == time if at is None or time is None else abs(at - time) <= 10 * SECOND for time in times)
+    def count(kind: str, at: int | None, lag_us: int = _AT_ONCE_US) -> int:
+        """Return how many disks with this kind of name began to fail around `at`, or are undated as it is."""
+        times = [time for other_kind, time in onsets if other_kind == kind]
+        if at is None:
+            return times.count(None)
+        return sum(time is not None and -_AT_ONCE_US <= time - at <= lag_us for time in times)
 
     return [
         disk
         for disk, (kind, at) in zip(disks, onsets, strict=True)
-        if kind == "kernel" or count("kernel", at) < count(kind, at)
+        if kind == "kernel" or count("kernel", at, _PORT_RESETS_US if kind == "port" else _AT_ONCE_US) < count(kind, at)
     ]
 
 

@@ -5,6 +5,7 @@ summary: "The HA manager fenced {node}.[[ Corosync reported it missing at {gone.
 headline:
   says: "dropped out and was fenced"
   many: "dropped out and were fenced"
+  logged: true
   reason: "the node[[ {elsewhere}]] became unreachable"
 course: event
 criticality: catastrophic

@@ -10,7 +10,8 @@ headline:
   subject: "{guests}"
   says: "may have run on two nodes at once"
   because: "{twice.fields.basis}"
-  weight: 50
+  # The loss of quorum is the outage that is known to have happened, so it leads.
+  weight: -25
 check: "HA recovery under forced quorum"
 component: ha
 course: event

@@ -6,7 +6,7 @@ headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
   since: "has been missing its newest data"
-  now: "is missing its newest data"
+  now: "is missing its newest data[[, which replication can overwrite on {intact.fields.node_before}]]"
   because: "HA recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
 phrases:
   back.fields.job_basis:
@@ -29,6 +29,7 @@ confidence_when:
 per: node
 find:
   - {as: back, state: guest.restored, where: {overwritten: {not: "yes"}, saved: "no"}, on: same}
+  - {as: intact, state: guest.restored, where: {guest: "{back.fields.guest}", overwritten: "no"}, on: same, between: [back.start, back.start], optional: true}
 jobs: "{back.fields.jobid}"
 look:
   - text: "Check whether {back.fields.guest} has already been replicated back to {back.fields.node_before}"

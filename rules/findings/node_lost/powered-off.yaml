@@ -5,8 +5,8 @@ component: cluster
 title: "{node} dropped out of the cluster and is powered off"
 summary: "{node} dropped out of the cluster without a leave message[[ at {power.start}]] and did not return. Its BMC shows that it is powered off, but not since when."
 headline:
-  says: "dropped out of the cluster and is powered off"
-  many: "dropped out of the cluster and are powered off"
+  says: "dropped out of the cluster"
+  lead: "The BMC shows that the node is powered off."
   since: "is powered off and has been out of the cluster"
   since_many: "are powered off and have been out of the cluster"
   now: "is powered off"

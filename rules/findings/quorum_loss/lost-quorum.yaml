@@ -92,6 +92,12 @@ causes:
       - {weight: 3.5, because: "the node had corosync or NIC errors just before", state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [loss.start - 60s, loss.start + 2s]}
       - {weight: 0.5, because: "at least one other node had corosync or NIC errors at that time", state: node.network_trouble, where: {explained_by: "", own_log: {not: "no"}}, on: other, between: [loss.start - 60s, loss.start + 2s]}
       - {weight: 1.0, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], where: {state: {not: up}}, on: same, between: [loss.start - 60s, loss.start + 2s]}
+      - weight: 1.5
+        stated: true
+        because: "the node logged the loss of its last corosync link, and nothing suggests that its peers went down"
+        all:
+          - {state: node.network_trouble, where: {explained_by: "", own_log: "yes", one_sided: "no", redundancy: lost}, on: same, between: [loss.start - 60s, loss.start]}
+          - {absence: {state: node.paused, on: any, between: [loss.start - 60s, loss.start + 30s]}, coverage: best_effort}
     decided_by: "the switch logs and the port counters of the cluster links"
   - name: daemon-crash
     cause: daemon_crash

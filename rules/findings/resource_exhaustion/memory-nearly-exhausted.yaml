@@ -11,6 +11,7 @@ headline:
   since_many: "have had almost no memory available"
   now: "has only {memory.fields.available_mib} MiB of memory available"
   now_many: "have almost no memory available"
+  reason: "the node[[ {elsewhere}]] had almost no memory available"
   consequence: "The OOM killer can terminate a guest if memory use grows."
 criticality: medium
 severity_reason: "the OOM killer can terminate a guest if memory use grows"

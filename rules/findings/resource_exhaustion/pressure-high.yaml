@@ -12,6 +12,7 @@ headline:
   since_many: "have had high resource pressure"
   now: "has high {stall.fields.resource} pressure ({stall.fields.percent}%)"
   now_many: "have high resource pressure"
+  reason: "the node[[ {elsewhere}]] had high {stall.fields.resource} pressure"
   consequence: "Guests and services can respond slowly."
 phrases:
   stall.fields.resource: {cpu: CPU, io: I/O}

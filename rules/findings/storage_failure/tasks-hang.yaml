@@ -25,6 +25,13 @@ find:
   - as: calm
     absence: {any: [{state: [storage.slow, storage.offline, storage.degraded, disk.failing, filesystem.damaged], on: same, between: [stuck.start - 30m, stuck.end + 10m]}, {event: [kernel_oops, zfs_panic, soft_lockup, hard_lockup], on: same, between: [stuck.start - 1d, stuck.end + 10m]}]}
     coverage: best_effort
+  - as: shortage  # The collected state says nothing about a hang long before the end of the log.
+    all:
+      - any:
+          - {snapshot: pressure, where: {resource: memory, percent: {above: 20}}, on: same}
+          - {snapshot: meminfo, where: {available_percent: {below: 2}, available_mib: {below: 1024}}, on: same}
+      - {state: node.ended, where: {manner: open}, on: same, between: [stuck.start, stuck.end + 2h]}
+    optional: true
 causes:
   - {name: storage, cause: storage_stall, prior: 0.5, asks_for: node_log, decided_by: "the call trace after each hung task message (file system, NFS, Ceph or block layer functions point to storage)"}
   - name: memory
@@ -32,7 +39,15 @@ causes:
     prior: -0.5
     for:
       - {weight: 2.0, because: "the OOM killer was invoked around that time", state: memory.exhausted, on: same, between: [stuck.start - 30m, stuck.end + 10m]}
-    decided_by: "the I/O and memory pressure of the node during the hang"
+      - {weight: 2.0, stated: true, because: "the call trace shows a process that waited for swap or for free memory", event: memory_wait, on: same, between: [stuck.start, stuck.end + 1s]}
+      - weight: 2.0
+        because: "the node was short of memory when its state was collected shortly afterward"
+        all:
+          - any:
+              - {snapshot: pressure, where: {resource: memory, percent: {above: 20}}, on: same}
+              - {snapshot: meminfo, where: {available_percent: {below: 2}, available_mib: {below: 1024}}, on: same}
+          - {state: node.ended, where: {manner: open}, on: same, between: [stuck.start, stuck.end + 2h]}
+    decided_by: "the memory and swap graphs of the node for the time of the hang"
   - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the call traces in the kernel log"}
 look:
   - text: "Review the call traces of the hung processes"
@@ -62,6 +77,14 @@ examples:
         Mar 14 02:15:08 alpha kernel: INFO: task vhost-40211:40215 blocked for more than 241 seconds.
         Mar 14 02:30:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
     expect: {fires: {nodes: [alpha], count: 1}}
+  - name: the process waits for swap
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:13:07 alpha kernel: INFO: task kvm:40215 blocked for more than 120 seconds.
+        Mar 14 02:13:07 alpha kernel:  do_swap_page+0x2a4/0xb10
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha], cause: out_of_memory}}
   - name: behind a NAS that is gone
     lines:
       alpha: |

@@ -51,7 +51,7 @@ def test_a_chain_from_the_network_to_the_fence():
     assert incident.findings == (CUT.id, LOST.id, FENCED.id)
     assert {(link.cause, link.effect) for link in incident.links} == {(CUT.id, LOST.id), (LOST.id, FENCED.id)}
     assert all(link.why for link in incident.links)
-    assert incident.title == "network_failure on alpha, followed by: fencing on alpha"
+    assert incident.title == "network_failure on alpha. Consequence: fencing on alpha"
     assert (incident.start, incident.end) == (CUT.start, FENCED.end)
 
 
@@ -109,7 +109,7 @@ def test_a_planned_shutdown_explains_the_quorum_that_it_cost():
     stop = finding("planned_shutdown", 100, 400, nodes=("beta",))
     (incident,) = order_incidents([stop, LOST], NOTHING_HAPPENED)
     assert incident.root == stop.id
-    assert incident.title == "planned_shutdown on beta, followed by: quorum_loss on alpha"
+    assert incident.title == "planned_shutdown on beta. Consequence: quorum_loss on alpha"
 
 
 def test_a_planned_shutdown_alone_is_not_an_incident():
@@ -374,7 +374,7 @@ def test_the_same_again_is_counted():
         "second of 3 times in 20 days",
         "third time in 20 days",
     ]
-    assert told[2].title == "network_failure on alpha, followed by: fencing on alpha (third time in 20 days)"
+    assert told[2].title == "network_failure on alpha. Consequence: fencing on alpha (third time in 20 days)"
     assert not next(incident for incident in order_incidents([other], NOTHING_HAPPENED)).recurrence
 
 
