@@ -31,6 +31,8 @@ MOST_WORDS = 30
 _FEWEST_QUOTED_WORDS = 3
 _FEWEST_WORDS_AFTER_REASON = 8
 """A quote that is cut to fewer words adds nothing to a reason that the headline has already given."""
+_OLD_DATA_S = 3600
+"""From this age on, the headline states how old the data of a guest is, even at the expense of the reason."""
 _SAME_SPAN_US = 15 * SECOND
 """Nodes poll in rounds of their own, so they log the edges of one outage up to this far apart."""
 
@@ -206,7 +208,9 @@ def write_headline(
     has_grave_impact = any(map(_is_grave, impact))
     # Data that can still be saved matters more than a downtime that is over.
     is_data_at_risk = _is_data_at_risk(index)
-    urgent = on_guests if has_grave_impact else on_others if is_data_at_risk else []
+    urgent = list(on_guests) if has_grave_impact else []
+    if is_data_at_risk and not any((row.data_age_s or 0) >= _OLD_DATA_S for row in impact):
+        urgent += on_others
     impacts = [*on_guests, *on_nodes, *on_others]
     extras = list(_ha_failure(index, view))
     extras += _other_second_sentences(view, explanation, repeats, MOST_WORDS - count_headline_words(full))

@@ -6,9 +6,10 @@ headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
   since: "has been missing its newest data"
-  now: "is missing its newest data[[, which replication can overwrite on {intact.fields.node_before}]]"
+  now: "is missing {newest.fields.overwritten}"
   because: "HA recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
 phrases:
+  newest.fields.overwritten: {"no": "data that replication can overwrite", "*": "its newest data"}
   back.fields.job_basis:
     shown: "using its replica on {back.fields.node_after}"
     assumed: "using its disks in a local ZFS pool on {back.fields.node_after}. Those are likely a replica, although the bundle does not show the job"
@@ -29,7 +30,7 @@ confidence_when:
 per: node
 find:
   - {as: back, state: guest.restored, where: {overwritten: {not: "yes"}, saved: "no"}, on: same}
-  - {as: intact, state: guest.restored, where: {guest: "{back.fields.guest}", overwritten: "no"}, on: same, between: [back.start, back.start], optional: true}
+  - {as: newest, state: guest.restored, where: {guest: "{back.fields.guest}"}, on: same, between: [back.start, back.start], optional: true}
 jobs: "{back.fields.jobid}"
 look:
   - text: "Check whether {back.fields.guest} has already been replicated back to {back.fields.node_before}"
