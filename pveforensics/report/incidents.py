@@ -87,7 +87,7 @@ class IncidentKind(NamedTuple):
 def other_incidents(report: ReportContent) -> list[IncidentKind]:
     """Return the other incidents by kind, newest first, with outages before warnings.
 
-    The incidents of the overview get the available space first. After them, the kinds take turns.
+    The incidents of the overview get up to half of the available space first. After them, the kinds take turns.
     """
     others = [each for each in report.summary.incidents if each.incident != report.lead_id]
     others.sort(key=lambda each: each.start or each.end or "", reverse=True)
@@ -97,7 +97,7 @@ def other_incidents(report: ReportContent) -> list[IncidentKind]:
     linked = [
         key for row in report.summary.overview.rows for key in row.incidents[:MOST_DATES] if key != report.lead_id
     ]
-    ordered = dict.fromkeys([*linked, *(incident.incident for incident in in_turns)])
+    ordered = dict.fromkeys([*linked[: MOST_IN_FULL // 2], *(incident.incident for incident in in_turns)])
     places = {key: position for position, key in enumerate(ordered)}
     return [_group_of_equal_incidents(report, members, places) for members in kinds[:MOST_LISTED]]
 
