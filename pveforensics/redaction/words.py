@@ -13,6 +13,7 @@ POSSIBLE_NODES = frozenset(_TABLE["possible_nodes"].split())
 _PUBLIC_DOMAINS = tuple(f".{domain}" for domain in _TABLE["public_domains"].split())
 _BEFORE_WORDS = frozenset(_TABLE["before_words"].split())
 _BEFORE_NAMES = frozenset(_TABLE["before_names"].split())
+_BEFORE_CLAUSES = tuple(f"{verb} that " for verb in _TABLE["before_clauses"].split())
 _AFTER_WORDS = frozenset(_TABLE["after_words"].split())
 
 _TECHNICAL = re.compile(r"(?:nvme|md|dm-|osd\.?|raidz?|mirror-|ata|scsi|virtio|sata|ide|net|link|ring|ext|ipv|sha)\d+")
@@ -117,7 +118,8 @@ def is_name_in_sentence(text: str, start: int, end: int) -> bool:
         return False
     previous = "".join(re.findall(r"(\w+) \Z", before.lower()))
     following = "".join(re.findall(r"\A (\w+)", after.lower()))
-    if previous in _BEFORE_WORDS or following in _AFTER_WORDS:
+    is_determined = previous in _BEFORE_WORDS and not before.lower().endswith(_BEFORE_CLAUSES)
+    if is_determined or following in _AFTER_WORDS:
         return False
     if previous in _BEFORE_NAMES:
         return True
