@@ -30,6 +30,7 @@ from pveforensics.summary.failures import is_failure
 from pveforensics.timebase import HOUR, MINUTE, Instant
 
 _LONGEST_STEP_NOTE = 70
+_SAME_STEP_US = 10 * MINUTE  # A line that is farther from its step, such as that of the last boot, is background.
 _HABIT_US = HOUR  # An error that was also logged this long before an excerpt did not begin with the incident.
 
 
@@ -111,6 +112,7 @@ class _ExcerptWriter:
         for step in steps:
             lines = [line for line in map(self._line_of, step.evidence) if line is not None]
             citations.lines.update((line.location, line) for line in lines)
+            step_at = step.at or (lines[0].at if lines else None)
             lines.sort(key=lambda line: self._logs[line.path].log.kind not in SYSTEM_LOG_KINDS)
             # A step that cites several lines is described at the one that gave it its time.
             own = next((line for line in lines if step.at and line.at.us == step.at.us), None)
@@ -118,7 +120,7 @@ class _ExcerptWriter:
                 citations.required[own.location] = citations.required.get(own.location) or step.text
             for line in merge_logs(lines, citations.required, _places(step.evidence[:1])) if lines else ():
                 citations.required.setdefault(line.location, "")
-                if not step.background:
+                if step_at and not step.background and abs(line.at.us - step_at.us) <= _SAME_STEP_US:
                     citations.of_incident.add(line.location)
         return citations
 

@@ -129,8 +129,8 @@ def test_the_results_are_private(desk):
     assert [path for path in paths if stat.S_IMODE(path.stat().st_mode) & 0o077] == []
 
 
-def test_the_json_report_is_that_of_analyze(desk):
-    alone = analyze([str(desk.bundles / "birch/june.tgz")], load_pack(examples=False), Options(now=NOW))
+def test_the_json_report_is_that_of_analyze_without_logs(desk):
+    alone = analyze([str(desk.bundles / "birch/june.tgz")], load_pack(examples=False), Options(now=NOW, logs=False))
     stored = OutputStore(str(desk.output)).read_document(desk.cases()["birch/june.tgz"]["document"])
     assert document_json(stored) == document_json(make_document(alone))
 
