@@ -76,6 +76,18 @@ def restore_excerpts(document: schema.Document) -> tuple[model.LogExcerpt, ...]:
     return _Restorer(document.evidence).twins(model.LogExcerpt, document.log_excerpts)
 
 
+def restore_summary(case: model.Case, document: schema.Document) -> model.Case:
+    """Return a restored case with the summary, the final state, the impact and the story of its report."""
+    restorer = _Restorer(document.evidence)
+    return msgspec.structs.replace(
+        case,
+        summary=restorer.twin(model.Summary, document.summary),
+        at_end=restorer.twin(model.AtEnd, document.at_end),
+        impact=restorer.twins(model.ImpactRow, document.impact),
+        story=restorer.twins(model.StoryRow, document.story),
+    )
+
+
 def restore_events(document: schema.Document) -> tuple[model.Event, ...]:
     """Return the events that a report holds, with the error and the basis of their times."""
     return tuple(map(_Restorer(document.evidence).event, document.events))

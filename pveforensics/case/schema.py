@@ -549,7 +549,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     node_count: int = 0
     is_node_count_exact: bool = False
     impact: str = ""
-    impact_level: str = "unknown"
+    impact_level: str = ""  # It is empty in the report of an earlier release.
     impact_reason: str = ""
     narrative: list[NarrativeSentence] = []
     facts: list[KeyFact] = []

@@ -5,17 +5,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.findings.pacemaker import drop_proxmox_steps
-from pveforensics.model import (
-    Case,
-    Criticality,
-    Finding,
-    KeyFact,
-    NarrativeRole,
-    NarrativeSentence,
-    Status,
-    StoryRow,
-    Summary,
-)
+from pveforensics.model import Case, Criticality, Finding, KeyFact, Status, StoryRow, Summary
 from pveforensics.summary import key_facts
 from pveforensics.summary.accepted_findings import (
     accepted_failures,
@@ -28,7 +18,6 @@ from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.certainty import settle_causes
 from pveforensics.summary.failures import failure_time, is_risk
 from pveforensics.summary.fences import add_mechanisms
-from pveforensics.summary.gaps import describe_gaps
 from pveforensics.summary.headline import plain_text, write_headline
 from pveforensics.summary.impact_level import rate_impact
 from pveforensics.summary.incident_summary import most_severe, summarize_impact
@@ -40,6 +29,7 @@ from pveforensics.summary.incident_view import (
     view_incidents,
 )
 from pveforensics.summary.leading_incident import choose_lead
+from pveforensics.summary.narrative import add_gaps
 from pveforensics.summary.overview import add_overview, count_outages_in_headline
 from pveforensics.summary.recent_changes import describe_recent_changes
 from pveforensics.summary.root_cause import find_risks
@@ -156,7 +146,7 @@ def _summarize(
         incident=lead.view.incident.id,
         root_cause=lead.root.id if has_failed else None,
         impact=summarize_impact(index, lead.impact) if has_failed else "",
-        narrative=(*lead.narrative, *(NarrativeSentence(NarrativeRole.UNKNOWN, gap) for gap in describe_gaps(index))),
+        narrative=add_gaps(index, lead.narrative),
     )
 
 

@@ -1,19 +1,16 @@
 """Works out each fact about an incident once, for the headline, the overview and the list of incidents."""
 
+from collections.abc import Sequence
+
 from msgspec.structs import replace
 
-from pveforensics.model import (
-    IncidentSummary,
-    Status,
-)
+from pveforensics.model import ImpactRow, IncidentSummary, Status
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.failures import failure_time
 from pveforensics.summary.impact import find_impact
 from pveforensics.summary.impact_level import rate_impact
 from pveforensics.summary.incident_summary import summarize_incident
-from pveforensics.summary.incident_view import (
-    IncidentView,
-)
+from pveforensics.summary.incident_view import IncidentView
 from pveforensics.summary.narrative import write_narrative
 from pveforensics.summary.outages import chart_label, is_outage
 from pveforensics.summary.root_cause import explain, find_root
@@ -24,11 +21,18 @@ from pveforensics.summary.story import write_story
 class IncidentAssessment:
     """Everything that is worked out about one incident."""
 
-    def __init__(self, index: CaseIndex, view: IncidentView, status: Status | None = None) -> None:
+    def __init__(
+        self,
+        index: CaseIndex,
+        view: IncidentView,
+        status: Status | None = None,
+        impact: Sequence[ImpactRow] | None = None,
+    ) -> None:
+        """`status` and `impact` are worked out unless they are already known."""
         self.view = view
         self.explanation = explain(index, view)
         self.root = find_root(view)
-        self.impact = find_impact(index, view)
+        self.impact = find_impact(index, view) if impact is None else impact
         self.status = status or status_of_incident(index, view, self.impact)
         self.rating = rate_impact(index, view.findings, self.impact, self.status)
         self.is_outage = is_outage(view, self.impact)
@@ -38,7 +42,10 @@ class IncidentAssessment:
 
     def summarize(self, index: CaseIndex) -> IncidentSummary:
         """Return the incident as the first screen lists it."""
-        summary = summarize_incident(index, self.view, self.root, self.status, self.impact)
+        return self.extend(index, summarize_incident(index, self.view, self.root, self.status, self.impact))
+
+    def extend(self, index: CaseIndex, summary: IncidentSummary) -> IncidentSummary:
+        """Return the summary of this incident with its impact level, its label in the chart and its narrative."""
         return replace(
             summary,
             impact_level=self.rating.level,

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.case.document import replace_periods, replace_summary
-from pveforensics.case.restore import restore_case
+from pveforensics.case.restore import restore_case, restore_summary
 from pveforensics.findings.course import ending_of_state
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.grouping import group_by_key
@@ -32,6 +32,7 @@ from pveforensics.model import (
 )
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.at_end import add_state_at_end
+from pveforensics.summary.older_summaries import extend_summary
 from pveforensics.summary.start_times import mark_stored_starts
 from pveforensics.timebase import SECOND, Instant, Meaning
 
@@ -51,17 +52,21 @@ _IMPERATIVES = ("Look ", "See ", "Check ", "Compare ", "Ask ", "Run ")
 
 
 def complete_document(document: schema.Document) -> schema.Document:
-    """Return the report with `summary`, `at_end`, `impact`, `story` and the periods of its nodes, if it lacks them."""
+    """Return the report with the parts of its summary and the periods of its nodes that it lacks."""
     has_periods = any(node.periods for node in document.nodes)
-    if document.summary.headline and has_periods:
+    if document.summary.impact_level and has_periods:
         return document
     case = restore_case(document)
     intervals = _mark_stopped_observers([_mark_downtime(interval) for interval in case.history.intervals])
     if not has_periods:
         case = replace(case, nodes=tuple(add_periods(node, intervals) for node in case.nodes))
         document = replace_periods(document, case)
-    if document.summary.headline:
+    if document.summary.impact_level:
         return document
+    if document.summary.headline:
+        marked = tuple(_mark_last_line(finding, case.history.boots) for finding in case.findings)
+        case = restore_summary(replace(case, findings=marked), document)
+        return replace_summary(document, extend_summary(mark_stored_starts(case)))
     with_course = {finding.id for finding in document.findings if finding.course}
     findings = tuple(each if each.id in with_course else _upgrade_finding(each, case) for each in case.findings)
     findings = tuple(_mark_last_line(finding, case.history.boots) for finding in findings)

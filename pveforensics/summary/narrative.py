@@ -30,7 +30,7 @@ from pveforensics.summary.fences import (
     describe_survivors,
     find_last_minutes,
 )
-from pveforensics.summary.gaps import describe_deciding_evidence
+from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_failure, weigh_finding
@@ -75,6 +75,11 @@ def write_narrative(
     ]
     proven = (sentence for sentence in sentences if sentence.evidence or sentence.role is NarrativeRole.UNKNOWN)
     return tuple({sentence.text: sentence for sentence in proven}.values())
+
+
+def add_gaps(index: CaseIndex, narrative: Sequence[NarrativeSentence]) -> tuple[NarrativeSentence, ...]:
+    """Return the narrative of the leading incident with the gaps that concern the whole bundle."""
+    return (*narrative, *(NarrativeSentence(NarrativeRole.UNKNOWN, gap) for gap in describe_gaps(index)))
 
 
 class _Narrator:

@@ -41,6 +41,19 @@ def as_first_release(document):
     return old
 
 
+def as_third_release(document):
+    old = json.loads(json.dumps(document))
+    for part in (old["summary"], *old["summary"]["incidents"]):
+        for key in ("narrative", "impact_level", "impact_reason", "overview", "chart_label"):
+            part.pop(key, None)
+    for step in old["steps"]:
+        del step["purpose"]
+    for finding in old["findings"]:
+        del finding["start_meaning"]
+    del old["log_excerpts"]
+    return old
+
+
 def migrated(document):
     return json.loads(document_json(complete_document(parse_document(document))))
 
@@ -67,3 +80,15 @@ def test_the_migration_keeps_ids_and_lines_and_cites_only_lines_of_the_report(cu
 
 def test_a_current_report_is_not_changed(current):
     assert migrated(current) == current
+
+
+def test_a_stored_summary_keeps_its_statements_and_gains_the_narrative(current):
+    stored = as_third_release(current)
+    stored["summary"]["headline"] = "As it was written then."
+    document = migrated(stored)
+    # The stored report does not say how soon after its last line the node was reset.
+    expected = json.loads(json.dumps(current["summary"]).replace("Shortly after", "At or after"))
+    assert document["summary"] == expected | {"headline": "As it was written then."}
+    assert all(document[key] == current[key] for key in ("at_end", "impact", "story"))
+    assert [step["remedy"] for step in document["steps"]] == [step["remedy"] for step in current["steps"]]
+    assert {step["purpose"] for step in document["steps"]} == {"diagnose", "prevent"}
