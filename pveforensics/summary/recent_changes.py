@@ -35,7 +35,7 @@ def _most_relevant(index: CaseIndex, recent: list[tuple[Instant, Change]], perio
     first = min(each.at or at for each in same)
     where = f" on {nodes}" if nodes else ""
     detail = f"This was logged{where}{', first' if len(same) > 1 else ''} at {first.utc_words()}."
-    if others := len(recent) - len(same):
+    if others := len({other.what for _, other in recent if other not in same}):
         detail += f" The logs show at least {count_words(others, 'more change')} in {period}."
     return KeyFact("changes", as_sentence(change.what), detail, evidence=change.evidence[:1])
 
