@@ -35,10 +35,7 @@ _REJOINED = ("{} rejoined the cluster",) * 2
 
 
 class Milestone(Struct, frozen=True):
-    """One step of one node or guest, with its line. `sentences` are the singular and plural, with `{}` for names.
-
-    `is_trigger` marks the event with which its finding began.
-    """
+    """One step of one node or guest, with its line. `sentences` are the singular and plural, with `{}` for names."""
 
     at: Instant
     sentences: _Sentences
@@ -48,7 +45,6 @@ class Milestone(Struct, frozen=True):
     guest: str = ""
     is_recovery: bool = False
     why: str = ""
-    is_trigger: bool = False
 
 
 def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
@@ -62,7 +58,6 @@ def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]
             if finding.class_ == "fencing":
                 yield from steps.fence()
             yield from steps.comeback()
-    yield from _nic_link_losses(index, view)
     yield from _guest_network_losses(index, view)
     yield from _guest_starts(index, view)
     yield from _space_warnings(index, view)
@@ -79,19 +74,6 @@ def find_fence_by_peers(index: CaseIndex, finding: Finding) -> Interval | None:
     claims = (claim for node in finding.nodes for claim in index.intervals(f"node:{node}", "fence_claimed"))
     cited = (claim for claim in claims if not set(claim.evidence).isdisjoint(finding.proof))
     return next((claim for claim in cited if claim.fields.get("own_log") == "no"), None)
-
-
-def _nic_link_losses(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
-    """Yield the kernel's message about a lost link, if a network failure cites it and began within the next minute."""
-    for finding in view.findings:
-        if finding.class_ != "network_failure" or finding.start is None:
-            continue
-        cited = (event for line in finding.evidence for event in index.events_with_line(line))
-        for loss in (event for event in cited if event.kind == "nic_link_down"):
-            nic = loss.fields.get("ifname")
-            if nic and loss.at is not None and 0 < finding.start.us - loss.at.us <= MINUTE:
-                sentences = (f"NIC {nic} on {{}} lost its link", f"NIC {nic} lost its link on {{}}")
-                yield Milestone(loss.at, sentences, finding, loss.evidence[0], loss.node, is_trigger=True)
 
 
 def _guest_network_losses(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:

@@ -55,7 +55,7 @@ class _Entry(Struct, frozen=True):
 def write_story(index: CaseIndex, view: IncidentView, root: Finding) -> list[StoryRow]:
     """Return the rows of one incident in order of time. A row without a line behind it is left out."""
     entries = list(_finding_entries(index, view, root))
-    entries += _milestone_entries(index, view, root, entries)
+    entries += _milestone_entries(index, view, entries)
     entries = list({(each.at, each.text): each for each in entries if each.evidence}.values())
     entries.sort(key=lambda each: (each.at.us, each.is_last))
     labeled = _choose_labeled(entries)
@@ -101,14 +101,14 @@ def _choose_labeled(entries: Sequence[_Entry]) -> set[int]:
 
 def _turning_points(entries: Sequence[_Entry]) -> list[int]:
     """Return the positions of the starts of the first fault and the main failure, and of the last two recoveries."""
-    first_starts: dict[str, int] = {}
+    starts: list[int] = []
     last_ends: dict[bool, int] = {}
     for position, entry in enumerate(entries):
         if entry.is_end and entry.priority <= _IMPORTANT:
             last_ends[bool(entry.guests)] = position
         elif entry.priority == _ESSENTIAL:
-            first_starts.setdefault(entry.finding.id, position)
-    return [*first_starts.values(), *last_ends.values()]
+            starts.append(position)
+    return [*starts, *last_ends.values()]
 
 
 def _is_serious_failure(entry: _Entry) -> bool:
@@ -361,7 +361,7 @@ def _repeats_recovery(milestone: Milestone, entries: Sequence[_Entry]) -> bool:
     return any(milestone.node in each.nodes and milestone.line in each.evidence for each in ends)
 
 
-def _milestone_entries(index: CaseIndex, view: IncidentView, root: Finding, entries: Sequence[_Entry]) -> list[_Entry]:
+def _milestone_entries(index: CaseIndex, view: IncidentView, entries: Sequence[_Entry]) -> list[_Entry]:
     """Return the milestones, with those that several nodes or guests reached together as one entry."""
     groups: list[list[Milestone]] = []
     milestones = (each for each in find_milestones(index, view) if not _repeats_recovery(each, entries))
@@ -373,10 +373,10 @@ def _milestone_entries(index: CaseIndex, view: IncidentView, root: Finding, entr
             groups.append([milestone])
         else:
             group.append(milestone)
-    return [_joint_entry(group, root, index.count_nodes()) for group in groups]
+    return [_joint_entry(group, index.count_nodes()) for group in groups]
 
 
-def _joint_entry(group: Sequence[Milestone], root: Finding, cluster_size: int) -> _Entry:
+def _joint_entry(group: Sequence[Milestone], cluster_size: int) -> _Entry:
     """Return one entry that names all nodes or guests that reached the same milestone together."""
     first = group[0]
     nodes = tuple(dict.fromkeys(each.node for each in group if each.node))
@@ -387,8 +387,6 @@ def _joint_entry(group: Sequence[Milestone], root: Finding, cluster_size: int) -
     text += _spread_words(each.at for each in group)
     lines = tuple(each.line for each in group)
     priority = _IMPORTANT if first.is_recovery else _SUPPORTING
-    if first.is_trigger and first.finding.id == root.id:
-        priority = _ESSENTIAL
     why = next((each.why for each in group if each.why), "")
     text = start_with_nodes(text)
     return _Entry(first.at, text, first.finding, lines, priority, nodes, guests, why=why, is_end=first.is_recovery)

@@ -64,7 +64,8 @@ def test_the_clock_of_the_page_can_be_switched_and_a_link_opens_what_it_points_i
     time = page.locator(".story .t").first
     hour = int(time.text_content()[-8:-6])
     page.locator("#zone").click()
-    assert int(time.text_content()[-8:-6]) == (hour - 2) % 24  # The incident is in summer, so Berlin is two hours ahead.
+    # The incident is in summer, so Berlin is two hours ahead.
+    assert int(time.text_content()[-8:-6]) == (hour - 2) % 24
     assert "Times in UTC" in page.locator(".where").inner_text()
     assert page.locator("h1").inner_text() == headline
     page.locator("#zone").click()

@@ -27,6 +27,9 @@ def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
         "VM 105 was started on alpha",
         "gamma had quorum again",
     ]
+    sentences = [sentence["text"] for sentence in report["summary"]["narrative"]]
+    assert sentences[0] == "At 2026-03-14 01:11:13 UTC, NIC eno1 on gamma lost its link."
+    assert "Why NIC eno1 on gamma lost its link." in sentences
     assert LOST_NETWORK in [row["text"] for row in report["story"]]
     (shop,) = report["impact"]
     assert (shop["name"], shop["data_age_s"], shop["last_backup"][:10]) == ("shop", 130, "2026-03-13")

@@ -35,12 +35,8 @@ def draw_incident(report: ReportContent, rows: Sequence[schema.StoryRow]) -> Cha
     events = _labeled_events(rows)
     if not events:
         return None
-    guest_returns = known_times(*(row.end for row in report.impacts[report.lead_id] if row.duration_s is not None))
-    times = [*(us for us, _ in events), *sorted(guest_returns)[-1:]]
-    end_of_logs = max(report.end_of_logs or 0, *times)
-    if report.lead is not None and report.lead.status == "ongoing":
-        times.append(end_of_logs)
-    axis = plan_axis(times, end_of_logs)
+    times = _times_to_show(report, [us for us, _ in events])
+    axis = plan_axis(times, report.end_of_logs or 0)
     lanes, left_out = find_lanes(report, axis.window, axis.to_scale_us)
     if not any(lane.is_affected for lane in lanes):
         return None
@@ -51,6 +47,15 @@ def draw_incident(report: ReportContent, rows: Sequence[schema.StoryRow]) -> Cha
     unnamed = _draw(wide, lanes, labels) | _draw(narrow, lanes, labels)
     legend = {state: name for state, name in _LEGEND.items() if state in unnamed}
     return Chart(wide, narrow, legend | (_BREAK_LEGEND if axis.breaks else {}), left_out)
+
+
+def _times_to_show(report: ReportContent, event_times: Sequence[int]) -> list[int]:
+    """Return the times of the events, of the last return of a guest, and of the end of the logs if a failure persists."""
+    guest_returns = known_times(*(row.end for row in report.impacts[report.lead_id] if row.duration_s is not None))
+    times = [*event_times, *sorted(guest_returns)[-1:]]
+    if report.lead is not None and report.lead.status == "ongoing" and report.end_of_logs is not None:
+        times.append(report.end_of_logs)
+    return times
 
 
 def _labeled_events(rows: Sequence[schema.StoryRow]) -> list[tuple[int, schema.StoryRow]]:
