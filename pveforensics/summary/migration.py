@@ -54,14 +54,15 @@ _IMPERATIVES = ("Look ", "See ", "Check ", "Compare ", "Ask ", "Run ")
 def complete_document(document: schema.Document) -> schema.Document:
     """Return the report with the parts of its summary and the periods of its nodes that it lacks."""
     has_periods = any(node.periods for node in document.nodes)
-    if document.summary.impact_level and has_periods:
+    is_current = bool(document.summary.headline and document.summary.impact_level)
+    if is_current and has_periods:
         return document
     case = restore_case(document)
     intervals = _mark_stopped_observers([_mark_downtime(interval) for interval in case.history.intervals])
     if not has_periods:
         case = replace(case, nodes=tuple(add_periods(node, intervals) for node in case.nodes))
         document = replace_periods(document, case)
-    if document.summary.impact_level:
+    if is_current:
         return document
     if document.summary.headline:
         marked = tuple(_mark_last_line(finding, case.history.boots) for finding in case.findings)
