@@ -4,6 +4,7 @@ import math
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import product
 from typing import Any, NamedTuple
 
 from pveforensics.model import POSSIBLE, Course, Criticality, Ending, Evidence, Finding, Interval, Link
@@ -45,7 +46,30 @@ def find_links(
     downtimes = [state for state in intervals if state.state == "down" and state.subject.startswith("guest:")]
     links = _links(findings, [leads for leads in paths if not leads.only_related])
     plausible = [link for link in links if not _spared_guests(by_id[link.cause], by_id[link.effect], downtimes)]
+    plausible += _links_from_blocked_storage(findings, paths, plausible)
     return _drop_implied_links(plausible)
+
+
+def _links_from_blocked_storage(
+    findings: Sequence[Finding], paths: Sequence[CausalPath], known: Sequence[Link]
+) -> list[Link]:
+    """Return links from command output that shows blocked storage to the unexplained hangs that last until the end."""
+    linked = {end for link in known for end in (link.cause, link.effect)}
+    endless = [finding for finding in findings if finding.end is None]
+    statuses = [status for status in endless if status.start is None and status.criticality is Criticality.CATASTROPHIC]
+    hangs = [hang for hang in endless if hang.start is not None and hang.id not in linked]
+    candidates = product(paths, statuses, hangs)
+    return [
+        Link(status.id, hang.id, leads.because) for leads, status, hang in candidates if _blocks(leads, status, hang)
+    ]
+
+
+def _blocks(leads: CausalPath, storage: Finding, hang: Finding) -> bool:
+    """Return whether a path lets a storage failure block what hangs, whatever their times."""
+    if not leads.blocks_io or leads.only_related or storage.class_ not in leads.causes:
+        return False
+    is_effect = hang.class_ in leads.effects and hang.rule.startswith(leads.effect_rules)
+    return is_effect and _matches_path(leads, storage, hang) and _can_block(storage, hang)
 
 
 def _spared_guests(loss: Finding, effect: Finding, downtimes: Sequence[Interval]) -> bool:

@@ -55,6 +55,14 @@ def test_a_chain_from_the_network_to_the_fence():
     assert (incident.start, incident.end) == (CUT.start, FENCED.end)
 
 
+def test_undated_output_of_blocked_storage_explains_only_a_hang_that_lasts():
+    status = finding("storage_failure", None, rule="pool-suspended", criticality="catastrophic")
+    over = finding("service_failure", 100, 160, rule="guest-not-answering")
+    lasting = finding("service_failure", 9000, rule="guest-not-answering")
+    incidents = order_incidents([status, over, lasting], NOTHING_HAPPENED)
+    assert [incident.findings for incident in incidents] == [(over.id,), (status.id, lasting.id)]
+
+
 def test_an_effect_is_never_linked_to_something_that_begins_later():
     late = finding("network_failure", 170, 300)
     (one, two) = order_incidents([late, LOST], NOTHING_HAPPENED)
