@@ -175,6 +175,8 @@ class _StepRanking:
         least medium severity. The required urgency is higher if the step competes with a leading incident.
         """
         name = _main_finding(step)
+        if self._is_repair_of_past_consequence(step):
+            return False
         if name in self._leading or (step.remedy.restores and step.haste == "off"):
             return True
         if name in self._ongoing:
@@ -185,6 +187,11 @@ class _StepRanking:
         matters = not _is_minor(finding) or finding.class_ == "planned_shutdown"
         least_urgent = "doubtful" if self._leading else "unprotected"
         return matters and self.urgency(step) <= _URGENCY[least_urgent]
+
+    def _is_repair_of_past_consequence(self, step: AdvisedStep) -> bool:
+        """Return whether a step was urgent only while a mere consequence lasted. It prevents nothing."""
+        is_repair = step.remedy.step in ("press", "hold") and step.haste in ("off", "unprotected")
+        return is_repair and step.purpose != Purpose.NOW and _main_finding(step) not in self._first_failures
 
     def is_current(self, step: AdvisedStep, finding: Finding) -> bool:
         """Return whether the problem behind a step may persist, and matters enough to act on it now."""

@@ -264,15 +264,20 @@ def _naming_all(text: str, own: Sequence[str], every: Sequence[str]) -> str:
     return first + subject + ("these nodes" if len(own) > 1 else "that node").join(rest)
 
 
+def _is_node_open(step: AdvisedStep) -> bool:
+    """Return whether a step is for any node, or for the node of a guest whose location is unknown."""
+    return step.remedy.node == ANY_NODE or step.remedy.node.startswith("the node of ")
+
+
 def _absorb_any_node(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
     """Merge a command for any node with the first step that runs the same command on a particular node."""
     first_node: dict[str, str] = {}
     for step in steps:
-        if step.remedy.command and step.remedy.node not in ("", ANY_NODE):
+        if step.remedy.command and step.remedy.node and not _is_node_open(step):
             first_node.setdefault(step.remedy.command, step.remedy.node)
 
     def key(step: AdvisedStep) -> Hashable:
-        if step.remedy.node == ANY_NODE and step.remedy.command in first_node:
+        if _is_node_open(step) and step.remedy.command in first_node:
             return first_node[step.remedy.command], step.remedy.command, _withheld_step(step)
         return _action_on_node(step)
 

@@ -111,8 +111,9 @@ def test_a_change_for_an_ended_incident_does_not_join_an_immediate_one():
     assert [(step.remedy.node, step.immediate) for step in steps] == [("beta", True), ("alpha", False)]
 
 
-def test_a_command_for_any_node_is_not_repeated():
-    steps = order(*(finding(on, Remedy(on, "look", "pvecm status", node=on)) for on in ("any node", "alpha")))
+@pytest.mark.parametrize("where", ["any node", "the node of vm:7"])
+def test_a_command_for_any_node_is_not_repeated(where):
+    steps = order(*(finding(on, Remedy(on, "look", "pvecm status", node=on)) for on in (where, "alpha")))
     assert len(steps) == 1
 
 
@@ -209,3 +210,10 @@ def test_a_long_list_keeps_one_check_for_past_failures_of_a_kind_and_none_for_pl
     reboots = [past("reboot", number, class_="planned_shutdown") for number in range(9)]
     crashes = [past("crash", number) for number in range(9)]
     assert texts(order(lead, *reboots, *crashes, leading=[lead])) == ["lead", "crash 8"]
+
+
+def test_the_repair_of_a_consequence_that_is_over_is_not_offered_as_prevention():
+    ended = {"course": Course.OUTAGE, "ending": Ending.RECOVERY}
+    share = finding("share", Remedy("check", "look"), **ended)
+    guest = finding("guest", Remedy("restart", haste="off"), start=1, **ended)
+    assert texts(order(share, guest, status=Status.RECOVERED), immediate=True) == ["check"]
