@@ -62,6 +62,7 @@ class LogPane:
         ]
         rows = [row for period in self.periods for row in period.rows]
         self.nodes = sort_names({row.node for row in rows})
+        self.has_first_error = first_error is not None
         self.focus_at = self._focus.at
         self.focus_anchor = self.anchors[_place_of(self._focus)]
         self.line_count = len(rows)

@@ -1,6 +1,6 @@
 """Lays out the page: which parts are open, which are folded, and what links can lead to."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Criticality
@@ -9,7 +9,7 @@ from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.incident import draw_incident
 from pveforensics.report.drawing.weeks import draw_weeks
-from pveforensics.report.incidents import IncidentPart, other_incidents
+from pveforensics.report.incidents import IncidentKind, IncidentPart, other_incidents
 from pveforensics.report.log_pane import LogPanes
 from pveforensics.report.overview import listed_outages, warnings_by_kind
 from pveforensics.report.quotes import Quotes
@@ -33,6 +33,8 @@ class Page:
         self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
         self.kinds = other_incidents(report)
         self.outages, self.more_outages = listed_outages(report, _OPEN_OUTAGES)
+        # Of repeated outages, paper has room only for the newest.
+        self.printed_outages = {outage.incidents[0].incident for outage in self.outages}
         self.warnings = warnings_by_kind(report)
         self._incidents = {report.lead_id, *(other.summary.incident for kind in self.kinds for other in kind.incidents)}
         self.open_cards, self.folded_cards = self._split_cards()
@@ -93,6 +95,10 @@ class Page:
     def has_incident(self, incident: str) -> bool:
         """Return whether a link can lead to an incident. Of very many incidents, some are only counted."""
         return incident in self._incidents
+
+    def is_open_on_paper(self, kinds: Iterable[IncidentKind]) -> bool:
+        """Return whether a fold with these kinds contains an outage that is printed."""
+        return any(other.summary.incident in self.printed_outages for kind in kinds for other in kind.incidents)
 
     def target(self, finding: str) -> str:
         """Return the anchor that a link to a finding leads to; empty if the finding is not on the page."""

@@ -71,9 +71,9 @@ def test_without_script_all_lines_are_shown_and_links_jump(open_report):
     page = open_report(log_cases.fenced_with_logs(), script=False)
     assert page.locator(ROWS).count() == 94
     assert page.locator("button:visible, input:visible").count() == 0
-    link = page.locator(".told a[href^='#logs']").first
-    link.click()
-    assert page.locator(link.get_attribute("href")).evaluate(IS_IN_VIEW)
+    for link in (page.get_by_text("Go to the first error"), page.locator(".told a[href^='#logs']").last):
+        link.click()
+        assert page.locator(link.get_attribute("href")).evaluate(IS_IN_VIEW)
 
 
 @pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
@@ -87,6 +87,20 @@ def test_paper_has_all_actions_and_the_main_lines(open_report, script):
     assert step.evaluate("step => step.checkVisibility()")
     assert page.locator(ROWS).count() == MOST_PRINTED
     assert "Excerpt from 03:12:00 to 03:12:20." in page.locator(".pane").inner_text()
+
+
+def test_other_outages_have_their_own_logs_and_print_only_their_story(open_report):
+    page = open_report(log_cases.many_with_logs())
+    outage = page.locator(".incident.on-paper").first
+    story, pane = outage.locator(".told"), outage.locator(".pane")
+    page.emulate_media(media="print")
+    assert story.evaluate("story => story.checkVisibility()")
+    assert not pane.evaluate("pane => pane.checkVisibility()")
+    page.emulate_media(media="screen")
+    target = story.locator("a[href^='#logs']").first.get_attribute("href")
+    page.evaluate("target => { location.hash = target; }", target)
+    pane.locator(".here").wait_for()
+    assert pane.locator(target).evaluate(IS_IN_VIEW)
 
 
 def test_hostile_lines_stay_inert(open_report):
