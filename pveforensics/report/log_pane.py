@@ -18,10 +18,10 @@ _ROWS_IN_VIEW = 15
 _LONGEST_MESSAGE = 600
 _FIRST_ERROR_NOTE = "First error on any node"
 
-_Place = tuple[str, int]  # The path and the number of a line.
+_Location = tuple[str, int]  # The path and the number of a line.
 
 
-class Row(NamedTuple):
+class LogRow(NamedTuple):
     """One line in a pane. It has an `anchor` if a link can lead to it. `file` is an index into the pane's `files`."""
 
     line: schema.ExcerptLine
@@ -35,11 +35,11 @@ class Row(NamedTuple):
     is_printed: bool
 
 
-class Period(NamedTuple):
+class LogPeriod(NamedTuple):
     """The rows of one excerpt. `command` shows all lines of the period, including the `omitted` ones."""
 
     excerpt: schema.LogExcerpt
-    rows: list[Row]
+    rows: list[LogRow]
     command: str
 
 
@@ -49,37 +49,35 @@ class LogPane:
     def __init__(self, report: ReportContent, name: str, excerpts: Sequence[schema.LogExcerpt]) -> None:
         self.name = name
         lines = [line for excerpt in excerpts for line in excerpt.lines]
-        cited = {_place_of(line) for line in report.doc.evidence.values() if line.line}
-        first_error = next((line for line in lines if line.first_error), None)
-        self._focus = first_error or next((line for line in lines if not line.routine), lines[0])
-        self._linkable = cited | {_place_of(self._focus)}
-        self._printed = _choose_printed(lines, self._focus, _key_places(report, excerpts[0].incident))
+        self._focus = min(lines, key=lambda line: (not line.first_error, line.routine))
+        self._linkable = _cited_lines(report) | {_location_key(self._focus)}
+        self._printed = _choose_printed(lines, self._focus, _key_lines(report, excerpts[0].incident))
         self.files = {path: index for index, path in enumerate(dict.fromkeys(line.path for line in lines))}
-        self.anchors: dict[_Place, str] = {}
+        self.anchors: dict[_Location, str] = {}
         self.periods = [
-            Period(excerpt, [self._row(report.clock, line) for line in excerpt.lines], _command(report, [excerpt]))
+            LogPeriod(excerpt, [self._row(report.clock, line) for line in excerpt.lines], _command(report, [excerpt]))
             for excerpt in excerpts
         ]
         rows = [row for period in self.periods for row in period.rows]
         self.nodes = sort_names({row.node for row in rows})
-        self.has_first_error = first_error is not None
+        self.has_first_error = self._focus.first_error
         self.focus_at = self._focus.at
-        self.focus_anchor = self.anchors[_place_of(self._focus)]
+        self.focus_anchor = self.anchors[_location_key(self._focus)]
         self.line_count = len(rows)
         self.routine_count = sum(line.routine for line in lines)
         self.is_long = self.line_count - self.routine_count > _ROWS_IN_VIEW
-        self.printed_count = sum(row.is_printed for row in rows)
+        self.printed_count = len(self._printed)
         self.omitted = sum(excerpt.omitted for excerpt in excerpts)
         self.has_dates = any(" " in row.time + row.utc for row in rows)
         self.command = _command(report, excerpts)
 
-    def _row(self, clock: ReportClock, line: schema.ExcerptLine) -> Row:
-        place = _place_of(line)
+    def _row(self, clock: ReportClock, line: schema.ExcerptLine) -> LogRow:
+        location = _location_key(line)
         anchor = ""
-        if place in self._linkable and place not in self.anchors:
-            anchor = self.anchors[place] = f"{self.name}-{len(self.anchors) + 1}"
+        if location in self._linkable and location not in self.anchors:
+            anchor = self.anchors[location] = f"{self.name}-{len(self.anchors) + 1}"
         us = time_us(line.at)
-        return Row(
+        return LogRow(
             line=line,
             anchor=anchor,
             file=self.files[line.path],
@@ -111,33 +109,37 @@ class LogPanes:
 
     def anchor_of(self, line: schema.Evidence) -> str:
         """Return the anchor of the row that shows a cited line, or nothing if no pane has it."""
-        place = _place_of(line)
+        location = _location_key(line)
         panes = [self._current, *self._started] if self._current else self._started
-        return next((pane.anchors[place] for pane in panes if place in pane.anchors), "")
+        return next((pane.anchors[location] for pane in panes if location in pane.anchors), "")
 
 
-def _place_of(line: schema.Evidence | schema.ExcerptLine) -> _Place:
+def _location_key(line: schema.Evidence | schema.ExcerptLine) -> _Location:
     return line.path, line.line
 
 
-def _key_places(report: ReportContent, incident: str) -> set[_Place]:
+def _cited_lines(report: ReportContent) -> set[_Location]:
+    return {_location_key(line) for line in report.doc.evidence.values() if line.line}
+
+
+def _key_lines(report: ReportContent, incident: str) -> set[_Location]:
     """Return the lines that the narrative and the timeline of an incident link to, and those that prove its findings."""
     summary = report.summaries.get(incident)
     statements = [*(summary.narrative if summary else ()), *report.stories[incident]]
     keys = [key for statement in statements for key in statement.evidence[:1]]
     findings = report.look_up([key for role in (summary.roles if summary else ()) for key in role.findings[:1]])
     keys += [key for finding in findings for key in report.proof_of(finding)]
-    return {_place_of(report.doc.evidence[key]) for key in keys if key in report.doc.evidence}
+    return {_location_key(report.doc.evidence[key]) for key in keys if key in report.doc.evidence}
 
 
 def _choose_printed(
-    lines: Sequence[schema.ExcerptLine], focus: schema.ExcerptLine, key_places: set[_Place]
+    lines: Sequence[schema.ExcerptLine], focus: schema.ExcerptLine, key_lines: set[_Location]
 ) -> set[schema.ExcerptLine]:
     """Return the lines for paper: the key lines, and then those that are closest to the focus in time."""
     focus_us = time_us(focus.at) or 0
 
     def rank(line: schema.ExcerptLine) -> tuple[bool, int]:
-        is_key = line is focus or _place_of(line) in key_places
+        is_key = line is focus or _location_key(line) in key_lines
         return not is_key, abs((time_us(line.at) or 0) - focus_us)
 
     return set(sorted((line for line in lines if not line.routine), key=rank)[:MOST_PRINTED])

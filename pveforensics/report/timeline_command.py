@@ -13,10 +13,10 @@ _STANDARD_INPUT = "stdin"
 
 def timeline_command(doc: schema.Document, times: Sequence[int]) -> str:
     """Return the shell command for the whole seconds that include these times, in microseconds since 1970."""
-    words = ["pveforensics", "timeline", *_bundle_names(doc), "--all"]
+    arguments = ["pveforensics", "timeline", *_bundle_names(doc), "--all"]
     if times:
-        words += ["--since", _option_time(min(times)), "--until", _option_time(max(times) + SECOND - 1)]
-    return shlex.join([*words, *_clock_options(doc.generator.options)])
+        arguments += ["--since", _option_time(min(times)), "--until", _option_time(max(times) + SECOND - 1)]
+    return shlex.join([*arguments, *_clock_options(doc.generator.options)])
 
 
 def _option_time(us: int) -> str:

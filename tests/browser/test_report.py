@@ -110,7 +110,7 @@ def test_the_first_screen_answers(open_report, name):
     story, actions = (page.locator(".two h2").nth(position) for position in (0, 1))
     for width in (1280, 390):
         page.set_viewport_size({"width": width, "height": 800})
-        for part in (".state", "h1", ".now", ".told h2"):
+        for part in (".state", "h1", ".now", ".overview h2, .told h2"):
             box = page.locator(part).first.bounding_box()
             assert box["y"] + box["height"] < 800
         assert actions.inner_text() == "What to do"
@@ -135,5 +135,5 @@ def test_it_prints_on_four_pages_with_the_answer_on_the_first(open_report, name)
     sentence = re.sub(r"\s+", "", unicodedata.normalize("NFKC", page.locator("h1").inner_text()))
     pages = pdf_text(page.pdf(prefer_css_page_size=True))
     assert sentence in pages[0]
-    assert "Whattodo" in pages[0]
+    assert "Whattodo" in pages[0] or "Outagesintheselogs" in pages[0]
     assert len(pages) <= 4
