@@ -6,6 +6,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
+from pveforensics.model import join_names
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import known_times, time_us
@@ -68,6 +69,7 @@ class LogPane:
         self.is_long = self.line_count - self.routine_count > _ROWS_IN_VIEW
         self.printed_count = len(self._printed)
         self.omitted = sum(excerpt.omitted for excerpt in excerpts)
+        self.incomplete_nodes = _incomplete_nodes(excerpts)
         self.has_dates = any(" " in row.time + row.utc for row in rows)
         self.command = _command(report, excerpts)
 
@@ -120,6 +122,12 @@ def _location_key(line: schema.Evidence | schema.ExcerptLine) -> _Location:
 
 def _cited_lines(report: ReportContent) -> set[_Location]:
     return {_location_key(line) for line in report.doc.evidence.values() if line.line}
+
+
+def _incomplete_nodes(excerpts: Sequence[schema.LogExcerpt]) -> str:
+    """Return the names of the nodes whose lines were omitted, or nothing if a name is unknown."""
+    nodes = {node for excerpt in excerpts for node in excerpt.incomplete_nodes}
+    return "" if nodes & {"", UNKNOWN_NODE} else join_names(sort_names(nodes))
 
 
 def _key_lines(report: ReportContent, incident: str) -> set[_Location]:

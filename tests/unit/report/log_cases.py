@@ -28,7 +28,10 @@ def fenced_with_logs(text: str = "unable to write lrm status file") -> Case:
         excerpt_line("alpha", 611, 4720, "[QUORUM] This node is within the non-primary component"),
     )
     second = (excerpt_line("beta", 730, 880, "fencing: acknowledged - got agent lock", "pve-ha-crm"),)
-    excerpts = LogExcerpt(incident, t(500), t(620), first), LogExcerpt(incident, t(720), t(740.5), second, omitted=12)
+    excerpts = (
+        LogExcerpt(incident, t(500), t(620), first),
+        LogExcerpt(incident, t(720), t(740.5), second, omitted=12, incomplete_nodes=("beta",)),
+    )
     return replace(case, log_excerpts=excerpts)
 
 

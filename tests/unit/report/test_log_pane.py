@@ -35,7 +35,7 @@ def test_a_row_has_local_time_node_program_message_and_note():
 def test_the_page_says_what_it_omits_and_how_to_see_it():
     html = page_of(log_cases.fenced_with_logs())
     assert html.count("Lines between the excerpts are not shown.") == 1
-    assert "The report omits 12 lines." in html
+    assert "The report omits 12 lines from beta." in html
     assert "timeline office.tgz --all --since 2026-03-14T02:08:20Z --until 2026-03-14T02:12:21Z<" in html
 
 
