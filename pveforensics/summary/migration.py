@@ -65,15 +65,24 @@ def complete_document(document: schema.Document) -> schema.Document:
     if is_current:
         return document
     if document.summary.headline:
-        marked = tuple(_mark_last_line(finding, case.history.boots) for finding in case.findings)
-        case = restore_summary(replace(case, findings=marked), document)
-        return replace_summary(document, extend_summary(mark_stored_starts(case)))
+        case = restore_summary(_mark_starts(case), document)
+        return replace_summary(document, extend_summary(case))
+    return replace_summary(document, _derive_summary(document, case, intervals))
+
+
+def _derive_summary(document: schema.Document, case: Case, intervals: Sequence[Interval]) -> Case:
+    """Return the restored case of a report that has no summary at all with a new one."""
     with_course = {finding.id for finding in document.findings if finding.course}
     findings = tuple(each if each.id in with_course else _upgrade_finding(each, case) for each in case.findings)
-    findings = tuple(_mark_last_line(finding, case.history.boots) for finding in findings)
     history = replace(case.history, intervals=(*intervals, *_running_guests(intervals)))
     case = replace(case, findings=findings, history=history, steps=case.steps or _steps_of_first_release(findings))
-    return replace_summary(document, add_summary(add_state_at_end(mark_stored_starts(case))))
+    return add_summary(add_state_at_end(_mark_starts(case)))
+
+
+def _mark_starts(case: Case) -> Case:
+    """Return a restored case with the meaning of each finding's start, which earlier releases did not store."""
+    findings = tuple(_mark_last_line(finding, case.history.boots) for finding in case.findings)
+    return mark_stored_starts(replace(case, findings=findings))
 
 
 def add_periods(node: NodeInfo, intervals: Sequence[Interval]) -> NodeInfo:
