@@ -1,6 +1,7 @@
 """Reads the lines of a period from the blocks that were kept of a log, and counts those that were not kept."""
 
 import functools
+import math
 import re
 import zlib
 from bisect import bisect_left, bisect_right
@@ -82,7 +83,9 @@ class LogLines:
                 missing += sum(self._count_missing(index, run, span, own) for index in blocks)
         lines = list(self._parse(sorted(indexes)))
         _mask_keys(lines)
-        return [line for line in lines if period.holds(line.at)], missing
+        # With several clock offsets, a longer period was searched than was asked for.
+        share = (period.end - period.start + 1) / (own.end - own.start + 1)
+        return [line for line in lines if period.holds(line.at)], math.ceil(missing * share)
 
     def line_of(self, proof: Evidence) -> DatedLine | None:
         """Return a cited line of this log, which need not have been kept. Return None if it is undated."""
