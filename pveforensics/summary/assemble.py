@@ -145,7 +145,7 @@ def _summarize(
         summary,
         incident=lead.view.incident.id,
         root_cause=lead.root.id if has_failed else None,
-        impact=summarize_impact(index, lead.impact) if has_failed else "",
+        impact=summarize_impact(index, lead.impact, lead.rating) if has_failed else "",
         narrative=add_gaps(index, lead.narrative),
     )
 

@@ -9,7 +9,7 @@ from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.failures import failure_time
 from pveforensics.summary.impact import find_impact
 from pveforensics.summary.impact_level import rate_impact
-from pveforensics.summary.incident_summary import summarize_incident
+from pveforensics.summary.incident_summary import summarize_impact, summarize_incident
 from pveforensics.summary.incident_view import IncidentView
 from pveforensics.summary.narrative import write_narrative
 from pveforensics.summary.outages import chart_label, is_outage
@@ -42,7 +42,8 @@ class IncidentAssessment:
 
     def summarize(self, index: CaseIndex) -> IncidentSummary:
         """Return the incident as the first screen lists it."""
-        return self.extend(index, summarize_incident(index, self.view, self.root, self.status, self.impact))
+        impact = summarize_impact(index, self.impact, self.rating)
+        return self.extend(index, summarize_incident(index, self.view, self.root, self.status, impact))
 
     def extend(self, index: CaseIndex, summary: IncidentSummary) -> IncidentSummary:
         """Return the summary of this incident with its impact level, its label in the chart and its narrative."""

@@ -3,11 +3,12 @@
 from collections.abc import Sequence
 
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Criticality, Finding, FindingRole, ImpactRow, IncidentSummary, Status
+from pveforensics.model import Criticality, Finding, FindingRole, ImpactLevel, ImpactRow, IncidentSummary, Status
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import describe, nodes_of, title_of, write_clause
 from pveforensics.summary.failures import failure_time, is_failure, is_risk
 from pveforensics.summary.impact import describe_impact
+from pveforensics.summary.impact_level import ImpactRating
 from pveforensics.summary.incident_view import IncidentView
 from pveforensics.summary.root_cause import find_risks
 from pveforensics.wording import list_guests, sort_names
@@ -16,7 +17,7 @@ _ROLES_OF_CLASSES = {"planned_shutdown": "planned", "evidence_gap": "evidence_ga
 
 
 def summarize_incident(
-    index: CaseIndex, view: IncidentView, root: Finding, status: Status, impact: Sequence[ImpactRow]
+    index: CaseIndex, view: IncidentView, root: Finding, status: Status, impact: str
 ) -> IncidentSummary:
     """Return the summary of one incident."""
     title = describe(view.group, index.count_nodes())
@@ -32,7 +33,7 @@ def summarize_incident(
         end=view.end,
         nodes=tuple(sort_names(nodes_of(view.group))),
         roles=_assign_roles(index, view, root),
-        impact=summarize_impact(index, impact),
+        impact=impact,
     )
 
 
@@ -49,8 +50,10 @@ def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:
     return max((preferred, *findings), key=lambda each: each.criticality.rank)
 
 
-def summarize_impact(index: CaseIndex, rows: Sequence[ImpactRow]) -> str:
-    """Return the impact in a few sentences. Without a row it is unknown, because silence does not prove no impact."""
+def summarize_impact(index: CaseIndex, rows: Sequence[ImpactRow], rating: ImpactRating) -> str:
+    """Return the impact in a few sentences. Silence does not prove that there was none, so that takes a rating."""
+    if not rows and rating.level is ImpactLevel.NONE:
+        return rating.reason
     sentences = describe_impact(index, rows)
     if named := [row.guest for row in rows if row.effect == "unknown" and row.restart != "doubled"]:
         sentences.append(f"It is unknown whether this incident caused downtime for {list_guests(named)}.")
