@@ -149,6 +149,9 @@ class _Narrator:
     def _tell_impact(self, impact: Sequence[ImpactRow]) -> _Sentences:
         """Yield what happened to the guests, and which nodes a fence left alone."""
         affected = [row for row in impact if row.effect != "unknown" or row.restart == "doubled"]
+        hangs = (finding for finding in self._mentioned if finding.impact.effect == "hung")
+        named = {guest for finding in hangs if finding.headline.about == "guests" for guest in finding.guests}
+        affected = [row for row in affected if row.effect != "hung" or row.guest not in named]
         lines = _first_lines(line for row in affected for line in row.evidence)
         for text in describe_impact(self._index, affected)[:_MOST_IMPACT_SENTENCES]:
             yield NarrativeSentence(NarrativeRole.EFFECT, _with_guest_name(text, affected), lines)
