@@ -110,19 +110,23 @@ class _ExcerptWriter:
         """Return the dated log lines that the steps cite. The line of a system log is preferred as that of a step."""
         citations = _Citations({}, {}, set())
         for step in steps:
-            lines = [line for line in map(self._line_of, step.evidence) if line is not None]
-            citations.lines.update((line.location, line) for line in lines)
-            step_at = step.at or (lines[0].at if lines else None)
-            lines.sort(key=lambda line: self._logs[line.path].log.kind not in SYSTEM_LOG_KINDS)
-            # A step that cites several lines is described at the one that gave it its time.
-            own = next((line for line in lines if step.at and line.at.us == step.at.us), None)
-            if own is not None and len(step.text) <= _LONGEST_STEP_NOTE:
-                citations.required[own.location] = citations.required.get(own.location) or step.text
-            for line in merge_logs(lines, citations.required, _places(step.evidence[:1])) if lines else ():
-                citations.required.setdefault(line.location, "")
-                if step_at and not step.background and abs(line.at.us - step_at.us) <= _SAME_STEP_US:
-                    citations.of_incident.add(line.location)
+            if lines := [line for line in map(self._line_of, step.evidence) if line is not None]:
+                self._cite(step, lines, citations)
         return citations
+
+    def _cite(self, step: IncidentStep, lines: list[DatedLine], citations: _Citations) -> None:
+        """Add the dated lines of one step to the citations."""
+        citations.lines.update((line.location, line) for line in lines)
+        step_at = step.at or lines[0].at
+        lines = sorted(lines, key=lambda line: self._logs[line.path].log.kind not in SYSTEM_LOG_KINDS)
+        # A step that cites several lines is described at the one that gave it its time.
+        own = next((line for line in lines if step.at and line.at.us == step.at.us), None)
+        if own is not None and len(step.text) <= _LONGEST_STEP_NOTE:
+            citations.required[own.location] = citations.required.get(own.location) or step.text
+        for line in merge_logs(lines, citations.required, _places(step.evidence[:1])):
+            citations.required.setdefault(line.location, "")
+            if not step.background and abs(line.at.us - step_at.us) <= _SAME_STEP_US:
+                citations.of_incident.add(line.location)
 
     def _line_of(self, proof: Evidence) -> DatedLine | None:
         """Return a cited line, unless it is from no log or from one that has no usable times, such as a task log."""
@@ -168,7 +172,7 @@ class _ExcerptWriter:
         citations: _Citations,
         period: ExcerptPeriod,
     ) -> list[RatedLine]:
-        """Rate each line. Only the first line of a storm has an event, which then stands for the others."""
+        """Rate each line. Only the first line of a storm has an event, which then rates the others too."""
         by_wording = {wording_of(line): event for line, event in events}
         by_shape = {shape_of(line): event for line, event in events}
         earlier = self._events_between(period.start - _HABIT_US, period.start)
@@ -222,7 +226,7 @@ class _ExcerptWriter:
 
 
 def _choose_logs(logs: Sequence[LogLines]) -> dict[str, LogLines]:
-    """Return the logs to merge by path. `dmesg` repeats a system log with less exact times, so it only stands in."""
+    """Return the logs to merge by path. `dmesg` repeats a system log with less exact times, so it is a last resort."""
     covered = {node for lines in logs if lines.log.kind in SYSTEM_LOG_KINDS for node in lines.nodes}
     return {lines.log.path: lines for lines in logs if lines.log.kind in SYSTEM_LOG_KINDS or lines.nodes - covered}
 

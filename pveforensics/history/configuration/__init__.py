@@ -13,6 +13,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.model import NO_FIELDS, Evidence, join_names
 from pveforensics.timebase import Instant
 
+_BRIDGE = re.compile(r"(?:^|,)bridge=(?P<bridge>[\w.-]+)")
 ALWAYS_SHARED = frozenset({"nfs", "cifs", "rbd", "cephfs", "iscsi", "iscsidirect", "zfs", "drbd", "pbs", "glusterfs"})
 """The storage types that are always shared between nodes (pve-storage:src/PVE/Storage/*Plugin.pm)."""
 
@@ -31,6 +32,12 @@ _REPLICATE = re.compile(r"__replicate_(?P<job>\d+-\d+)_(?P<epoch>\d{9,11})__", r
 def is_set(row: Mapping[str, str], key: str) -> bool:
     """Return whether a Boolean option of a configuration section is enabled."""
     return row.get(key, "0") not in ("0", "no", "")
+
+
+def bridge_of(value: str) -> str:
+    """Return the bridge in the value of an option such as `net0`, or an empty string if it has none."""
+    found = _BRIDGE.search(value)
+    return found["bridge"] if found else ""
 
 
 def split_words(text: str) -> tuple[str, ...]:

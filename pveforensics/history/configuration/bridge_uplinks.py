@@ -2,9 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.configuration import Configuration, Guest
+from pveforensics.history.configuration import Configuration, Guest, bridge_of
 from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.placement.checks import bridge_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval
 from pveforensics.timebase import Instant

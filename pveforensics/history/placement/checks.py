@@ -8,7 +8,15 @@ from typing import Any, NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.configuration import Configuration, Disk, Guest, ReplicationJob, ReplicationState, Storage
+from pveforensics.history.configuration import (
+    Configuration,
+    Disk,
+    Guest,
+    ReplicationJob,
+    ReplicationState,
+    Storage,
+    bridge_of,
+)
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.model import Evidence
 from pveforensics.timebase import SECOND, Instant, duration_words
@@ -21,7 +29,6 @@ _PCI = re.compile(
     r"^(?:host=)?(?:0000:)?(?P<address>(?:[0-9a-fA-F]{4}:)?[0-9a-fA-F]{2}:[0-9a-fA-F]{2}(?:\.[0-7])?)", re.ASCII
 )
 _VOLUME = re.compile(r"(?P<storage>[A-Za-z][\w.-]*):(?P<file>\S+)", re.ASCII)
-_BRIDGE = re.compile(r"(?:^|,)bridge=(?P<bridge>[\w.-]+)")
 
 _MOST_FAILURES = 3  # After more consecutive failures of its job, a replica no longer counts as current.
 
@@ -492,12 +499,6 @@ def _check_option(configuration: Configuration, guest: Guest, key: str, value: s
         why = f"{key} passes through a USB device, and the guest starts without it on a node where it is not plugged in"
         return _OptionVerdict(PlacementRow.USB_DEVICE, "unknown", why)
     return None
-
-
-def bridge_of(value: str) -> str:
-    """Return the bridge in the value of an option such as `net0`, or an empty string if it has none."""
-    found = _BRIDGE.search(value)
-    return found["bridge"] if found else ""
 
 
 def resource_mapping_of(key: str, value: str) -> tuple[str, str] | None:

@@ -8,12 +8,11 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.configuration import AffinityRule, Guest, Storage, split_words
+from pveforensics.history.configuration import AffinityRule, Guest, Storage, bridge_of, split_words
 from pveforensics.history.configuration.affinity import affinity_of
 from pveforensics.history.placement.checks import (
     PlacementCheck,
     PlacementRow,
-    bridge_of,
     check_guest,
     resource_mapping_of,
 )
