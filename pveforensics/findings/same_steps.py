@@ -23,8 +23,8 @@ def merge_equal_steps(
     """Return each action once, at the position of its first step. Only steps of one `scope` are merged across nodes."""
     by_id = {finding.id: finding for finding in findings}
     known = {*node_names, *(node for finding in findings for node in finding.nodes)}
-    merged = _merge_by(steps, _action_on_node)
-    merged = [_most_careful(group) for group in _group_by(merged, lambda step: step.remedy.goal or id(step))]
+    merged = [_most_careful(group) for group in _group_by(steps, lambda step: step.remedy.goal or id(step))]
+    merged = _merge_by(merged, _action_on_node)
     merged = _merge_by(merged, _check_at_any_time)
     merged = _absorb_vague_steps(merged, by_id, scope)
     merged = _merge_across_nodes(merged, by_id, known, scope)

@@ -25,7 +25,7 @@ from pveforensics.summary.root_cause import Explanation
 from pveforensics.summary.start_times import first_seen
 from pveforensics.summary.times import Sentence, TimePhrases, duration_between
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
-from pveforensics.wording import list_nodes, name_guests
+from pveforensics.wording import list_guests, list_nodes, name_guests
 
 MOST_WORDS = 30
 _FEWEST_QUOTED_WORDS = 3
@@ -249,11 +249,16 @@ def _conjunction(explanation: Explanation, qualifier: str) -> str:
 
 
 def _impact_options(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
-    """Yield the sentence on guests, with their names and then with their number."""
+    """Yield the sentence on guests, with their names, then with their number, and then without the age of their data."""
     rows = _rows_that_add_news(view, rows)
     for most_names in (3, 1):
         for sentence in describe_impact(index, rows, most_names)[:1]:
             yield Phrase(f" {sentence}", strong=True)
+    # The impact line below the headline gives the age, so a small one need not displace the cause.
+    is_slightly_old = all(row.end and 0 < (row.data_age_s or 0) < _OLD_DATA_S for row in rows)
+    if rows and is_slightly_old:
+        source = "an older replica" if len(rows) == 1 else "older replicas"
+        yield Phrase(f" {list_guests(row.guest for row in rows)} restarted from {source}.", strong=True)
 
 
 def _absent_nodes(index: CaseIndex, view: IncidentView) -> Iterator[Phrase]:

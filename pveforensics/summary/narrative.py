@@ -5,6 +5,8 @@ A logged event is stated as a fact. Only the step from one event to the next is 
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.findings.incidents.links import reach
 from pveforensics.grouping import group_by_key
 from pveforensics.model import (
@@ -149,12 +151,13 @@ class _Narrator:
     def _tell_impact(self, impact: Sequence[ImpactRow]) -> _Sentences:
         """Yield what happened to the guests, and which nodes a fence left alone."""
         affected = [row for row in impact if row.effect != "unknown" or row.restart == "doubled"]
-        hangs = (finding for finding in self._mentioned if finding.impact.effect == "hung")
-        named = {guest for finding in hangs if finding.headline.about == "guests" for guest in finding.guests}
-        affected = [row for row in affected if row.effect != "hung" or row.guest not in named]
-        lines = _first_lines(line for row in affected for line in row.evidence)
-        for text in describe_impact(self._index, affected)[:_MOST_IMPACT_SENTENCES]:
-            yield NarrativeSentence(NarrativeRole.EFFECT, _with_guest_name(text, affected), lines)
+        # A guest that was restarted with old data was also down, and the reader needs both facts.
+        outages = describe_impact(self._index, [replace(row, data_age_s=None) for row in affected])
+        with_old_data = [row for row in affected if row.data_age_s and row.end]
+        for position, text in enumerate(outages[:_MOST_IMPACT_SENTENCES]):
+            yield _about_guests(text if position else _with_guest_name(text, affected), affected)
+        for text in describe_impact(self._index, with_old_data):
+            yield _about_guests(text, with_old_data)
         yield from self._about_fence(describe_survivors(self._index, self._view.group), NarrativeRole.EFFECT)
 
     def _find_recoveries(self) -> list[_DatedSentence]:
@@ -391,6 +394,13 @@ def _stated_reason(finding: Finding) -> str:
 def _reason_of_ha(consequence: Finding) -> str:
     """Return why HA failed. The reason of any other consequence is the failure that was just told."""
     return _stated_reason(consequence) if consequence.class_ == "ha_failure" else ""
+
+
+def _about_guests(text: str, rows: Sequence[ImpactRow]) -> NarrativeSentence:
+    """Return a sentence on the impact. If it names all of the guests, their names lead to the evidence."""
+    names = list_guests(row.guest for row in rows)
+    lines = _first_lines(line for row in rows for line in reversed(row.evidence))
+    return NarrativeSentence(NarrativeRole.EFFECT, text, lines, link=names if names in text else "")
 
 
 def _with_guest_name(text: str, rows: Sequence[ImpactRow]) -> str:

@@ -127,7 +127,8 @@ def opening_time(moment: Instant, previous: Instant | None = None) -> str:
         if abs(gap_us) <= max(SECOND, moment.error_us + previous.error_us):
             return "At about the same time"
         if 0 < gap_us < _SHORT_GAP_US:
-            return f"After {duration_words(gap_us / SECOND)}"
+            # The reader compares this with timestamps, which have whole seconds.
+            return f"After {duration_words(moment.us // SECOND - previous.us // SECOND)}"
     phrase = sentence_time(moment)
     return phrase[0].upper() + phrase[1:]
 

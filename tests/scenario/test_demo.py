@@ -20,6 +20,7 @@ def test_the_shipped_bundle_is_the_composed_one():
 def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
     report = json.loads(pveforensics.analyze(demo_bundle()).to_json())
     assert report["summary"]["status"] == "recovered"
+    assert report["summary"]["headline"].endswith("lost its link. VM 105 restarted from an older replica.")
     assert [row["label"] for row in report["story"] if row["label"]] == [
         "NIC eno1 on gamma lost its link",
         "gamma lost quorum",
@@ -31,6 +32,9 @@ def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
     assert sentences[0] == "At 2026-03-14 01:11:13 UTC, NIC eno1 on gamma lost its link."
     assert "Why NIC eno1 on gamma lost its link." in sentences
     assert LOST_NETWORK in [row["text"] for row in report["story"]]
+    (second_link,) = [step["remedy"] for step in report["steps"] if "redundant" in step["remedy"]["text"]]
+    assert second_link["text"].startswith("Add a redundant corosync link")
+    assert "config_version" in second_link["caution"]
     (shop,) = report["impact"]
     assert (shop["name"], shop["data_age_s"], shop["last_backup"][:10]) == ("shop", 130, "2026-03-13")
     (changes,) = [fact for fact in report["summary"]["facts"] if fact["topic"] == "changes"]
