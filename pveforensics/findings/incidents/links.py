@@ -140,12 +140,13 @@ def _links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Lin
 
 
 def _possible_causes(leads: CausalPath, by_class: Mapping[str, Sequence[Finding]], effect: Finding) -> list[Finding]:
-    """Return the findings that can have led to an effect along a path.
-
-    What HA does follows the loss of a node. If the node was back well before the next loss, it follows that one.
-    """
+    """Return the findings that can have led to an effect along a path."""
     near = (cause for class_ in leads.causes for cause in _near_causes(leads, by_class[class_], effect))
-    causes = [cause for cause in near if _may_have_led_to(leads, cause, effect)]
+    return _without_superseded_losses([cause for cause in near if _may_have_led_to(leads, cause, effect)], effect)
+
+
+def _without_superseded_losses(causes: list[Finding], effect: Finding) -> list[Finding]:
+    """Return the causes of an HA action without the losses of nodes that were back well before the next loss."""
     if effect.class_ not in _HA_CLASSES:
         return causes
     losses = [cause for cause in causes if cause.class_ in _NODE_LOSS_CLASSES and start_us(cause) < start_us(effect)]

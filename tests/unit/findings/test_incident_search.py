@@ -61,6 +61,7 @@ def every_pair(findings, most):
     for effect, leads in ((effect, leads) for effect in findings if effect.start is not None for leads in PATHS):
         if effect.class_ not in leads.effects or not effect.rule.startswith(leads.effect_rules):
             continue
+        causes = []
         for class_ in leads.causes:
             near = by_class[class_][:most]
             if not leads.standing:
@@ -68,10 +69,11 @@ def every_pair(findings, most):
                 failed = effect.end if effect.class_ == "task_failure" and effect.end else effect.start
                 latest = failed.us + min(effect.start.error_us, 60 * SECOND) + (60 + leads.logged_late) * SECOND
                 near = dated[: bisect_right([each.start.us for each in dated], latest)][-most:]
-            for cause in near:
-                if links._may_have_led_to(leads, cause, effect) and effect.id not in links.reach(cause.id, causes_of):
-                    causes_of[effect.id].add(cause.id)
-                    found.append(Link(cause.id, effect.id, links._link_reason(leads, cause, effect)))
+            causes += [cause for cause in near if links._may_have_led_to(leads, cause, effect)]
+        for cause in links._without_superseded_losses(causes, effect):
+            if effect.id not in links.reach(cause.id, causes_of):
+                causes_of[effect.id].add(cause.id)
+                found.append(Link(cause.id, effect.id, links._link_reason(leads, cause, effect)))
     return found
 
 
