@@ -150,7 +150,7 @@ class _Narrator:
 
     def _tell_impact(self, impact: Sequence[ImpactRow]) -> _Sentences:
         """Yield what happened to the guests, and which nodes a fence left alone."""
-        affected = [row for row in impact if row.effect != "unknown" or row.restart == "doubled"]
+        affected = [row for row in impact if _is_known(row) and not self._was_mentioned(row)]
         # A guest that was restarted with old data was also down, and the reader needs both facts.
         outages = describe_impact(self._index, [replace(row, data_age_s=None) for row in affected])
         with_old_data = [row for row in affected if row.data_age_s and row.end]
@@ -159,6 +159,13 @@ class _Narrator:
         for text in describe_impact(self._index, with_old_data):
             yield _about_guests(text, with_old_data)
         yield from self._about_fence(describe_survivors(self._index, self._view.group), NarrativeRole.EFFECT)
+
+    def _was_mentioned(self, row: ImpactRow) -> bool:
+        """Return whether a sentence about the guest has said all that its row would. A downtime adds its length."""
+        if row.effect == "down" and row.restart != "doubled":
+            return False
+        about_guests = (finding for finding in self._mentioned if finding.headline.about == "guests")
+        return any(row.guest in finding.guests and finding.impact.effect == row.effect for finding in about_guests)
 
     def _find_recoveries(self) -> list[_DatedSentence]:
         """Return when the guests were started and when the main failure ended, as far as the logs show that."""
@@ -278,7 +285,10 @@ class _Narrator:
     def _quote(self, finding: Finding) -> _Sentences:
         """Yield what else the logs show about the first fault: their own words, a hint, and a known bug."""
         headline, lines = finding.headline, _lines_of([finding])
-        if headline.detail and not repeats_error(describe([finding], self._index.count_nodes()), headline.detail):
+        # After a service has failed for a stated reason, its detail is only what other services logged about that.
+        is_aftermath = bool(headline.because) and finding.class_ == "service_failure"
+        is_repetition = repeats_error(describe([finding], self._index.count_nodes()), headline.detail)
+        if headline.detail and not is_aftermath and not is_repetition:
             text = f"The log states: {quote_error(headline.detail, _QUOTED_WORDS)}."
             yield NarrativeSentence(NarrativeRole.TRIGGER, text, lines, link="The log states")
         for text in filter(None, (headline.lead, headline.known)):
@@ -394,6 +404,10 @@ def _stated_reason(finding: Finding) -> str:
 def _reason_of_ha(consequence: Finding) -> str:
     """Return why HA failed. The reason of any other consequence is the failure that was just told."""
     return _stated_reason(consequence) if consequence.class_ == "ha_failure" else ""
+
+
+def _is_known(row: ImpactRow) -> bool:
+    return row.effect != "unknown" or row.restart == "doubled"
 
 
 def _about_guests(text: str, rows: Sequence[ImpactRow]) -> NarrativeSentence:

@@ -3,7 +3,7 @@
 from msgspec.structs import replace
 from small_cases import NIC_HANG, NO_QUORUM, account, at, downtime, finding, line, meant, node, rebooted, reset
 
-from pveforensics.model import Cause, Course, Criticality, Ending, Headline
+from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline
 from pveforensics.summary.clauses import in_mid_sentence
 from pveforensics.timebase import Meaning
 
@@ -70,6 +70,12 @@ def test_the_guests_follow_the_failure():
     case = account(reset(), intervals=downtime("vm:105", 600, 680), nodes=[rebooted("alpha")])
     assert told(case, "effect") == ["VM 105 was down for 80 s."]
     assert told(case, "recovery") == [f"VM 105 was started on beta at {DAY} 02:11:20 UTC."]
+
+
+def test_a_hang_of_guests_is_told_once():
+    headline = Headline(about="guests", says="stopped responding")
+    hang = finding(class_="service_failure", guests=("vm:105",), headline=headline, impact=GuestEffect("hung"))
+    assert told(account(hang), "trigger", "effect") == [f"At {DAY} 02:10:00 UTC, VM 105 stopped responding."]
 
 
 def test_a_logged_event_is_a_fact_whatever_it_means():
