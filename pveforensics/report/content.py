@@ -9,9 +9,10 @@ from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import FindingRole, Phrase, Purpose, join_names
-from pveforensics.report.clock import clock_of, timestamp
+from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
+from pveforensics.report.prose import times_in
 from pveforensics.report.what_to_do import Action, ActionGroup, action_of, group_actions
 from pveforensics.summary.failures import HARMLESS_CLASSES
 from pveforensics.summary.migration import complete_document
@@ -31,6 +32,7 @@ class Paragraph(NamedTuple):
 
     label: str
     sentences: Sequence[schema.NarrativeSentence]
+    clock: ReportClock
 
     @property
     def text(self) -> str:
@@ -38,11 +40,15 @@ class Paragraph(NamedTuple):
         return " ".join(sentence.text for sentence in self.sentences)
 
 
-def paragraphs_of(narrative: Sequence[schema.NarrativeSentence]) -> list[Paragraph]:
+def paragraphs_of(narrative: Sequence[schema.NarrativeSentence], clock: ReportClock) -> list[Paragraph]:
     """Return what happened, why it became an outage, and what is unknown. A part without sentences is left out."""
     by_label = group_by_key((NARRATIVE_PARTS.get(sentence.role, ""), sentence) for sentence in narrative)
-    labels = ("", *NARRATIVE_PARTS.values())
-    return [Paragraph(label, by_label[label]) for label in labels if label in by_label]
+    paragraphs = []
+    for label in ("", *NARRATIVE_PARTS.values()):
+        if sentences := by_label.get(label):
+            times = (time for sentence in sentences for time in times_in(sentence.text, clock))
+            paragraphs.append(Paragraph(label, sentences, clock.for_list(times)))
+    return paragraphs
 
 
 class ReportContent:
@@ -91,7 +97,7 @@ class ReportContent:
     @property
     def paragraphs(self) -> list[Paragraph]:
         """Return the narrative of the leading incident."""
-        return paragraphs_of(self.summary.narrative)
+        return paragraphs_of(self.summary.narrative, self.clock)
 
     @property
     def facts(self) -> Sequence[schema.KeyFact]:

@@ -35,7 +35,7 @@ class IncidentPart:
     def __init__(self, report: ReportContent, incident: str, roles: Sequence[FindingRole]) -> None:
         story = report.stories[incident]
         summary = report.summaries.get(incident)
-        self.paragraphs = paragraphs_of(summary.narrative if summary else ())
+        self.paragraphs = paragraphs_of(summary.narrative if summary else (), report.clock)
         self.key_rows = [row for row in story if row.key]
         self.rows = _listed_rows(story)
         self.rows_left_out = len(story) - len(self.rows)

@@ -52,6 +52,11 @@ def _time_phrase(clock: ReportClock, us: int, at: str) -> str:
     return f"{on} {date} {at.lower()}{clock.time(us, seconds=True)}{clock.zone_if_different(us)}"
 
 
+def times_in(text: str, clock: ReportClock) -> list[int | None]:
+    """Return the times that a text states outside of code and quotations."""
+    return [clock.resolve(found["date"], found["time"], None) for found in _SPECIAL.finditer(text) if found["time"]]
+
+
 def plain_prose(text: str, clock: ReportClock, near: int | None = None) -> str:
     """Return a sentence without any markup."""
     return "".join(piece.text for piece in split_prose(text, clock, near))

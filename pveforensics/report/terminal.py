@@ -98,7 +98,8 @@ class _Screen:
     def story(self) -> Iterator[str]:
         report = self.report
         for paragraph in report.paragraphs:
-            yield self.wrap(f"{paragraph.label}: {paragraph.text}" if paragraph.label else paragraph.text)
+            text = f"{paragraph.label}: {paragraph.text}" if paragraph.label else paragraph.text
+            yield from wrap_lines(plain_prose(text, paragraph.clock), self.width)
         for fact in report.facts:
             text = f"{label_of(TOPICS, fact.topic)}: {fact.answer} {fact.detail}"
             yield self.wrap(text, near=report.near(fact.findings))

@@ -155,7 +155,8 @@ class _Ticket:
         report = self.report
         blocks = []
         for paragraph in report.paragraphs:
-            text = " ".join(self._prose(sentence.text) for sentence in paragraph.sentences)
+            sentences = (_shortened(sentence.text, _LONGEST_SENTENCE) for sentence in paragraph.sentences)
+            text = self.markup.prose(" ".join(sentences), paragraph.clock, None)
             blocks.append(self._labeled(paragraph.label, text))
         for fact in report.facts:
             text = self._prose(f"{fact.answer} {fact.detail}", report.near(fact.findings))

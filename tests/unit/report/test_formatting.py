@@ -263,3 +263,10 @@ def test_a_guest_is_named_in_the_place_of_a_command_but_not_in_the_command(fence
     remedy = schema.Remedy(text="Check it", node="the node of vm:512", command="ha-manager set vm:512")
     for output in outputs(replace(fenced, steps=[schema.AdvisedStep(haste="off", remedy=remedy, immediate=True)])):
         assert re.search(r"the node of VM 512\W*ha-manager set vm:512", output)
+
+
+def test_a_narrative_that_spans_days_dates_every_time(fenced):
+    text = f"At {cases.t(-3 * 86400).utc_words()}, it began. At {cases.t(5).utc_words()}, it ended."
+    changed = with_summary(fenced, narrative=[schema.NarrativeSentence(role="trigger", text=text)])
+    for output in outputs(changed):
+        assert "On 11 Mar at 03:00:00, it began. On 14 Mar at 03:00:05, it ended." in output
