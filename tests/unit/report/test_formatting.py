@@ -161,7 +161,8 @@ def test_the_page_keeps_the_reasoning(fenced):
     link = Link(fenced.findings[0].id, fenced.findings[1].id, "one needs the other")
     document = replace(with_head(fenced, causes=causes), incidents=[replace(fenced.incidents[0], links=[link])])
     text = page_text(document)
-    assert "Likely cause: network failure. For: the link went first. Against: a ping worked." in text
+    assert "Likely cause: network failure. Supporting evidence: the link went first." in text
+    assert "Contradicting evidence: a ping worked." in text
     assert "gnomes" not in text
     for kept in ("one needs the other", "the line before", "the line after", "Time in the log: Mar 14"):
         assert kept in text
