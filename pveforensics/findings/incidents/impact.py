@@ -123,20 +123,32 @@ def last_backups(
     named = [guest for name in incident.findings for guest in by_id[name].guests]
     failed_tasks = (by_id[name] for name in incident.findings if by_id[name].class_ == "task_failure")
     cited = {(line.path, line.line) for finding in failed_tasks for line in finding.evidence}
-    return tuple(_last_backup(guest, incident, backups, cited) for guest in sorted({*down, *named}))
+    starts = {guest: _start_of_impact(guest, incident, by_id) for guest in sorted({*down, *named})}
+    return tuple(_last_backup(guest, since, backups, cited) for guest, since in starts.items())
+
+
+def _start_of_impact(guest: str, incident: Incident, by_id: Mapping[str, Finding]) -> Instant | None:
+    """Return when an incident reached a guest: its unplanned downtime, or else the first finding that harmed or names it.
+
+    An incident can begin weeks earlier, and the backups of that time are still good. A requested stop is no impact.
+    """
+    downtimes = [hit.down_from for hit in incident.guests if hit.guest == guest and hit.planned is not True]
+    naming = [by_id[name] for name in incident.findings if guest in by_id[name].guests]
+    harmful = [finding.start for finding in naming if finding.impact.effect != "unknown"]
+    for starts in (downtimes, harmful, [finding.start for finding in naming]):
+        if known := list(filter(None, starts)):
+            return min(known)
+    return incident.start
 
 
 def _last_backup(
-    guest: str, incident: Incident, backups: Mapping[str, Sequence[GoodBackup]], cited: set[tuple[str, int]]
+    guest: str, since: Instant | None, backups: Mapping[str, Sequence[GoodBackup]], cited: set[tuple[str, int]]
 ) -> LastBackup:
-    """Return the guest's last good backup before its downtime, or before the incident if it did not go down.
+    """Return the guest's last good backup before a time, or its last one if that time is unknown.
 
     A backup whose line is in `cited` belongs to the failed task itself and does not count. If no backup remains, the
     result names only the guest.
     """
-    # An incident can begin days before the guest goes down, and the backups of those days are still good.
-    downtimes = (hit.down_from for hit in incident.guests if hit.guest == guest and hit.down_from is not None)
-    since = next(downtimes, incident.start)
     _, _, vmid = guest.partition(":")
     usable = [backup for backup in backups.get(vmid, ()) if not _is_cited(backup, cited)]
     earlier_count = bisect_right(usable, since.us, key=lambda backup: backup.at.us) if since else len(usable)

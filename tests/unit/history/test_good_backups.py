@@ -78,3 +78,14 @@ def test_the_last_backup_before_the_incident_counts_and_its_absence_is_reported(
     backups = backups_by_guest([GoodBackup("301", at[1]), GoodBackup("301", at[2]), GoodBackup("301", at[4])])
     told = last_backups(incident, {finding.id: finding}, backups)
     assert [(each.guest, each.at, each.age_s) for each in told] == [("vm:301", at[2], 86_400.0), ("vm:302", None, None)]
+
+
+@pytest.mark.parametrize(("is_planned", "day"), [(True, 6), (False, 2)])
+def test_the_last_backup_is_the_one_before_the_guest_itself_was_affected(is_planned, day):
+    at = [Instant(day * 86_400 * SECOND) for day in range(9)]
+    disk = Finding("disk", "hardware_error", None, 0.9, "t", "s", start=at[1])
+    hang = Finding("hang", "service_failure", None, 0.9, "t", "s", guests=("vm:301",), start=at[7])
+    stop = GuestImpact("vm:301", down_from=at[3], planned=is_planned)
+    incident = Incident("t", disk.id, (disk.id, hang.id), start=at[1], guests=(stop,))
+    backups = backups_by_guest(GoodBackup("301", moment) for moment in at[::2])
+    assert last_backups(incident, {disk.id: disk, hang.id: hang}, backups)[0].at == at[day]
