@@ -1012,11 +1012,29 @@
       on: "{node}"
       command: "cat /etc/resolv.conf /etc/hosts"
 
+- id: server-unreachable
+  means: unreachable
+  match: '(?:error connecting to https?://|Can''t connect to )(?P<host>[\w.-]+|\[[0-9a-f:]+\]):(?P<port>\d+)\b.*?(?P<reason>No route to host|Network is unreachable|Connection timed out)'
+  general: true
+  because: "{error.fields.host} was unreachable on port {error.fields.port} ({error.fields.reason})"
+  sample: "error connecting to https://192.0.2.9:8007/ - tcp connect error: No route to host (os error 113)"
+  press:
+    - text: "Check that {error.fields.host} is powered on, and check the route, VLAN and firewall on the path to it"
+
+- id: server-refused
+  means: unreachable
+  match: '(?:error connecting to https?://|Can''t connect to )(?P<host>[\w.-]+|\[[0-9a-f:]+\]):(?P<port>\d+)\b.*?Connection refused'
+  general: true
+  because: "{error.fields.host} refused the connection to port {error.fields.port}"
+  sample: "Can't connect to 192.0.2.9:8007 (Connection refused)"
+  press:
+    - text: "Check that the service on port {error.fields.port} of {error.fields.host} is running and that no firewall rejects the connection"
+
 - id: unreachable
   means: unreachable
   match: '(?i)No route to host|Connection (?:refused|timed out|reset|closed)|Network is unreachable|(?:send disconnect|write failed|port \d+): Broken pipe'
   general: true
-  sample: "Can't connect to 192.0.2.9:8007 (Connection refused)"
+  sample: "read failed: Connection reset by peer"
   press:
     - text: "Check that the service that the error names is running, and check the network path to it"
 

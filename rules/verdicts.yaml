@@ -1403,6 +1403,10 @@
   verdict: trouble
   look: [failed-tasks, guests]
   rules: [guest-start-failed]
+- kinds: [guest.container_mount_failed]
+  verdict: trouble
+  look: [failed-tasks, guests]
+  rules: [container-mount-failed]
 - kinds: [guest.device_missing]
   verdict: trouble
   look: [pci, failed-tasks]

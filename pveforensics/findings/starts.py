@@ -54,6 +54,8 @@ class FirstLines:
 
     def meaning_of(self, finding: Finding, start: Instant) -> Meaning:
         """Return the meaning of the start of a finding that cites a log."""
+        if start.meaning is Meaning.ITSELF and self._begins_with_hung_task(finding, start):
+            return Meaning.DETECTED
         can_be_older = finding.class_ in _LOGGED_AFTER_CHECK and finding.course is not Course.EVENT
         if not can_be_older or start.meaning is not Meaning.ITSELF:
             return start.meaning
@@ -65,6 +67,15 @@ class FirstLines:
         # Errors that have stopped are reported as occurrences, each of which has its own time.
         is_one_state = finding.end is None or (is_outage and not finding.intermittent)
         return Meaning.DETECTED if is_one_state else Meaning.ITSELF
+
+    @cached_property
+    def _hung_tasks(self) -> set[tuple[str, int]]:
+        return {(event.node, event.at.us) for event in self._events if event.kind == "hung_task" and event.at}
+
+    def _begins_with_hung_task(self, finding: Finding, start: Instant) -> bool:
+        """Return whether a service failure begins with a hung task, which the kernel reports after two minutes."""
+        is_of_service = finding.class_ == "service_failure"
+        return is_of_service and any((node, start.us) in self._hung_tasks for node in finding.nodes)
 
     @cached_property
     def _kernel_lines(self) -> set[tuple[str, int]]:

@@ -186,3 +186,23 @@
           Mar 14 02:14:31 alpha kernel: [    1.100000] EXT4-fs (dm-1): recovery complete
           Mar 14 02:14:32 alpha kernel: [    2.100000] FAT-fs (sda2): Volume was not properly unmounted. Some data may be corrupt. Please run fsck.
       expect: {fires: false}
+- id: guest-moved-before-quorum
+  event: guest.start_refused
+  where: {reason: {contains: "Configuration file"}}
+  unless: {absence: {event: guests_got_quorum, on: same, between: [line.at - 15s, line.at]}, coverage: best_effort}
+  text: "The start of all guests did not find a guest's configuration just after the node gained quorum"
+  why: "A node lists its former guests until /etc/pve is synchronized. The task skips a guest that has been moved or removed, and continues."
+  references: ["https://pve.proxmox.com/pve-docs/chapter-pvecm.html#_cluster_cold_start"]
+  examples:
+    - name: quorum has just returned
+      lines:
+        alpha: |
+          Mar 14 02:13:07 alpha pvesh[1501]: got quorum
+          Mar 14 02:13:07 alpha pvesh[1501]: Configuration file 'nodes/alpha/qemu-server/310.conf' does not exist
+      expect: {fires: true}
+    - name: long after the boot
+      lines:
+        alpha: |
+          Mar 14 02:03:07 alpha pvesh[1401]: got quorum
+          Mar 14 02:13:07 alpha pvedaemon[1501]: Configuration file 'nodes/alpha/qemu-server/310.conf' does not exist
+      expect: {fires: false}

@@ -153,7 +153,7 @@
 - id: client.guests_got_quorum
   kind: guests_got_quorum
   says: The node has quorum, so the automatic start of guests at boot begins.
-  program: [pve-guests]
+  program: [pve-guests, pvesh]
   match: '^got quorum\s*$'
   versions: 'PVE 4-9 (task log; may not reach syslog)'
   source: 'proxmox/pve-manager:PVE/API2/Nodes.pm (startall prints it into the task log)'
@@ -516,7 +516,7 @@
   kind: service.proxy_certificate
   says: The web interface cannot load its certificate or private key, for example because /etc/pve is not mounted.
   program: [pveproxy, spiceproxy]
-  match: '(?P<file>/\S+): failed to (?:load local private key|use local certificate)\b'
+  match: '(?P<file>/\S+): failed to (?:load|use) local (?P<part>private key|certificate)\b'
   storm: true
   versions: PVE 3-9
   source: 'AnyEvent::TLS (CPAN AnyEvent distribution)'
@@ -525,9 +525,11 @@
     - line: 'Mar  4 02:14:31 alpha pveproxy[40212]: /etc/pve/local/pve-ssl.key: failed to load local private key (key_file or key) at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 1998.'
       fields:
         file: '/etc/pve/local/pve-ssl.key'
+        part: 'private key'
     - line: 'Mar  4 02:14:31 alpha pveproxy[40212]: /etc/pve/local/pve-ssl.pem: failed to use local certificate chain (cert_file'
       fields:
         file: '/etc/pve/local/pve-ssl.pem'
+        part: 'certificate'
   not:
     - 'Mar  4 02:14:31 alpha pveproxy[40212]: EV: error in callback (ignoring): Can''t call method "push_write" on an undefined value at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 2106.'
 - id: ev-error

@@ -1378,6 +1378,21 @@
         reason: 'unsupported alpine version ''9.1'''
   not:
     - 'Mar 14 02:13:07 alpha lxc-start[7703]: lxc-start: 311: conf.c: run_buffer: 321 Script exited with status 2'
+- id: container-mount-failed
+  kind: guest.container_mount_failed
+  says: A volume of a container could not be mounted.
+  program: [pvedaemon, pve-ha-lrm, pve-guests, pct, pvesh, mount]
+  match: '^mount: /var/lib/lxc/(?P<vmid>\d+)/rootfs\S*: (?P<reason>.*[^.\s])'
+  versions: PVE 5-9
+  source: 'util-linux/util-linux:libmount/src/context_mount.c (mnt_context_get_mount_excode)'
+  severity: err
+  samples:
+    - line: 'Mar 14 02:13:07 alpha pct[7703]: mount: /var/lib/lxc/311/rootfs: cannot mount /dev/loop0 read-only.'
+      fields:
+        vmid: '311'
+        reason: 'cannot mount /dev/loop0 read-only'
+  not:
+    - 'Mar 14 02:13:07 alpha mount[7703]: mount: /mnt/usb: special device /dev/sdx1 does not exist.'
 - id: lxc-start-error
   kind: guest.container_start_failed
   says: LXC reported an error while starting a container.

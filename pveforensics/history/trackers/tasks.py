@@ -329,6 +329,10 @@ def _guests_of_undated_errors(view: TimelineIndex, node: str) -> Mapping[str, li
     return group_by_key((event.evidence[0].path, event.fields["vmid"]) for event in events)
 
 
+_VOLUME = re.compile(r"(?<![\w./:-])\w[\w.-]*[:/][\w./-]*\b(?:vm|subvol|base)-\d+-disk-\d+(?:\.\w+)?")
+"""Matches the disk of a guest with its storage, volume group or pool, such as `san:100/vm-100-disk-0.raw`."""
+
+
 def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -> Interval:
     """Return the state of a failed task. Its `reason` is the original error, without the lines that passed it on."""
     error = shorten_command(task.status)[:300]
@@ -352,6 +356,7 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
         "from_node": "" if task.node in (task.target, UNKNOWN) else task.node,
         "target": task.target,
         "reason": reason,
+        "volume": found[0] if (found := _VOLUME.search(reason)) else "",
         "upid": f"UPID:{task.upid}:{task.user}:" if task.upid and task.user else "",
     }
     subject = f"task:{task.type or 'task'}:{task.guest.partition(':')[2]}@{task.node}"
@@ -461,6 +466,8 @@ def _blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
         # A hibernated guest is locked by design, without a task that holds the lock.
         if lock == "suspended":
             continue
+        if _follows_failed_mount(view, node, event):
+            continue
         guest = name_guest(view, vmid, "pct" if event.fields.get("gtype") == "CT" else "") if vmid else ""
         holder = _lock_holder(view, node, vmid, lock, at)
         fields = {"guest": guest, "vmid": vmid, "lock": lock, "held": holder}
@@ -470,6 +477,20 @@ def _blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
             episode.fields["held"] = holder
     return episodes.close()
 
+
+def _follows_failed_mount(view: TimelineIndex, node: str, refusal: Event) -> bool:
+    """Return whether the cleanup after a failed mount met the lock that the same operation had just set."""
+    if refusal.fields.get("lock") not in ("mounted", "create"):
+        return False
+    mounts = (event for event in view.events_of(node, "guest.container_mount_failed") if event.evidence)
+    return any(
+        mount.evidence[0].path == line.path and 0 < line.line - mount.evidence[0].line <= _CLEANUP_LINES
+        for mount in mounts
+        for line in refusal.evidence[:1]
+    )
+
+
+_CLEANUP_LINES = 4  # The error of mount(8) is followed by a hint and by the lines of the programs that pass it on.
 
 _UPID_GUEST = re.compile(r"UPID:[^:\s]+(?::[0-9A-F]{8,9}){3}:(?:qm|vz|ha)[a-z]*:(\d{3,9}):")
 

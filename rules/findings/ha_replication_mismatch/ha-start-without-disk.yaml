@@ -1,13 +1,16 @@
 id: ha-start-without-disk
 class: ha_replication_mismatch
-title: "HA could not start {guests}[[ on {node}]] because a disk was not found"
+title: "HA could not start {guests}[[ on {nodes}]] because {start.fields.volume} was not found"
 summary: "An HA start of {guests} failed[[ on {node}]][[ at {start.end}]]: “{start.fields.reason}”. The disk may be on another node without a replica, or its storage may have been unavailable."
 headline:
   subject: "{guests}"
-  says: "could not be started by HA[[ on {node}]]"
-  because: "a disk was not found on the node"
+  says: "could not be started by HA"
+  nodes_after: on
+  because: "{start.fields.volume} was not found"
   reason: "a disk of {guests} was not found"
   weight: 50
+phrases:
+  start.fields.volume: {"": "a disk", "*": "volume {start.fields.volume}"}
 check: "Disks at HA starts"
 component: ha
 course: event
@@ -16,7 +19,7 @@ criticality: high
 severity_reason: "the guest cannot run on a node that lacks its disk"
 confidence: 0.75
 per: node
-merge: {within: 15m, on: same}
+merge: {within: 15m, on: any}
 find:
   - as: start
     state: task.failed

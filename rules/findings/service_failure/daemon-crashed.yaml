@@ -68,7 +68,7 @@ causes:
   - name: crash
     cause: daemon_crash
     prior: 0.5
-    decided_by: "the output of `coredumpctl list`"
+    decided_by: "the journal of the service just before it failed, and `coredumpctl list` if it was killed by a signal"
 look:
   - text: "[[Check who or what ran `systemctl kill` for {killed.fields.unit} on {node}]]"
     on: "{node}"

@@ -5,7 +5,7 @@ summary: "The kernel[[ on {node}]] reported[[ at {stuck.start}]] that {stuck.fie
 headline:
   subject: "{stuck.fields.comm}[[ on {node}]]"
   says: "was hung"
-  consequence: "It was likely waiting for pmxcfs (/etc/pve)."
+  consequence: "It was likely waiting for pmxcfs (/etc/pve)[[, which had first failed to send a message through corosync at {first.start}]]."
   reason: "a process[[ on {elsewhere}]] hung on a FUSE file system"
 check: "Processes that hang on /etc/pve"
 course: event
@@ -18,6 +18,7 @@ find:
   - {as: stuck, event: hung_task, where: {comm: [pveproxy, pveproxy worker, pvedaemon, pvedaemon worke, pvestatd, pvescheduler, pve-firewall, pve-ha-lrm, pve-ha-crm, pvesr, pvecm, pvesh, qm, pct, spiceproxy]}, on: same}
   - {as: trace, event: fuse_wait, on: same, between: [stuck.start, stuck.start + 1s]}
   - {as: storages, absence: {state: [storage.slow, storage.offline], on: same, between: [stuck.start - 30m, stuck.end + 10m]}, coverage: best_effort}
+  - {as: first, event: [pmxcfs_cpg_failed, pmxcfs_cpg_retry], on: same, between: [stuck.start - 15m, stuck.start], pick: first, optional: true}
   - {as: send, event: [pmxcfs_cpg_failed, pmxcfs_cpg_retry], on: same, between: [stuck.start - 15m, stuck.start], pick: last, optional: true}
 proof: [stuck, trace, send]
 look:

@@ -6,10 +6,12 @@ check: "Certificate load errors of pveproxy"
 course: fault
 headline:
   subject: "pveproxy[[ on {node}]]"
-  says: "could not load its certificate"
-  since: "has been unable to load its certificate"
-  now: "cannot load its certificate"
+  says: "could not load its {error.fields.part} {error.fields.file}"
+  since: "has been unable to load its {error.fields.part} {error.fields.file}"
+  now: "cannot load its {error.fields.part} {error.fields.file}"
   consequence: "The web interface and API cannot accept connections without it."
+phrases:
+  error.fields.part: {"private key": "certificate key"}
 criticality: medium
 severity_reason: "the web interface and API need the certificate"
 confidence: 0.92
@@ -22,15 +24,37 @@ look:
     on: "{node}"
     command: "systemctl status pve-cluster --no-pager; ls -l /etc/pve/local/"
     expect: "`pve-ssl.pem` and `pve-ssl.key` are listed. If the directory is empty or missing, start pve-cluster first."
+    where: {file: [/etc/pve/local/pve-ssl.pem, /etc/pve/local/pve-ssl.key]}
+  - text: "Check the custom or ACME certificate {error.fields.file}"
+    on: "{node}"
+    command: "openssl x509 -noout -subject -dates -in {error.fields.file}"
+    expect: "a subject and two dates. An error means that the file is empty, damaged or not in PEM format."
+    where: {part: certificate, file: {not: /etc/pve/local/pve-ssl.pem}}
+  - text: "Check the custom or ACME key {error.fields.file}"
+    on: "{node}"
+    command: "openssl pkey -noout -check -passin pass: -in {error.fields.file}"
+    expect: "`Key is valid`. An error means that the key is missing, damaged or protected by a password."
+    where: {part: private key, file: {not: /etc/pve/local/pve-ssl.key}}
 hold: []
 press:
   - text: "Regenerate the certificate of {node} and restart pveproxy"
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
+    where: {file: [/etc/pve/local/pve-ssl.pem, /etc/pve/local/pve-ssl.key]}
+    while: lasting
+  - text: "Install a valid certificate chain and its key, or move pveproxy-ssl.pem aside so that pveproxy uses the default certificate of {node}"
+    on: "{node}"
+    command: "mv --backup=numbered /etc/pve/local/pveproxy-ssl.pem /root/ && systemctl restart pveproxy"
+    caution: "Browsers and API clients may not trust the default certificate."
+    where: {file: [/etc/pve/local/pveproxy-ssl.pem, /etc/pve/local/pveproxy-ssl.key]}
+    while: lasting
+  - text: "Replace {error.fields.file} with a valid file in PEM format, then restart pveproxy"
+    where: {file: {not: [/etc/pve/local/pve-ssl.pem, /etc/pve/local/pve-ssl.key, /etc/pve/local/pveproxy-ssl.pem, /etc/pve/local/pveproxy-ssl.key]}}
     while: lasting
 why: |
-  pveproxy cannot accept connections without its certificate and key. A common cause is that /etc/pve is unavailable
-  because pve-cluster is down or the host name was changed.
+  pveproxy cannot accept connections without its certificate and key. A custom or ACME certificate (pveproxy-ssl.pem)
+  takes precedence, and `pvecm updatecerts` does not repair it. The default certificate (pve-ssl.pem) is unavailable if
+  pve-cluster is down or the host name was changed.
 not_to_confuse:
   - "A browser's warning about a self-signed certificate."
 references:

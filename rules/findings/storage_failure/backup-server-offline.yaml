@@ -9,7 +9,7 @@ headline:
   since: "has been unavailable"
   now: "is unavailable"
   recovered: "became available again"
-  nodes_after: on
+  nodes_after: to
   reason: "the backup server[[ {store.fields.ids}]] was unavailable"
 impact: {effect: unknown, text: "Disk on the unavailable storage"}
 check: "Offline backup servers"

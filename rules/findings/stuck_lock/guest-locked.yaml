@@ -57,6 +57,14 @@ examples:
         Mar 14 02:13:07 alpha pvedaemon[1501]: VM 101 is locked (backup)
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha]}}
+  - name: the cleanup after a failed mount meets its own lock
+    files:
+      alpha/setup.txt: |
+        mount: /var/lib/lxc/311/rootfs: wrong fs type, bad option, bad superblock on /dev/loop2, missing codepage or helper program, or other error.
+        mounting container failed
+        command 'mount /dev/loop2 /var/lib/lxc/311/rootfs//' failed: exit code 32
+        CT is locked (mounted)
+    expect: {could_not_check: true}
   - name: its backup runs
     lines:
       alpha: |

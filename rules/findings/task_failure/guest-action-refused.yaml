@@ -22,6 +22,11 @@ find:
       - {event: command.failed, where: {command: {contains: lxc-stop}}, on: same}
       - {event: command.failed, where: {command: {contains: bridge vlan}}, on: same}
   - {as: task, absence: {any: [{state: task.failed, where: {told: {contains: "{refused.quote}"}, undated_guests: {not: ""}}, on: same}, {state: task.failed, on: same, between: [refused.start - 10m, refused.end + 10m]}, {event: task.listed_error, on: same, between: [refused.start - 10m, refused.end + 10m]}]}, coverage: best_effort}
+  # The start of all guests warns about a guest that has moved to another node in the meantime, and continues.
+  - as: meant
+    any:
+      - {absence: {event: guest.start_refused, where: {reason: {contains: "Configuration file"}}, on: same, between: [refused.start, refused.end]}, coverage: best_effort}
+      - {absence: {event: guests_got_quorum, on: same, between: [refused.start - 15s, refused.end]}, coverage: best_effort}
 look:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
@@ -44,6 +49,18 @@ examples:
         Mar 14 02:13:07 alpha pvedaemon[1501]: MAX 12 vcpus allowed per VM on this node
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], count: 1}}
+  - name: a guest was moved while the node waited for quorum
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pvesh[1501]: got quorum
+        Mar 14 02:13:07 alpha pvesh[1501]: Configuration file 'nodes/alpha/qemu-server/310.conf' does not exist
+    expect: {fires: false}
+  - name: a missing configuration long after the boot
+    lines:
+      alpha: |
+        Mar 14 02:03:07 alpha pvesh[1401]: got quorum
+        Mar 14 02:13:07 alpha pvedaemon[1501]: Configuration file 'nodes/alpha/qemu-server/310.conf' does not exist
+    expect: {fires: true}
   - name: its task tells it
     lines:
       alpha: |
