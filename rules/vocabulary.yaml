@@ -56,6 +56,7 @@ files:  # Display names of files, keyed by the type of command output or configu
   lock_file: list of lock files from `pveforensics collect`
   chassis_status: 'output of `ipmitool chassis status`'
   watchdog_identity: /sys/class/watchdog/watchdog0/identity
+  osd_devices: 'output of `ceph-volume lvm list`'
   machine_id: /etc/machine-id
   bios_version: /sys/class/dmi/id/bios_version
   nic_driver: 'output of `ethtool -i` for each NIC'
@@ -197,8 +198,8 @@ states:
     damaged: {fields: dev how condition count closed_by guests lying}
 
   disk:
-    failing: {fields: dev count lost remote phase pool together closed_by path port}
-    unhealthy: {fields: dev how detail serial count closed_by path port}
+    failing: {fields: dev count lost remote phase pool together closed_by path port zfs_name osds}
+    unhealthy: {fields: dev how detail serial count closed_by path port osds}
     failing_together: {fields: dev devs number count closed_by}
 
   processor:
@@ -225,7 +226,7 @@ states:
 
   task:
     breaks_off: {}
-    failed: {fields: type how guest error reason further_reason told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved failed_part, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved failed_part, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

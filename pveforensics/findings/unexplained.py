@@ -63,6 +63,7 @@ _QUOTED_LINES = 30  # An input of at most this many lines is an excerpt that som
 _TASK_END = "task.end"  # Failed tasks have their own rules, so a task that those rules ignore is not reported.
 _RUN_MARKS = frozenset({"replication.run_start", "replication.run_ok", "replication.job_failed"})
 _QUOTE = re.compile(r"“([^”…]{20,})")  # A shorter quotation may be part of an unrelated message.
+_DISK_COMMAND = re.compile(r"\bsd \d+(?::\d+){3}: |\bata\d+(?:\.\d\d)?: |\bEmask 0x|\bnvme\d")
 _SUBJECT = re.compile(r"([\w./-]{2,60}): ")
 _SUCCESS = re.compile(
     r"(?i)(?<!not )\b(?:added|succeeded|success(?:ful(?:ly)?)?|established|connected|is up|online|ready)\b"
@@ -406,6 +407,7 @@ class _ExplainedTimes:
         }
         self._benign_signatures = {(event.signature, event.node) for event in events if self.is_benign(event)}
         self._spans = _spans_around_findings(verdicts.findings)
+        self._disk_spans = _spans_around_findings(filter(_is_about_disk_errors, verdicts.findings))
         self._failing_since = _starts_of_open_failures(verdicts.findings)
         self.restarts = _CorosyncRestarts(events)
         self._transitions = _startups_and_shutdowns(boots)
@@ -437,6 +439,15 @@ class _ExplainedTimes:
             return True
         return self.restarts.explain(alarm.event) or self.is_of_startup_or_shutdown(alarm)
 
+    def _accompanies_disk_errors(self, alarm: _Alarm) -> bool:
+        """Return whether a line details a failed disk command, and was first and last logged with reported errors."""
+        event = alarm.event
+        if event.at is None or event.program != "kernel" or not _DISK_COMMAND.search(alarm.message):
+            return False
+        spans = self._disk_spans.get(event.node, ())
+        moments = (event.at, event.last or event.at)
+        return all(any(begin.us <= moment.us <= end.us for begin, end in spans) for moment in moments)
+
     def is_benign(self, event: Event) -> bool:
         """Return whether a benign rule accepts the line."""
         return not self._benign_lines.isdisjoint(_places(event.evidence))
@@ -449,7 +460,7 @@ class _ExplainedTimes:
     def is_during_failure(self, alarm: _Alarm) -> bool:
         """Return whether findings were in progress on the node from the first to the last of the lines."""
         event = alarm.event
-        if self.is_near(event):
+        if self.is_near(event) or self._accompanies_disk_errors(alarm):
             return True
         failing_since = self._failing_since.get(event.node)
         if event.at is None or failing_since is None:
@@ -499,6 +510,10 @@ class _CorosyncRestarts:
             line = event.evidence[0]
             return (line.path, line.line) in self._lines
         return (event.node, event.at.us // _RESTART_US) in self._time_slots
+
+
+def _is_about_disk_errors(finding: Finding) -> bool:
+    return finding.rule in ("disk-errors", "disk-vanished", "several-disks-fail", "disks-fail-behind-one-controller")
 
 
 def _lines_of_findings(findings: Iterable[Finding]) -> Iterator[Evidence]:

@@ -6,13 +6,19 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.history.by_node import first_lines, for_every_node, group_neighbours, last_end
+from pveforensics.history.by_node import first_lines, for_every_node, group_neighbours, last_end, remembered
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.damaged_data import damage_of_all_copies
-from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds, is_starting, is_stopping
+from pveforensics.history.trackers.episodes import (
+    NodeEpisodes,
+    boot_end_after,
+    events_of_kinds,
+    is_starting,
+    is_stopping,
+)
 from pveforensics.history.trackers.undated_lines import uptime_us
 from pveforensics.history.trackers.usb_hubs import losses_by_hub
 from pveforensics.model import ClosedBy, Event, Interval, Snapshot, join_names
@@ -55,7 +61,35 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     `controller:<address>@<n>` suspect.
     """
     found = (*_failing_disks(view, node), *_join_sources(_from_log(view, node), _from_reports(view, node)))
-    return tuple(_with_location(each) if each.state in ("failing", "unhealthy") else each for each in found)
+    return tuple(
+        _with_osds(view, node, _with_location(fault)) if fault.state in ("failing", "unhealthy") else fault
+        for fault in found
+    )
+
+
+def name_pool_member(view: TimelineIndex, node: str, vdev: str, at: Instant | None) -> str:
+    """Return the disk of a pool member that failed at `at`, with its kernel name if the errors link the two."""
+    name = _disk_of_partition(vdev)
+    for disk in _distinct_failures(view, node):
+        if disk.fields.get("zfs_name") == name and _is_failing_at(disk, at):
+            return f"disk {disk.fields['dev']} ({name})"
+    return name
+
+
+def _is_failing_at(disk: Interval, at: Instant | None) -> bool:
+    """Return whether a period of errors includes a time, give or take a minute. Undated ones match each other."""
+    if at is None or disk.start is None:
+        return at is disk.start
+    return disk.start.us - MINUTE <= at.us and (disk.end is None or at.us <= disk.end.us + MINUTE)
+
+
+def _with_osds(view: TimelineIndex, node: str, disk: Interval) -> Interval:
+    """Add the Ceph OSDs that use the disk, unless a reboot since the fault may have changed its kernel name."""
+    if disk.start is not None and boot_end_after(view, node, disk.start) is not None:
+        return disk
+    uses = (listed.fields for listed in view.snapshots_of(node, "osd_devices"))
+    osds = {use["osd"] for use in uses if _disk_of_partition(use["device"]) == disk.fields["dev"]}
+    return replace(disk, fields={**disk.fields, "osds": join_names(sorted(osds), 4)}) if osds else disk
 
 
 _SECTORS = {"pending": "pending sectors", "uncorrectable": "offline uncorrectable sectors"}
@@ -80,7 +114,7 @@ def _device_path(name: str) -> str:
 
 def _failing_disks(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield the faults that several disks share, and then each disk that failed I/O."""
-    disks = _drop_duplicate_names(_find_failures(view, node))
+    disks = _distinct_failures(view, node)
     # Errors during an outage of a network storage or during startup do not indicate a shared hardware fault.
     local = [disk for disk in disks if not (disk.fields["remote"] or disk.fields["phase"])]
     shared_faults = [*_failed_at_once(node, local)] or [*_suspect_controller(view, node, local)]
@@ -88,6 +122,28 @@ def _failing_disks(view: TimelineIndex, node: str) -> Iterator[Interval]:
     together = [disk for members, _ in shared_faults for disk in members]
     for disk in disks:
         yield replace(disk, fields={**disk.fields, "together": "yes"}) if disk in together else disk
+
+
+@remembered
+def _distinct_failures(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return the periods of disk errors, each under one name of its disk."""
+    failures = _find_failures(view, node)
+    return [_with_zfs_name(disk, failures) for disk in _drop_duplicate_names(failures)]
+
+
+def _with_zfs_name(disk: Interval, failures: Sequence[Interval]) -> Interval:
+    """Add the name and the pool under which ZFS reported the same errors, if no other disk can be meant."""
+    began_us = _began_us(disk)
+    if began_us is None or _kind_of_name(disk.fields["dev"]) != "kernel":
+        return disk
+    at_once = [
+        other for other in failures if (us := _began_us(other)) is not None and abs(us - began_us) <= _AT_ONCE_US
+    ]
+    kernel_names = [other for other in at_once if _kind_of_name(other.fields["dev"]) == "kernel"]
+    members = [other.fields for other in at_once if other.fields["pool"] and other not in kernel_names]
+    if len(kernel_names) != 1 or len(members) != 1:
+        return disk
+    return replace(disk, fields={**disk.fields, "zfs_name": members[0]["dev"], "pool": members[0]["pool"]})
 
 
 def _began_us(disk: Interval) -> int | None:
@@ -355,7 +411,7 @@ def _failed_disk(event: Event) -> str:
 def _disk_of_partition(name: str) -> str:
     """Return the disk that holds a partition, such as `sda` for `/dev/sda3`. Other names only lose their directory."""
     short = name.rpartition("/")[2]
-    found = _DISK.match(short)
+    found = _DISK.match(short) or _UDEV_LINK.fullmatch(short)
     return found["disk"] if found else short
 
 

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from pveforensics.history.by_node import for_every_node, remembered
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.disks import is_checksum_error
+from pveforensics.history.trackers.disks import is_checksum_error, name_pool_member
 from pveforensics.history.trackers.episodes import (
     Episode,
     NodeEpisodes,
@@ -399,7 +399,8 @@ def _add_unusable_devices(view: TimelineIndex, node: str, outage: Interval) -> I
     own = (
         event for event in filterfalse(is_checksum_error, errors) if event.fields.get("pool") == outage.fields["pool"]
     )
-    names = {event.fields.get("vdev", "").rpartition("/")[2] for event in own} - {""}
+    vdevs = {event.fields.get("vdev", "") for event in own} - {""}
+    names = {name_pool_member(view, node, vdev, outage.start) for vdev in vdevs}
     unusable = join_names(sorted(names), 3)
     if not unusable and outage.start is None:  # Undated messages and `zpool status` describe the same suspension.
         reports = (sign for sign, _ in read_storage_reports(view, node) if sign.name == outage.fields["pool"])

@@ -1,13 +1,13 @@
 id: disk-errors
 class: hardware_error
 title: "Disk {disk.fields.dev} on {node} had I/O errors"
-summary: '{node} logged errors for disk {disk.fields.dev}[[, starting at {disk.start}]][[: "{disk.quote}"]].[[ SMART warnings for a disk of this name date back to {smart.start}.]]'
+summary: '{node} logged errors for disk {disk.fields.dev}[[, starting at {disk.start}]][[: "{disk.quote}"]].[[ The disk belongs to ZFS pool {disk.fields.pool}.]][[ Its name in that pool is {disk.fields.zfs_name}.]][[ Ceph uses the disk for {disk.fields.osds}.]][[ SMART warnings for a disk of this name date back to {smart.start}.]]'
 headline:
-  subject: "Disk {disk.fields.dev}[[ on {node}]]"
+  subject: "Disk {disk.fields.dev}[[ ({disk.fields.osds})]][[ of ZFS pool {disk.fields.pool}]][[ on {node}]]"
   says: "had I/O errors"
   since: "has had I/O errors"
   now: "has I/O errors"
-  reason: "disk {disk.fields.dev}[[ on {elsewhere}]] had I/O errors"
+  reason: "disk {disk.fields.dev}[[ ({disk.fields.osds})]][[ on {elsewhere}]] had I/O errors"
 course: fault
 intermittent: true
 criticality: high

@@ -1,7 +1,7 @@
 id: disk-unhealthy
 class: hardware_error
 title: "Disk {disk.fields.dev} on {node} reported {disk.fields.how}"
-summary: "SMART monitoring of disk {disk.fields.dev}[[ (serial number {disk.fields.serial})]] on {node} reported {disk.fields.how}[[: {disk.fields.detail}]].[[ The first SMART warning for this disk in these logs is from {disk.start}.]]"
+summary: "SMART monitoring of disk {disk.fields.dev}[[ (serial number {disk.fields.serial})]] on {node} reported {disk.fields.how}[[: {disk.fields.detail}]].[[ Ceph uses the disk for {disk.fields.osds}.]][[ The first SMART warning for this disk in these logs is from {disk.start}.]]"
 headline:
   subject: "Disk {disk.fields.dev}[[ on {node}]]"
   says: "reported {disk.fields.how} (SMART)"

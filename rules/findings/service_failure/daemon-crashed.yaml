@@ -67,8 +67,15 @@ causes:
     decided_by: "the output of `hostname; getent hosts $(hostname)` against the node name in /etc/pve/nodes and corosync.conf"
   - name: crash
     cause: daemon_crash
+    where: {ended: crash}
     prior: 0.5
-    decided_by: "the journal of the service just before it failed, and `coredumpctl list` if it was killed by a signal"
+    decided_by: "the output of `coredumpctl list`"
+  # Only a process that was ended by a signal such as SIGSEGV leaves a core dump.
+  - name: failure
+    cause: daemon_crash
+    where: {ended: {not: crash}}
+    prior: 0.5
+    decided_by: "the journal of the service just before it failed"
 look:
   - text: "[[Check who or what ran `systemctl kill` for {killed.fields.unit} on {node}]]"
     on: "{node}"

@@ -71,3 +71,38 @@ def test_a_hung_daemon_is_detected_after_pmxcfs_failed():
     (finding,) = findings_of("daemon-waits-for-etc-pve", files)
     assert finding.start.meaning is Meaning.DETECTED
     assert "through corosync at 02:13:10" in finding.headline.consequence
+
+
+IO_ERROR = "kernel: I/O error, dev {}, sector 2048 op 0x1:(WRITE) flags 0x0 phys_seg 1 prio class 2"
+ZIO = "kernel: zio pool=data vdev=/dev/disk/by-id/ata-SAMPLE_4-part1 error=5 type=2 offset=8192 size=8192 flags=1"
+SUSPENDED = "kernel: WARNING: Pool 'data' has encountered an uncorrectable I/O failure and has been suspended."
+
+
+@pytest.mark.parametrize(
+    ("disks", "name"), [(["sdc"], "disk sdc (ata-SAMPLE_4)"), (["sdb", "sdc"], "ata-SAMPLE_4"), ([], "ata-SAMPLE_4")]
+)
+def test_a_pool_member_gets_its_kernel_name_only_if_one_disk_can_be_meant(disks, name):
+    (finding,) = findings_of("pool-suspended", log(*map(IO_ERROR.format, disks), ZIO, SUSPENDED))
+    assert finding.headline.because == f"{name} became unusable"
+
+
+@pytest.mark.parametrize(("lines", "disk"), [([ZIO], "ata-SAMPLE_4"), ([IO_ERROR.format("sdc"), ZIO], "sdc")])
+def test_a_disk_is_named_with_its_pool_and_without_its_partition(lines, disk):
+    (finding,) = findings_of("disk-errors", log(*lines))
+    assert finding.headline.subject == f"Disk {disk} of ZFS pool data on alpha"
+
+
+@pytest.mark.parametrize(("disk", "subject"), [("sdc", "Disk sdc (osd.3) on alpha"), ("sde", "Disk sde on alpha")])
+def test_a_disk_is_named_with_its_osd(disk, subject):
+    listing = "====== osd.2 =======\n  devices  /dev/sdb\n====== osd.3 =======\n  devices  /dev/sdd,/dev/sdc1\n"
+    (finding,) = findings_of("disk-errors", {**log(IO_ERROR.format(disk)), "alpha/osds.txt": listing})
+    assert finding.headline.subject == subject
+
+
+@pytest.mark.parametrize(
+    ("ending", "has_core_dump"),
+    [("Main process exited, code=dumped, status=11/SEGV", True), ("Failed with result 'timeout'.", False)],
+)
+def test_only_a_crash_asks_for_a_core_dump(ending, has_core_dump):
+    (finding,) = findings_of("daemon-crashed", log(f"systemd[1]: pvestatd.service: {ending}"))
+    assert any("coredumpctl" in cause.decided_by for cause in finding.causes) is has_core_dump

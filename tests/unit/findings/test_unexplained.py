@@ -292,3 +292,14 @@ def test_an_undated_error_belongs_to_the_finding_next_to_it(tmp_path, lines_betw
     case = analyze([str(tmp_path)], PACK, Options(year=2026))
     assert [finding.rule for finding in case.findings] == ["disk-errors"]
     assert bool(case.unexplained) is not is_explained
+
+
+@pytest.mark.parametrize(("days_with_errors", "is_listed"), [((14, 15, 16), False), ((14, 15), True)])
+def test_the_details_of_recurring_disk_errors_belong_to_those_errors(told, days_with_errors, is_listed):
+    log = QUIET
+    for day in (14, 15, 16):
+        kernel = f"Mar {day} 06:02:11 alpha kernel:"
+        log += f"{kernel} sd 2:0:0:0: [sdb] tag#3 FAILED Result: hostbyte=DID_OK driverbyte=DRIVER_OK cmd_age=3s\n"
+        if day in days_with_errors:
+            log += f"{kernel} I/O error, dev sdb, sector 2048 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 2\n"
+    assert bool(told(log).unexplained) is is_listed

@@ -132,6 +132,7 @@ EVERY = {
     "meminfo": "MemTotal:       65818864 kB\nMemAvailable:   37653040 kB\n",
     "memory_total": "       total  used  free  shared  buff/cache  available\nMem:    62Gi  9Gi  50Gi  60Mi  3Gi  53Gi\n",
     "btrfs": BTRFS,
+    "osd_devices": "====== osd.3 =======\n  [block] /dev/ceph-1/osd-block-2\n      devices      /dev/sdc\n",
     "dmidecode": "Handle 0x0000, DMI type 0, 26 bytes\nBIOS Information\n\tVendor: Acme Inc.\n\tVersion: 2.11.0\n",
     "nic_driver": "driver: i40e\nfirmware-version: 8.30 0x8000a4db 1.2926.0\nbus-info: 0000:3b:00.0\n",
     "raid_volumes": "0/1   RAID5 Dgrd  RW     Yes     RWBD  -   ON  1.090 TB data\n",
