@@ -19,7 +19,8 @@ from pveforensics.summary.certainty import settle_causes
 from pveforensics.summary.failures import failure_time, is_risk
 from pveforensics.summary.fences import add_mechanisms
 from pveforensics.summary.headline import plain_text, write_headline
-from pveforensics.summary.impact_level import rate_impact
+from pveforensics.summary.impact_level import ImpactRating, rate_impact
+from pveforensics.summary.impact_of_planned_work import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_impact
 from pveforensics.summary.incident_view import (
     IncidentView,
@@ -121,7 +122,7 @@ def _summarize(
     """Return the first screen. It names a root cause and an impact only if the leading incident is a failure."""
     findings = _findings_behind_headline(opening, lead)
     worst = most_severe(findings, lead.view.head if lead else findings[0]) if findings else None
-    rating = lead.rating if lead else rate_impact(index, findings, (), status)
+    rating = lead.rating if lead else _rate_without_incident(index, findings, status)
     summary = Summary(
         headline=plain_text(opening.headline),
         headline_parts=opening.headline,
@@ -145,9 +146,18 @@ def _summarize(
         summary,
         incident=lead.view.incident.id,
         root_cause=lead.root.id if has_failed else None,
-        impact=summarize_impact(index, lead.impact, lead.rating) if has_failed else "",
+        impact=summarize_impact(index, lead.view, lead.impact, lead.rating) if has_failed else "",
         narrative=add_gaps(index, lead.narrative),
     )
+
+
+def _rate_without_incident(index: CaseIndex, findings: Sequence[Finding], status: Status) -> ImpactRating:
+    """Rate a headline without an incident. Planned work that is over is rated alone, apart from earlier failed tasks."""
+    planned = [finding for finding in findings if finding.class_ == "planned_shutdown"]
+    if planned and status in (Status.RECOVERED, Status.NO_FAILURE):
+        rating = rate_impact(index, planned, (), Status.NO_FAILURE)
+        return rating._replace(reason=describe_planned_downtime(index, planned) or rating.reason)
+    return rate_impact(index, findings, (), status)
 
 
 def _findings_behind_headline(opening: Opening, lead: IncidentAssessment | None) -> list[Finding]:

@@ -42,7 +42,7 @@ class IncidentAssessment:
 
     def summarize(self, index: CaseIndex) -> IncidentSummary:
         """Return the incident as the first screen lists it."""
-        impact = summarize_impact(index, self.impact, self.rating)
+        impact = summarize_impact(index, self.view, self.impact, self.rating)
         return self.extend(index, summarize_incident(index, self.view, self.root, self.status, impact))
 
     def extend(self, index: CaseIndex, summary: IncidentSummary) -> IncidentSummary:

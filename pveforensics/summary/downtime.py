@@ -33,8 +33,40 @@ def has_kept_running(index: CaseIndex, hit: GuestImpact) -> bool:
 
 def row_of_downtime(index: CaseIndex, view: IncidentView, hits: Sequence[GuestImpact]) -> ImpactRow:
     """Return the row for all downtimes of one guest in one incident."""
-    row = row_of_hits(index, view.findings, hits)
+    row = _with_network_loss(index, view, row_of_hits(index, view.findings, hits), hits)
     return replace(row, incident=view.incident.id, evidence=row.evidence or view.head.evidence[:1])
+
+
+def network_loss_before(index: CaseIndex, hit: GuestImpact) -> Interval | None:
+    """Return the time directly before a downtime in which the guest was running without a network."""
+    losses = index.intervals(f"guest:{hit.guest}@{hit.node_before}", "no_network")
+    return next((loss for loss in losses if loss.end == hit.down_from), None)
+
+
+def begins_with_network_loss(index: CaseIndex, row: ImpactRow) -> bool:
+    """Return whether the guest of a row was unreachable before it went down, and the row includes that time."""
+    nodes = {down.fields.get("node_before") for down in index.record_of(row.guest).downtimes}
+    losses = (loss for node in nodes for loss in index.intervals(f"guest:{row.guest}@{node}", "no_network"))
+    return any(loss.start == row.start for loss in losses)
+
+
+def _with_network_loss(index: CaseIndex, view: IncidentView, row: ImpactRow, hits: Sequence[GuestImpact]) -> ImpactRow:
+    """Start the row when the guest lost its network in this incident, because its users lost it then."""
+    loss = network_loss_before(index, hits[0])
+    down = downtime_interval(index, hits[0])
+    if loss is None or loss.start is None or down is None or len(hits) > 1 or view.start is None:
+        return row
+    is_known_down = down.fields.get("presumed") != "yes" and not _is_presumed(view.findings, down)
+    was_on_node = index.record_of(row.guest).node_at(loss.start) == hits[0].node_before
+    if not is_known_down or not was_on_node or loss.start.us < view.start.us or row.restart == "unknown":
+        return row
+    # Without the configuration, the bridge may have had an uplink that was never logged.
+    is_likely = loss.fields.get("basis") == "logged"
+    if is_likely and (row.end is None or row.end_bound == "earliest"):
+        return row
+    text = f"{'Likely unreachable' if is_likely else 'Unreachable'}, then {row.text[:1].lower()}{row.text[1:]}"
+    row = replace(row, text=text, start=loss.start, start_bound="exact", bound="at_most" if is_likely else "exact")
+    return _with_bound(replace(row, evidence=(*loss.evidence[:1], *row.evidence)), has_gaps=False)
 
 
 def row_of_hits(index: CaseIndex, findings: Sequence[Finding], hits: Sequence[GuestImpact]) -> ImpactRow:

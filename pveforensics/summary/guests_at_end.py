@@ -50,10 +50,14 @@ def _affected_guests(index: CaseIndex) -> tuple[set[str], set[str]]:
     return affected, in_doubt
 
 
+def is_failed_start(failure: Finding) -> bool:
+    """Return whether a failure is over only once its guest is running."""
+    return any(thing.startswith("running:") for thing in failure.needs_working)
+
+
 def _raises_doubt(index: CaseIndex, failure: Finding) -> bool:
     """Return whether a failure makes it worth saying that the state of its guests is unknown."""
-    concerns_start = any(thing.startswith("running:") for thing in failure.needs_working)
-    if failure.class_ not in SPARE_RUNNING_GUESTS or failure.impact.effect != "unknown" or concerns_start:
+    if failure.class_ not in SPARE_RUNNING_GUESTS or failure.impact.effect != "unknown" or is_failed_start(failure):
         return True
     return failure.end is None or index.end is None or index.end.seconds_since(failure.end) <= _RECENT_S
 

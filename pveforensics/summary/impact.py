@@ -7,7 +7,12 @@ from msgspec.structs import replace
 from pveforensics.grouping import group_by_key
 from pveforensics.model import LAPSED_AT, Course, Ending, Finding, GuestState, ImpactRow, Interval
 from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.downtime import has_kept_running, presumably_down_guests, row_of_downtime
+from pveforensics.summary.downtime import (
+    begins_with_network_loss,
+    has_kept_running,
+    presumably_down_guests,
+    row_of_downtime,
+)
 from pveforensics.summary.exposed_guests import rows_of_exposed_guests
 from pveforensics.summary.failures import failure_time, is_failure
 from pveforensics.summary.guests_at_end import paused_guests
@@ -219,17 +224,21 @@ def _is_still_affected(index: CaseIndex, guest: str, finding: Finding) -> bool:
 
 def describe_impact(index: CaseIndex, rows: Sequence[ImpactRow], most_names: int = 3) -> list[str]:
     """Return a sentence for each known effect, the most serious first."""
-    return list(_impact_sentences(rows, presumably_down_guests(index), most_names))
+    return list(_impact_sentences(index, rows, presumably_down_guests(index), most_names))
 
 
-def _impact_sentences(rows: Sequence[ImpactRow], presumed: Container[str], most_names: int) -> Iterator[str]:
+def _impact_sentences(
+    index: CaseIndex, rows: Sequence[ImpactRow], presumed: Container[str], most_names: int
+) -> Iterator[str]:
     groups = group_by_key((_outcome(row, is_presumed=row.guest in presumed), row) for row in rows)
     for outcome, (singular, plural) in _SENTENCES.items():
         if members := groups.get(outcome):
             guests = list_guests((row.guest for row in members), most_names)
             pattern = singular if len(members) == 1 else plural
             nodes = list_nodes(row.recovered_to for row in members)
-            yield pattern.format(guests=guests, nodes=nodes, duration=_joint_duration(members), age=_joint_age(members))
+            state = "unavailable" if any(begins_with_network_loss(index, row) for row in members) else "down"
+            duration, age = _joint_duration(members), _joint_age(members)
+            yield pattern.format(guests=guests, nodes=nodes, state=state, duration=duration, age=age)
 
 
 _SENTENCES = {
@@ -247,7 +256,7 @@ _SENTENCES = {
         "HA recovered {guests} to {nodes}; its start is not in the logs.",
         "HA recovered {guests} to {nodes}; their starts are not in the logs.",
     ),
-    "was_down": ("{guests} was down{duration}.", "{guests} were down{duration}."),
+    "was_down": ("{guests} was {state}{duration}.", "{guests} were {state}{duration}."),
     "hung": ("{guests} stopped responding.", "{guests} stopped responding."),
     "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),
 }

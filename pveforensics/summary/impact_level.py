@@ -33,6 +33,9 @@ def rate_impact(
     outages = outage_rows(rows)
     if reason := _critical_guests(failures, rows) or _critical_state(index, failures, ongoing):
         return ImpactRating(ImpactLevel.CRITICAL, reason)
+    if not outages and _is_brief_backup_status_error(index, failures):
+        reason = "Backups cannot reach this server while it is unavailable. No failed backup is logged."
+        return ImpactRating(ImpactLevel.MINOR, reason)
     if reason := _lost_writes(rows) or _large_outage(outages) or _lasting_interruption(ongoing):
         return ImpactRating(ImpactLevel.MAJOR, reason)
     if outages:
@@ -125,6 +128,20 @@ def _interrupted_service(failures: Sequence[Finding]) -> str:
     """Return the most important service that these failures interrupt, such as `replication`, or nothing."""
     services = _MEANINGS["interrupts"].items()
     return next((name for name, kinds in services if any(_is_one_of(failure, kinds) for failure in failures)), "")
+
+
+def _is_brief_backup_status_error(index: CaseIndex, failures: Sequence[Finding]) -> bool:
+    """Return whether only status queries of a backup server failed, briefly before the logs end, and no backup did."""
+    if not failures or not all(_is_one_of(failure, _MEANINGS["backup_status"]) for failure in failures):
+        return False
+    others = (finding for finding in index.case.findings if not _is_one_of(finding, _MEANINGS["backup_status"]))
+    if any(_is_one_of(finding, _MEANINGS["interrupts"]["backups"]) for finding in others):
+        return False
+    end = index.end
+    return all(
+        failure.end is None and failure.start and end and end.seconds_since(failure.start) < LONG_OUTAGE_S
+        for failure in failures
+    )
 
 
 def _lasting_interruption(ongoing: Sequence[Finding]) -> str:

@@ -9,9 +9,10 @@ from pveforensics.summary.clauses import describe, nodes_of, title_of, write_cla
 from pveforensics.summary.failures import failure_time, is_failure, is_risk
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.impact_level import ImpactRating
+from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_without_guests
 from pveforensics.summary.incident_view import IncidentView
 from pveforensics.summary.root_cause import find_risks
-from pveforensics.wording import list_guests, sort_names
+from pveforensics.wording import sort_names
 
 _ROLES_OF_CLASSES = {"planned_shutdown": "planned", "evidence_gap": "evidence_gap"}
 
@@ -50,14 +51,12 @@ def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:
     return max((preferred, *findings), key=lambda each: each.criticality.rank)
 
 
-def summarize_impact(index: CaseIndex, rows: Sequence[ImpactRow], rating: ImpactRating) -> str:
+def summarize_impact(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow], rating: ImpactRating) -> str:
     """Return the impact in a few sentences. Silence does not prove that there was none, so that takes a rating."""
     if not rows and rating.level is ImpactLevel.NONE:
         return rating.reason
-    sentences = describe_impact(index, rows)
-    if named := [row.guest for row in rows if row.effect == "unknown" and row.restart != "doubled"]:
-        sentences.append(f"It is unknown whether this incident caused downtime for {list_guests(named)}.")
-    return " ".join(sentences) or "The effect of this incident on guests is unknown."
+    sentences = [*describe_impact(index, rows), *describe_unproven_effects(index, view.findings, rows)]
+    return " ".join(sentences) or describe_without_guests(index, view.findings)
 
 
 def _assign_roles(index: CaseIndex, view: IncidentView, root: Finding) -> tuple[FindingRole, ...]:

@@ -139,7 +139,8 @@ def describe_missing_evidence(index: CaseIndex, view: IncidentView | None, root:
     if view is not None and root is not None:
         gaps += describe_deciding_evidence(view.head, root)
     not_run = {check.rule for check in index.case.checks if check.outcome is Outcome.COULD_NOT_CHECK}
-    # Skipped checks limit an all-clear. Next to an incident, their number tells the reader nothing.
-    if not_run and view is None and len(gaps) < 2:
+    # Skipped checks limit an all-clear. Next to an incident or a reboot, their number tells the reader nothing.
+    has_planned_work = any(finding.class_ == "planned_shutdown" for finding in index.case.findings)
+    if not_run and view is None and not has_planned_work and len(gaps) < 2:
         gaps.append(f"{count_words(len(not_run), 'check')} lacked the data for some or all nodes.")
     return KeyFact("missing_evidence", gaps[0], " ".join(gaps[1:])) if gaps else None

@@ -32,6 +32,15 @@ def seconds_of_silence(index: CaseIndex, findings: Sequence[Finding]) -> float |
     return silence_us / SECOND if silence_us >= _LEAST_SILENCE_US else None
 
 
+def recurs_until_end(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether the message of a lasting failure repeats up to the last line of the logs."""
+    start, end = finding.start, finding.end
+    if start is None or end is None or index.end is None or finding.course is Course.EVENT:
+        return False
+    is_repeated = finding.ending is Ending.LAST_MESSAGE and start.us < end.us
+    return is_repeated and index.end.us - end.us <= SECOND
+
+
 def _ends_with_message(finding: Finding) -> bool:
     """Return whether a finding is an outage that ends only because its messages stop."""
     is_outage = finding.course is Course.OUTAGE and finding.end is not None

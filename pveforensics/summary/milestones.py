@@ -8,7 +8,7 @@ from msgspec import Struct
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import NODE_ENDING_CLASSES, ClosedBy, Course, Event, Evidence, Finding, Interval
 from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.downtime import downtime_interval
+from pveforensics.summary.downtime import downtime_interval, network_loss_before
 from pveforensics.summary.incident_view import IncidentView
 from pveforensics.timebase import MINUTE, Instant
 
@@ -78,14 +78,12 @@ def find_fence_by_peers(index: CaseIndex, finding: Finding) -> Interval | None:
 
 def _guest_network_losses(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
     """Yield when each guest lost its network before it went down."""
-    why = "The NIC that lost its link is the only port of the guest bridge."
     for hit in view.guests:
-        down = downtime_interval(index, hit)
-        for loss in index.intervals(f"guest:{hit.guest}@{hit.node_before}", "no_network"):
-            if down is not None and loss.start is not None and loss.end == down.start:
-                yield Milestone(
-                    loss.start, _NETWORK_LOST, view.head, loss.evidence[0], hit.node_before, hit.guest, why=why
-                )
+        loss = network_loss_before(index, hit)
+        if loss is not None and loss.start is not None:
+            port = "logged uplink" if loss.fields.get("basis") == "logged" else "port"
+            why = f"The NIC that lost its link is the only {port} of the guest bridge."
+            yield Milestone(loss.start, _NETWORK_LOST, view.head, loss.evidence[0], hit.node_before, hit.guest, why=why)
 
 
 def _space_warnings(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:

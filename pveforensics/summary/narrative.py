@@ -36,6 +36,7 @@ from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_failure, weigh_finding
+from pveforensics.summary.last_messages import recurs_until_end
 from pveforensics.summary.milestones import Milestone, find_milestones
 from pveforensics.summary.root_cause import (
     Explanation,
@@ -211,7 +212,8 @@ class _Narrator:
         is_ongoing = any(finding.id in self._index.case.at_end.ongoing for finding in self._view.findings)
         is_lasting_failure = is_failure(head) and head.course is not Course.EVENT
         if is_lasting_failure and not is_ongoing and not self._index.has_recovered(head):
-            texts.append("The logs do not show whether the problem is over.")
+            is_current = recurs_until_end(self._index, head)
+            texts.append("" if is_current else "The logs do not show whether the problem is over.")
         yield from (NarrativeSentence(NarrativeRole.UNKNOWN, text) for text in texts if text)
 
     def _state(self, group: _Group, role: NarrativeRole, reason: str = "") -> NarrativeSentence:

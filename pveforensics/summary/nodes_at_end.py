@@ -20,6 +20,7 @@ from pveforensics.model import (
 )
 from pveforensics.summary.case_index import CURRENT_US, CaseIndex
 from pveforensics.summary.failures import is_failure
+from pveforensics.summary.guests_at_end import SPARE_RUNNING_GUESTS
 from pveforensics.timebase import MINUTE, Instant
 from pveforensics.wording import sort_names
 
@@ -66,7 +67,7 @@ class _Node:
             last = self.periods[-1]
             state = self._as_rejoined(last) or self._as_ended(last) or self._as_lost(last) or self._as_logging()
         if state is None or not state.evidence:
-            return self._as_listed() or NodeAtEnd(self.name)
+            return self._as_listed() or self._as_source_of_output() or NodeAtEnd(self.name)
         return state
 
     def _as_listed(self) -> NodeAtEnd | None:
@@ -79,6 +80,15 @@ class _Node:
             if is_recent and all(each.recovered_by or (at and each.end and each.end.us < at.us) for each in outages):
                 return self._state(NodeState.ONLINE, None, listing.evidence)
         return None
+
+    def _as_source_of_output(self) -> NodeAtEnd | None:
+        """Without logs, a node is online if its output shows something working on it, and only jobs have failed."""
+        if self.index.end is not None or any(failure.class_ not in SPARE_RUNNING_GUESTS for failure in self.failures):
+            return None
+        lines = tuple(
+            line for thing in self.index.working.values() for line in thing.evidence if line.node == self.name
+        )
+        return self._state(NodeState.ONLINE, None, lines) if lines and self.failures else None
 
     def _state(self, state: NodeState, since: Instant | None, evidence: tuple[Evidence, ...]) -> NodeAtEnd:
         return NodeAtEnd(self.name, state, since, evidence[:3])

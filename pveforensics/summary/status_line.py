@@ -21,7 +21,7 @@ from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.downtime import presumably_down_guests
 from pveforensics.summary.incident_view import is_mirror, is_same_failure, weigh_finding
-from pveforensics.summary.last_messages import seconds_of_silence
+from pveforensics.summary.last_messages import recurs_until_end, seconds_of_silence
 from pveforensics.timebase import duration_words
 from pveforensics.wording import count_words, list_guests, list_nodes, start_with_nodes
 
@@ -94,6 +94,8 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
         return "It is unknown whether the restart was planned."
     if any(each.class_ in NODE_ENDING_CLASSES for each in leading):
         return "A full recovery could not be confirmed."
+    if any(recurs_until_end(index, finding) for finding in leading):
+        return "The failure was still occurring at the end of the logs."
     if has_known_effect:  # After "VM 101 is down", doubt about "the problem" would read as doubt about that.
         return "It is unknown whether the cause has been fixed."
     if silence_s := seconds_of_silence(index, leading):

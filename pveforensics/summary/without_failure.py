@@ -190,10 +190,13 @@ def open_with_later_work(
     earlier = f"{len(failures)} tasks failed"
     if len(failures) == 1:
         earlier = in_mid_sentence(describe(failures[0].view.group, index.count_nodes()), index.nodes)
-    headline = (*state_failure(index, group, times), Phrase(f". Earlier, {earlier}."))
+    headline = (*state_failure(index, group, times), Phrase(f". Earlier and unrelated, {earlier}."))
     if count_headline_words(headline) > MOST_WORDS:
         return None
-    return Opening(headline, Status.NO_FAILURE, findings=[*group, *(failure.view.head for failure in failures)])
+    findings = [*group, *(failure.view.head for failure in failures)]
+    # The status is that of the planned work, so a node that is back leaves nothing unknown.
+    is_finished = all(stop.end is not None for stop in group)
+    return Opening(headline, Status.RECOVERED if is_finished else Status.NO_FAILURE, findings=findings)
 
 
 def _is_failed_task_before(failure: IncidentAssessment, stop: Finding) -> bool:

@@ -1,43 +1,76 @@
 """Finds the guests that had lost their network before they went down, because their bridge had lost its only port."""
 
+import re
 from collections.abc import Iterator, Sequence
 
+from pveforensics.grouping import group_by_key
 from pveforensics.history.configuration import Configuration, Guest, bridge_of
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.network_cards import bridges_behind
 from pveforensics.model import Event, Interval
 from pveforensics.timebase import Instant
 
+_GUEST_PORT = re.compile(r"(?:tap|veth|fwpr|fwln)(?P<vmid>\d+)[ip]\d+", re.ASCII)
+
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield the `no_network` state of `guest:<sid>@<node>`, from the loss of the link to the start of a downtime."""
+    """Yield the `no_network` state of `guest:<sid>@<node>`, from the loss of the link to the start of a downtime.
+
+    The `basis` is `configured`, or `logged` if only the kernel's messages show the ports of the bridge.
+    """
     for down in intervals:
         if down.state != "down" or down.start is None or down.fields.get("planned") == "yes":
             continue
-        guest = configuration.guests.get(down.subject.removeprefix("guest:"))
-        node = down.fields.get("node_before", "")
-        if guest is None or not node:
-            continue
-        loss = _open_link_loss(view, node, _only_uplink(view, node, guest), down.start)
-        if loss is not None:
-            fields = {"guest": guest.sid, "nic": loss.fields["ifname"]}
-            lines = distinct_lines(*loss.evidence, guest.evidence)
-            yield Interval(f"guest:{guest.sid}@{node}", "no_network", loss.at, down.start, fields, lines)
+        sid, node = down.subject.removeprefix("guest:"), down.fields.get("node_before", "")
+        losses = _open_link_losses(view, node, down.start) if node and down.subject.startswith("guest:") else []
+        guest = configuration.guests.get(sid)
+        bridges = _bridges_of_guest(view, node, sid, guest) if losses else set()
+        is_configured = bool(losses) and any(view.snapshots_of(node, "interfaces"))
+        find_bridges = bridges_behind if is_configured else _logged_bridges_behind
+        for loss in losses:
+            if bridges and bridges.issubset(find_bridges(view, node, loss.fields["ifname"])):
+                fields = {
+                    "guest": sid,
+                    "nic": loss.fields["ifname"],
+                    "basis": "configured" if is_configured else "logged",
+                }
+                lines = distinct_lines(*loss.evidence, guest.evidence if guest else None)
+                yield Interval(f"guest:{sid}@{node}", "no_network", loss.at, down.start, fields, lines)
+                break
 
 
-def _only_uplink(view: TimelineIndex, node: str, guest: Guest) -> str:
-    """Return the one bridge port through which all network devices of a guest leave a node, or an empty string."""
-    devices = (value for key, value in guest.options.items() if key.startswith("net"))
-    bridges = {bridge_of(device) for device in devices}
-    rows = (row for dump in view.snapshots_of(node, "interfaces") for row in dump.rows)
-    ports_of = {row["iface"]: row.get("bridge-ports") or row.get("bridge_ports", "") for row in rows}
-    ports = {port for bridge in bridges for port in ports_of.get(bridge, "").split() or [""]}
-    return ports.pop() if len(ports) == 1 else ""
+def _logged_ports(view: TimelineIndex, node: str) -> set[tuple[str, str]]:
+    """Return each bridge and port that the kernel of a node logged, except for the firewall bridges of guests."""
+    events = view.events_of(node, "bridge_port_state", "bridge_port_down")
+    return {
+        (event.fields["bridge"], event.fields["ifname"]) for event in events if event.fields["bridge"][:4] != "fwbr"
+    }
 
 
-def _open_link_loss(view: TimelineIndex, node: str, nic: str, until: Instant) -> Event | None:
-    """Return the message that a NIC lost its link, if neither a link nor a boot follows it up to a time."""
+def _bridges_of_guest(view: TimelineIndex, node: str, sid: str, guest: Guest | None) -> set[str]:
+    """Return the bridges in the configuration of a guest, or else those on which the kernel logged its ports."""
+    if guest is not None and guest.options:
+        return {bridge_of(device) for key, device in guest.options.items() if key.startswith("net")}
+    ports = ((bridge, _GUEST_PORT.fullmatch(port)) for bridge, port in _logged_ports(view, node))
+    return {bridge for bridge, port in ports if port and port["vmid"] == sid.partition(":")[2]}
+
+
+def _logged_bridges_behind(view: TimelineIndex, node: str, nic: str) -> list[str]:
+    """Return the bridges for which the kernel logged this NIC as a port, and no other uplink."""
+    uplinks = group_by_key(entry for entry in _logged_ports(view, node) if not _GUEST_PORT.fullmatch(entry[1]))
+    return [bridge for bridge, ports in uplinks.items() if set(ports) == {nic}]
+
+
+def _open_link_losses(view: TimelineIndex, node: str, until: Instant) -> list[Event]:
+    """Return the messages that a NIC lost its link, if neither a link nor a boot follows them up to a time."""
     events = view.dated_events(node, "nic_link_down", "nic_link_up", "boot_started")
-    earlier = (event for at, event in sorted(events, key=lambda dated: dated[0]) if at.us < until.us)
-    changes = [event for event in earlier if event.kind == "boot_started" or event.fields.get("ifname") == nic]
-    return changes[-1] if nic and changes and changes[-1].kind == "nic_link_down" else None
+    last_changes: dict[str, Event] = {}
+    for at, event in sorted(events, key=lambda dated: dated[0]):
+        if at.us >= until.us:
+            break
+        if event.kind == "boot_started":
+            last_changes.clear()
+        elif nic := event.fields.get("ifname"):
+            last_changes[nic] = event
+    return [event for event in last_changes.values() if event.kind == "nic_link_down"]

@@ -192,7 +192,7 @@ def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestChan
         to = _order_of_task(kind)
         what = GuestChangeKind.ORDER if to else None
     else:
-        what = _outcome_of_task(kind, event.fields.get("status", ""))
+        what = outcome_of_task(kind, event.fields.get("status", ""))
         to = "boot" if what == GuestChangeKind.STARTED and event.program == "pve-guests" else ""
     if not what or not _NUMBER.fullmatch(number):
         return None
@@ -206,7 +206,7 @@ def _order_of_task(kind: str) -> str:
     return "move" if kind in MOVING_TASKS or kind == "hamigrate" else ""
 
 
-def _outcome_of_task(kind: str, status: str) -> GuestChangeKind | None:
+def outcome_of_task(kind: str, status: str) -> GuestChangeKind | None:
     """Return what a finished task did to its guest, or None if it changed nothing for certain."""
     if not status.startswith(("OK", "WARNINGS")):
         # After "migration problems" the guest may be on either node.

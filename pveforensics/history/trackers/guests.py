@@ -33,6 +33,7 @@ from pveforensics.history.trackers.guest_changes import (
 from pveforensics.history.trackers.guest_kills import guest_kills
 from pveforensics.history.trackers.guest_listings import confirm_by_listing, dated_listings, guest_sightings
 from pveforensics.history.trackers.quorum import windows_without_quorum
+from pveforensics.history.trackers.recorded_starts import recorded_changes
 from pveforensics.history.trackers.running_guests import find_stays, last_migrations, listed_at_end, running_at_end
 from pveforensics.history.trackers.second_copies import remaining_starts, without_second_copies
 from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot, join_names
@@ -212,17 +213,10 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
         (*guest_kills(view), *guest_changes(view), *guest_sightings(view)), key=lambda change: change.at.us
     )
     changes = without_second_copies(view, changes)
-    missed = nodes_missed_by_crm(view)
-    names = (*(change.guest for change in changes), *configured)
-    guests = {name: _TrackedGuest(name, deaths, missed) for name in names}
-    _read_in_order(guests, changes, ends)
-    frozen: list[Interval] = []
-    for name, guest in guests.items():
-        guest.starts_unseen()
-        if name in configured:
-            _apply_configured_node(guest, configured[name])
-        frozen += _apply_lasting_freeze(view, guest, configured.get(name))
-        guest.end_is_unknown()
+    guests, frozen = _follow_guests(view, changes, deaths, configured)
+    if recorded := recorded_changes(view, changes, [down for guest in guests.values() for down in guest.found]):
+        changes = sorted((*changes, *recorded), key=lambda change: change.at.us)
+        guests, frozen = _follow_guests(view, changes, deaths, configured)
     downs = (_planned_with_node(view, interval) for guest in guests.values() for interval in guest.found)
     found = tuple(_with_missing_logs(view, down) for down in downs)
     starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
@@ -237,6 +231,24 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
         *_guests_stranded_on_nodes(guests, configured, ends),
         *_fallen_in_turn(view, found, ends),
     )
+
+
+def _follow_guests(
+    view: TimelineIndex, changes: Sequence[GuestChange], deaths: Sequence[NodeDeath], configured: Mapping[str, Snapshot]
+) -> tuple[dict[str, _TrackedGuest], list[Interval]]:
+    """Return each guest with its downtimes after all changes, and the freezes that HA never lifted."""
+    missed = nodes_missed_by_crm(view)
+    names = (*(change.guest for change in changes), *configured)
+    guests = {name: _TrackedGuest(name, deaths, missed) for name in names}
+    _read_in_order(guests, changes, [death for death in deaths if death.sure])
+    frozen: list[Interval] = []
+    for name, guest in guests.items():
+        guest.starts_unseen()
+        if name in configured:
+            _apply_configured_node(guest, configured[name])
+        frozen += _apply_lasting_freeze(view, guest, configured.get(name))
+        guest.end_is_unknown()
+    return guests, frozen
 
 
 def _read_in_order(

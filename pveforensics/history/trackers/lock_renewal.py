@@ -359,8 +359,10 @@ def _survivors(minute: _LastMinute) -> dict[str, str]:
     quorum or logged at least ten corosync errors or membership changes.
     """
     quorate, unarmed = [], []
-    for peer in filter(minute.is_observed, minute.peers):
-        if not _stayed_up(minute, peer):
+    for peer in minute.peers:
+        # A partial log that has the new membership would also have a loss of quorum, which corosync logs with it.
+        is_observed = minute.is_observed(peer) or bool(minute.events(-70, -10, "corosync_members", node=peer))
+        if not is_observed or not _stayed_up(minute, peer):
             continue
         armed_states = (watchdog_armed_at(minute.view, peer, minute.expiry.plus(offset)) for offset in (-60, 0))
         is_unarmed = all(each is False for each in armed_states)

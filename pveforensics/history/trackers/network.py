@@ -21,7 +21,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.connectivity import NetworkFault, count_lost_at_once, find_faults, members_before
 from pveforensics.history.trackers.links import ALL as ALL_LINKS
 from pveforensics.history.trackers.mirrored_losses import mark_mirrors
-from pveforensics.history.trackers.network_cards import HANGS, LOST, bridge_behind
+from pveforensics.history.trackers.network_cards import HANGS, LOST, bridges_behind
 from pveforensics.history.trackers.network_outages import count_outages, find_end, links_that_failed_apart
 from pveforensics.history.trackers.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
 from pveforensics.history.trackers.quorum import track as quorum_windows
@@ -382,7 +382,8 @@ def _describe_nic(view: TimelineIndex, episode: _NetworkEpisode) -> dict[str, st
     if first is None:
         return {"nic": "", "nic_fault": "", "bridge": ""}
     fault = "hang" if first.mark in HANGS else "link" if first.mark == LOST else "other"
-    return {"nic": first.card, "nic_fault": fault, "bridge": bridge_behind(view, episode.node, first.card)}
+    bridges = bridges_behind(view, episode.node, first.card)
+    return {"nic": first.card, "nic_fault": fault, "bridge": bridges[0] if bridges else ""}
 
 
 def _are_powered_off(view: TimelineIndex, nodes: list[str], start: Instant) -> bool:

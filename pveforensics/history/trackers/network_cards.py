@@ -291,15 +291,12 @@ def _unused_cards(view: TimelineIndex, node: str) -> frozenset[str]:
     return without_address - mentioned - vlan_parents
 
 
-def bridge_behind(view: TimelineIndex, node: str, card: str) -> str:
-    """Return the configured bridge whose only uplink is this NIC, directly or through a VLAN or bond, or nothing."""
+def bridges_behind(view: TimelineIndex, node: str, card: str) -> list[str]:
+    """Return the configured bridges whose only uplink is this NIC, directly or through a VLAN or bond."""
     rows = [row for dump in view.snapshots_of(node, "interfaces") for row in dump.rows]
-    bonds = {row["iface"] for row in rows if row.get("bond-slaves", "").split() == [card]}
-    for row in rows:
-        ports = row.get("bridge-ports", "").split()
-        if len(ports) == 1 and ports[0].partition(".")[0] in {card, *bonds}:
-            return row["iface"]
-    return ""
+    uplinks = {card, *(row["iface"] for row in rows if row.get("bond-slaves", "").split() == [card])}
+    ports_of = {row["iface"]: (row.get("bridge-ports") or row.get("bridge_ports", "")).split() for row in rows}
+    return [bridge for bridge, ports in ports_of.items() if len(ports) == 1 and ports[0].partition(".")[0] in uplinks]
 
 
 @remembered

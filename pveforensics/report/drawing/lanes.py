@@ -198,11 +198,14 @@ def _guest_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lan
         end = report.end_of_logs if row.ongoing else time_us(row.end)
         # An upper bound may span several outages, or begin before the guest went down.
         is_loose = row.bound == "at_most" and (row.start_bound, row.end_bound) != ("about", "exact")
-        if start is None or end is None or row.duration_s is None or is_loose:
+        is_cut_off = any(loss.start == row.start for loss in network_losses.get(row.guest, ()))
+        if start is None or end is None or row.duration_s is None or (is_loose and not is_cut_off):
             continue
         cut_off = _bars(network_losses.get(row.guest, ()), "degraded", "Running, but its network was down", start)
         bars = [bar._replace(shorter_labels=("No network",)) for bar in cut_off]
-        bars.append(_guest_bar(report, row, start, end))
+        # The duration of a row that begins with the loss of the network is not that of the downtime alone.
+        down_from = next((bar.end for bar in bars if bar.start == start), None)
+        bars.append(Bar("down", down_from, end, "Down") if down_from else _guest_bar(report, row, start, end))
         yield Lane(guest_label(row.guest), _flatten(bars, window))
 
 
@@ -212,13 +215,19 @@ def _guest_bar(report: ReportContent, row: schema.ImpactRow, start: int, end: in
     if row.effect == "down":
         return Bar("down", start, end, f"Down for {duration}", ("Down",))
     effect = plain_prose(row.text, report.clock)
-    return Bar("degraded", start, end, f"{effect} ({duration})", (effect, effect.partition(",")[0]))
+    state = "down" if row.effect == "hung" else "degraded"
+    return Bar(state, start, end, f"{effect} ({duration})", (effect, effect.partition(",")[0]))
 
 
 def _network_losses_by_guest(report: ReportContent) -> Mapping[str, Sequence[schema.Interval]]:
     """Return the times in which each guest was still running, but cut off from the network."""
     losses = (interval for interval in report.doc.intervals if interval.state == "no_network")
     return group_by_key((loss.fields.get("guest", ""), loss) for loss in losses)
+
+
+def _blocks_all_io(finding: schema.Finding) -> bool:
+    """Return whether a storage is unusable. For a ZFS pool, `degraded` would mean that it still works."""
+    return finding.class_ == "storage_failure" and finding.criticality in ("high", "catastrophic")
 
 
 def _component_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lane]:
@@ -232,7 +241,8 @@ def _component_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator
             name = finding.storages[0] if len(finding.storages) == 1 else label_of(CLASSES, finding.class_)
             title = plain_prose(finding.title, report.clock, start)
             shorter = (without_parentheses(title), title.partition(",")[0])
-            bars.append((name, Bar("degraded", start, end, title, shorter)))
+            state = "down" if _blocks_all_io(finding) else "degraded"
+            bars.append((name, Bar(state, start, end, title, shorter)))
     for name, members in group_by_key(bars).items():
         yield Lane(name, _flatten(reversed(members), window))
 

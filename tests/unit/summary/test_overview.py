@@ -101,7 +101,7 @@ def test_planned_work_leads_over_an_earlier_failed_task_without_hiding_it():
     keys = {"class_": "planned_shutdown", "criticality": Criticality.INFO, "course": Course.EVENT}
     reboot = finding("beta", 3000, 3100, headline=Headline(says="was rebooted as planned"), **keys)
     summary = account(finding(end=600, **FAILED_BACKUP), reboot).summary
-    assert summary.headline == "beta was rebooted as planned at 02:50. Earlier, a backup failed."
+    assert summary.headline == "beta was rebooted as planned at 02:50. Earlier and unrelated, a backup failed."
     assert summary.status != "no_failure"
 
 

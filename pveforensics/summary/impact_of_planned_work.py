@@ -1,0 +1,49 @@
+"""The downtime of the guests that a planned shutdown of their node stopped."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.findings.incidents.impact import impact_of_downtime
+from pveforensics.history.guests import overlaps
+from pveforensics.model import Finding, ImpactRow, Interval
+from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.downtime import row_of_hits
+from pveforensics.summary.impact import with_duration
+from pveforensics.summary.times import joint_duration
+from pveforensics.wording import list_guests
+
+_STOPPING_S = 600.0
+"""A node may stop its guests this long before the first line about its own shutdown."""
+_MOST_NAMES = 3
+
+
+def describe_planned_downtime(index: CaseIndex, stops: Sequence[Finding]) -> str:
+    """Return sentences on the guests that these planned shutdowns stopped, or nothing."""
+    rows = list(_rows_of_stopped_guests(index, stops))
+    sentences = []
+    if restarted := [row for row in rows if row.end is not None]:
+        duration = joint_duration(restarted)
+        sentences.append(f"{_subject(restarted)} down{f' for {duration}' if duration else ''} as planned.")
+    if stopped := [row for row in rows if row.end is None]:
+        sentences.append(f"{_subject(stopped)} stopped as planned, and no restart is logged.")
+    return " ".join(sentences)
+
+
+def _subject(rows: Sequence[ImpactRow]) -> str:
+    """Return the guests with the verb that agrees, such as `VM 101 was`."""
+    return f"{list_guests((row.guest for row in rows), _MOST_NAMES)} {'was' if len(rows) == 1 else 'were'}"
+
+
+def _rows_of_stopped_guests(index: CaseIndex, stops: Sequence[Finding]) -> Iterator[ImpactRow]:
+    """Yield a row for each guest, with its last downtime during one of the shutdowns."""
+    for record in index.guests.values():
+        downs = [down for down in record.downtimes if any(_is_stopped_by(stop, down) for stop in stops)]
+        if downs:
+            yield with_duration(row_of_hits(index, stops, [impact_of_downtime(downs[-1], waited=False)]), None)
+
+
+def _is_stopped_by(stop: Finding, down: Interval) -> bool:
+    """Return whether a planned downtime began on a node as that was shut down."""
+    if stop.start is None or down.start is None or down.fields.get("planned") != "yes":
+        return False
+    is_recent = stop.start.seconds_since(down.start) <= _STOPPING_S
+    return is_recent and down.fields.get("node_before") in stop.nodes and overlaps(down, stop.start, stop.end)

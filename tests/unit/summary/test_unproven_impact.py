@@ -1,0 +1,76 @@
+"""The impact and the status where no downtime is logged, or only a planned one."""
+
+import pytest
+from msgspec.structs import replace
+from small_cases import END, account, downtime, finding, interval, rebooted, reset
+
+from pveforensics.model import Course, Criticality, Ending, Headline, SourceInfo
+from pveforensics.summary.assemble import add_summary
+
+TASK = {
+    "rule": "task",
+    "class_": "task_failure",
+    "course": Course.EVENT,
+    "criticality": Criticality.LOW,
+    "ending": Ending.LAST_MESSAGE,
+}
+
+
+def test_a_finished_reboot_states_its_downtime_and_is_not_unknown_because_of_an_earlier_task():
+    keys = {"class_": "planned_shutdown", "criticality": Criticality.INFO, "course": Course.EVENT}
+    reboot = finding("alpha", 3000, 3100, headline=Headline(says="was rebooted as planned"), **keys)
+    stops = [*downtime("vm:101", 3020, 3110, planned="yes"), *downtime("vm:102", 900, 950, planned="yes")]
+    summary = account(finding("beta", 100, 110, **TASK), reboot, intervals=stops).summary
+    assert (summary.status, summary.impact_reason) == ("recovered", "VM 101 was down for 90 s as planned.")
+    assert "checks" not in " ".join(fact.answer for fact in summary.facts)
+
+
+@pytest.mark.parametrize(
+    ("keys", "status", "impact"),
+    [
+        (TASK, "running", "No downtime is logged for VM 101."),
+        (TASK | {"needs_working": ("running:vm:101",)}, "stopped", "VM 101 could not be started."),
+        (TASK, "stopped", "VM 101 is stopped, but the logs do not show that this incident stopped it."),
+        ({"class_": "storage_failure"}, "running", "It is unknown whether this incident caused downtime for VM 101."),
+    ],
+)
+def test_downtime_is_in_doubt_only_after_a_failure_that_can_stop_a_guest(keys, status, impact):
+    listing = interval("guest:vm:101", "listed", 3590, 3590, node="alpha", status=status)
+    assert account(finding(guests=("vm:101",), **keys), intervals=[listing]).summary.impact == impact
+
+
+@pytest.mark.parametrize(
+    ("home", "kind", "is_empty"),
+    [("beta", "vmlist", True), ("alpha", "vmlist", False), ("beta", "guest_config", False)],
+)
+def test_a_node_hosted_no_guests_only_if_all_guests_are_known(home, kind, is_empty):
+    case = account(finding(end=None))
+    sources = (*case.sources, SourceInfo("beta/guests", "beta", kind, 0, "", 1))
+    case = replace(case, sources=sources, history=replace(case.history, guest_nodes={"vm:101": home}))
+    assert add_summary(case).summary.impact.startswith("alpha hosted no guests") is is_empty
+
+
+@pytest.mark.parametrize(("start", "level"), [(END - 5, "minor"), (600, "major")])
+def test_brief_status_errors_of_a_backup_server_are_minor(start, level):
+    offline = finding(start=start, end=None, rule="backup-server-offline", class_="storage_failure")
+    assert account(offline).summary.impact_level == level
+
+
+@pytest.mark.parametrize("last", [END, END - 120])
+def test_an_error_that_repeats_up_to_the_last_line_was_still_occurring(last):
+    error = finding(
+        start=last - 15, end=last, class_="service_failure", course=Course.FAULT, ending=Ending.LAST_MESSAGE
+    )
+    assert ("still occurring" in account(error).at_end.statement) is (last == END)
+
+
+@pytest.mark.parametrize(("basis", "duration"), [("configured", "2 min 20 s"), ("logged", "up to 2 min 20 s")])
+def test_an_outage_begins_when_the_guest_lost_its_network(basis, duration):
+    intervals = [
+        interval("guest:vm:101", "hosted", None, None, node="alpha", arrived_by="", came_from=""),
+        interval("guest:vm:101@alpha", "no_network", 540, 600, basis=basis),
+        *downtime("vm:101", 600, 680),
+    ]
+    link = finding(start=540, end=600, rule="link", class_="network_failure")
+    case = account(link, reset(), intervals=intervals, nodes=[rebooted("alpha")])
+    assert case.summary.impact == f"VM 101 was unavailable for {duration}."
