@@ -407,7 +407,9 @@ class _ExplainedTimes:
         }
         self._benign_signatures = {(event.signature, event.node) for event in events if self.is_benign(event)}
         self._spans = _spans_around_findings(verdicts.findings)
-        self._disk_spans = _spans_around_findings(filter(_is_about_disk_errors, verdicts.findings))
+        self._disk_spans = _spans_around_disk_errors(
+            event for event in events if (event.signature, event.node) in self._signatures
+        )
         self._failing_since = _starts_of_open_failures(verdicts.findings)
         self.restarts = _CorosyncRestarts(events)
         self._transitions = _startups_and_shutdowns(boots)
@@ -512,8 +514,14 @@ class _CorosyncRestarts:
         return (event.node, event.at.us // _RESTART_US) in self._time_slots
 
 
-def _is_about_disk_errors(finding: Finding) -> bool:
-    return finding.rule in ("disk-errors", "disk-vanished", "several-disks-fail", "disks-fail-behind-one-controller")
+def _spans_around_disk_errors(events: Iterable[Event]) -> dict[str, Sequence[tuple[Instant, Instant]]]:
+    """Return for each node the periods in which the events show disk errors, with a margin on both sides."""
+    spans = group_by_key(
+        (event.node, (event.at.plus(-_BEFORE_S), (event.last or event.at).plus(_AFTER_S)))
+        for event in events
+        if event.kind in ("disk_io_error", "storage.disk_error") and event.at is not None
+    )
+    return {node: merge_spans(periods) for node, periods in spans.items()}
 
 
 def _lines_of_findings(findings: Iterable[Finding]) -> Iterator[Evidence]:

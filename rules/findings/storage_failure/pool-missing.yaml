@@ -25,7 +25,7 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "Check whether the pool can be imported and whether any of its devices are missing"
+  - text: "Check whether pool {store.fields.pool} can be imported and whether any of its devices are missing"
     on: "{node}"
     command: "timeout -k 5 60 zpool import; lsblk"
     expect: "the pool is listed with `state: ONLINE`. Proxmox VE then imports it automatically."
@@ -33,7 +33,7 @@ hold:
   - text: "Do not force the import while another node could be using the pool"
     forbids: ["zpool import -f"]
 press:
-  - text: "If the pool does not exist on {node}, restrict the storage to the nodes that have it (Datacenter > Storage > Edit > Nodes)"
+  - text: "If pool {store.fields.pool} does not exist on {node}, restrict the storage[[ {store.fields.ids}]] to the nodes that have it (Datacenter > Storage > Edit > Nodes)"
     follows_check: true
   - text: "Reconnect any missing devices so that Proxmox VE can import the pool"
     while: lasting
