@@ -28,6 +28,7 @@ _LOST_LOCK = ("The LRM on {} entered the state `lost_agent_lock`", "The LRMs on 
 _FENCE_ORDERED = ("The HA manager marked {} for fencing",) * 2
 _FENCE_CONFIRMED = ("The HA manager confirmed the fencing of {}",) * 2
 _NEARFULL = ("Ceph warned of low space",) * 2
+_NETWORK_LIKELY_LOST = ("{} likely lost its network connection", "{} likely lost their network connections")
 _NETWORK_LOST = ("{} lost its network connection", "{} lost their network connections")
 _BOOTED = ("{} was booting", "{} were booting")
 _QUORATE = ("{} had quorum again",) * 2
@@ -81,9 +82,10 @@ def _guest_network_losses(index: CaseIndex, view: IncidentView) -> Iterator[Mile
     for hit in view.guests:
         loss = network_loss_before(index, hit)
         if loss is not None and loss.start is not None:
-            port = "logged uplink" if loss.fields.get("basis") == "logged" else "port"
+            is_likely = loss.fields.get("basis") == "logged"
+            port, words = ("known uplink", _NETWORK_LIKELY_LOST) if is_likely else ("port", _NETWORK_LOST)
             why = f"The NIC that lost its link is the only {port} of the guest bridge."
-            yield Milestone(loss.start, _NETWORK_LOST, view.head, loss.evidence[0], hit.node_before, hit.guest, why=why)
+            yield Milestone(loss.start, words, view.head, loss.evidence[0], hit.node_before, hit.guest, why=why)
 
 
 def _space_warnings(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:

@@ -58,3 +58,15 @@ def test_a_guest_with_another_path_is_not_said_to_have_lost_its_network(tmp_path
     texts = [row["text"] for row in report["story"]]
     assert "NIC eno1 on gamma lost its link." in texts
     assert LOST_NETWORK not in texts
+
+
+def test_without_the_network_configuration_a_disabled_bridge_port_makes_the_loss_likely(tmp_path):
+    files = {name: data for name, data in demo_files().items() if not name.endswith("network/interfaces")}
+    files["gamma/var/log/kern.log"] = (
+        b"2026-03-14T02:11:13+01:00 gamma kernel: vmbr0: port 1(eno1) entered disabled state\n"
+    )
+    bundle = tmp_path / "cluster.tgz"
+    bundle.write_bytes(tarball(files))
+    (shop,) = json.loads(pveforensics.analyze(bundle).to_json())["impact"]
+    assert (shop["start"][11:19], shop["bound"]) == ("01:11:13", "at_most")
+    assert shop["text"].startswith("Likely unreachable, then down")

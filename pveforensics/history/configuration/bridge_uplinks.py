@@ -17,27 +17,28 @@ _GUEST_PORT = re.compile(r"(?:tap|veth|fwpr|fwln)(?P<vmid>\d+)[ip]\d+", re.ASCII
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield the `no_network` state of `guest:<sid>@<node>`, from the loss of the link to the start of a downtime.
 
-    The `basis` is `configured`, or `logged` if only the kernel's messages show the ports of the bridge.
+    The `basis` is `configured` if the configurations of the node and the guest show it. Otherwise it is `logged`.
     """
     for down in intervals:
-        if down.state != "down" or down.start is None or down.fields.get("planned") == "yes":
+        node = down.fields.get("node_before", "")
+        if down.state != "down" or down.start is None or down.fields.get("planned") == "yes" or not node:
             continue
-        sid, node = down.subject.removeprefix("guest:"), down.fields.get("node_before", "")
-        losses = _open_link_losses(view, node, down.start) if node and down.subject.startswith("guest:") else []
+        sid = down.subject.removeprefix("guest:")
         guest = configuration.guests.get(sid)
-        bridges = _bridges_of_guest(view, node, sid, guest) if losses else set()
-        is_configured = bool(losses) and any(view.snapshots_of(node, "interfaces"))
-        find_bridges = bridges_behind if is_configured else _logged_bridges_behind
-        for loss in losses:
-            if bridges and bridges.issubset(find_bridges(view, node, loss.fields["ifname"])):
-                fields = {
-                    "guest": sid,
-                    "nic": loss.fields["ifname"],
-                    "basis": "configured" if is_configured else "logged",
-                }
-                lines = distinct_lines(*loss.evidence, guest.evidence if guest else None)
-                yield Interval(f"guest:{sid}@{node}", "no_network", loss.at, down.start, fields, lines)
-                break
+        losses = _open_link_losses(view, node, down.start)
+        loss = next((loss for loss in losses if _is_only_uplink(view, node, loss.fields["ifname"], sid, guest)), None)
+        if loss is not None:
+            is_configured = guest is not None and guest.options and view.snapshots_of(node, "interfaces")
+            fields = {"guest": sid, "nic": loss.fields["ifname"], "basis": "configured" if is_configured else "logged"}
+            lines = distinct_lines(*loss.evidence, guest.evidence if guest else None)
+            yield Interval(f"guest:{sid}@{node}", "no_network", loss.at, down.start, fields, lines)
+
+
+def _is_only_uplink(view: TimelineIndex, node: str, nic: str, sid: str, guest: Guest | None) -> bool:
+    """Return whether all network devices of a guest leave a node through one NIC."""
+    bridges = _bridges_of_guest(view, node, sid, guest)
+    find_bridges = bridges_behind if view.snapshots_of(node, "interfaces") else _logged_bridges_behind
+    return bool(bridges) and bridges.issubset(find_bridges(view, node, nic))
 
 
 def _logged_ports(view: TimelineIndex, node: str) -> set[tuple[str, str]]:
@@ -49,11 +50,11 @@ def _logged_ports(view: TimelineIndex, node: str) -> set[tuple[str, str]]:
 
 
 def _bridges_of_guest(view: TimelineIndex, node: str, sid: str, guest: Guest | None) -> set[str]:
-    """Return the bridges in the configuration of a guest, or else those on which the kernel logged its ports."""
+    """Return the bridges in the configuration of a guest, or else those of its logged ports or the default one."""
     if guest is not None and guest.options:
         return {bridge_of(device) for key, device in guest.options.items() if key.startswith("net")}
     ports = ((bridge, _GUEST_PORT.fullmatch(port)) for bridge, port in _logged_ports(view, node))
-    return {bridge for bridge, port in ports if port and port["vmid"] == sid.partition(":")[2]}
+    return {bridge for bridge, port in ports if port and port["vmid"] == sid.partition(":")[2]} or {"vmbr0"}
 
 
 def _logged_bridges_behind(view: TimelineIndex, node: str, nic: str) -> list[str]:

@@ -442,7 +442,12 @@ def test_a_guest_that_ha_starts_after_the_boot_went_down_with_its_node():
 @pytest.mark.parametrize(("status", "has_ended"), [("OK", True), ("start failed", False)])
 def test_a_start_in_a_task_list_ends_a_downtime_if_the_system_log_lacks_it(status, has_ended):
     recorded_s = 1_790_000_000
-    row = task("qmstart", "101", status=status) | {"end": f"{recorded_s:08X}"}
+    row = task("qmstart", "101", status=status) | {
+        "node": "beta",
+        "end": f"{recorded_s:08X}",
+        "line": "1",
+        "text": "task",
+    }
     tasks = Snapshot("task_list", "beta", None, {}, (row,), (Evidence("beta/tasks/index", 1, "beta", "task"),))
     started = (10, "alpha", "task.end", task("qmstart", "101", status="OK"))
     (downtime,) = tracked("down", started, deaths=[(100, "alpha")], snapshots=[tasks])
