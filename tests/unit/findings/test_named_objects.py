@@ -106,3 +106,9 @@ def test_a_disk_is_named_with_its_osd(disk, subject):
 def test_only_a_crash_asks_for_a_core_dump(ending, has_core_dump):
     (finding,) = findings_of("daemon-crashed", log(f"systemd[1]: pvestatd.service: {ending}"))
     assert any("coredumpctl" in cause.decided_by for cause in finding.causes) is has_core_dump
+
+
+def test_every_pool_member_that_fails_within_a_minute_is_named():
+    disks = ("SAMPLE_4", "SAMPLE_5", "SAMPLE_6")
+    (finding,) = findings_of("several-disks-fail", log(*(ZIO.replace("SAMPLE_4", disk) for disk in disks)))
+    assert all(disk in finding.summary for disk in disks)

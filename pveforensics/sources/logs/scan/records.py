@@ -174,8 +174,10 @@ class LogRecords:
             # A storm is folded whatever its text. Other lines are folded only into a record with the same message.
             message = () if is_storm else (line.message,)
             widths_in_minutes = (1, 10) if message and earlier_records >= 2 * HABIT else (1,)
+            # Folding the errors of different pool members would hide all but the first failed disk.
+            member = match["vdev"] if "vdev" in match.re.groupindex else ""
             keys = [
-                (signature.id, line.host, line.program, boot, _minutes_of_stamp(line.stamp, width), *message)
+                (signature.id, line.host, line.program, boot, member, _minutes_of_stamp(line.stamp, width), *message)
                 for width in widths_in_minutes
             ]
         elif self._is_second_copy(line):
