@@ -399,8 +399,7 @@ def _add_unusable_devices(view: TimelineIndex, node: str, outage: Interval) -> I
     own = (
         event for event in filterfalse(is_checksum_error, errors) if event.fields.get("pool") == outage.fields["pool"]
     )
-    vdevs = {event.fields.get("vdev", "") for event in own} - {""}
-    names = {name_pool_member(view, node, vdev, outage.start) for vdev in vdevs}
+    names = {name_pool_member(view, node, event.fields.get("vdev", ""), outage.start) for event in own} - {""}
     unusable = join_names(sorted(names), 3)
     if not unusable and outage.start is None:  # Undated messages and `zpool status` describe the same suspension.
         reports = (sign for sign, _ in read_storage_reports(view, node) if sign.name == outage.fields["pool"])

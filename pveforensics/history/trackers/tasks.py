@@ -333,6 +333,12 @@ _VOLUME = re.compile(r"(?<![\w./:-])\w[\w.-]*[:/][\w./-]*\b(?:vm|subvol|base)-\d
 """Matches the disk of a guest with its storage, volume group or pool, such as `san:100/vm-100-disk-0.raw`."""
 
 
+def _volume_in(error: str) -> str:
+    """Return the first guest disk that an error names, or an empty string."""
+    found = _VOLUME.search(error)
+    return found[0] if found else ""
+
+
 def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -> Interval:
     """Return the state of a failed task. Its `reason` is the original error, without the lines that passed it on."""
     error = shorten_command(task.status)[:300]
@@ -356,7 +362,7 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
         "from_node": "" if task.node in (task.target, UNKNOWN) else task.node,
         "target": task.target,
         "reason": reason,
-        "volume": found[0] if (found := _VOLUME.search(reason)) else "",
+        "volume": _volume_in(reason),
         "upid": f"UPID:{task.upid}:{task.user}:" if task.upid and task.user else "",
     }
     subject = f"task:{task.type or 'task'}:{task.guest.partition(':')[2]}@{task.node}"
