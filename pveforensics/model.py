@@ -1326,6 +1326,8 @@ class NextFailure(Struct, frozen=True):
     bad: int = 0
     unknown: int = 0
     total: int = 0
+    scenario: str = ""
+    offline: tuple[str, ...] = ()
 
 
 class Case(Verdicts, frozen=True, kw_only=True):

@@ -10,7 +10,7 @@
   because: "source and target had no usable common snapshot"
   sample: "No common base snapshot on volume(s) tank:vm-101-disk-0"
   press:
-    - text: "Compare the snapshots of the volume on both nodes, and check which node has the current data before you remove anything"
+    - text: "Compare the snapshots of the volume on both nodes, and check which node has the current data before you remove anything. If the source has it, rename the guest's volumes on the target with the prefix `old-`, which preserves their data. The next run then performs a full sync"
 
 - id: sync-time-ahead
   means: clock
@@ -473,6 +473,7 @@
   sample: "timeout: no zvol device link for 'vm-101-disk-0' found after 10 sec."
   press:
     - text: "Check that volume {error.fields.volume} exists, then recreate the device links with `udevadm trigger`"
+      acts: ["retry start of {vmid}"]
 
 - id: volume-exists
   means: exists
@@ -1036,7 +1037,7 @@
   general: true
   sample: "read failed: Connection reset by peer"
   press:
-    - text: "Check that the service that the error names is running, and check the network path to it"
+    - text: "Check that the remote host and its service are running, and check the network path to them"
 
 - id: io-error
   means: io_error

@@ -383,6 +383,7 @@ def describe_field_test(test: FieldTest) -> str:
         "not": "is not {}",
         "has": "contains the word {}",
         "contains": "contains {}",
+        "lacks": "does not contain {}",
         "bit": "has bit {} set",
         "below": "is below {}",
         "above": "is above {}",

@@ -581,6 +581,8 @@ class NextFailure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     bad: int = 0
     unknown: int = 0
     total: int = 0
+    scenario: str = ""
+    offline: tuple[str, ...] = ()
 
 
 class Redaction(msgspec.Struct, frozen=True, kw_only=True, gc=False):

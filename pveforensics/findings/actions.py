@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.findings.causal_chain import NO_CHAIN, CausalChain
 from pveforensics.findings.long_lists import drop_side_issues
 from pveforensics.findings.purposes import assign_purposes
 from pveforensics.findings.same_steps import is_protective, merge_equal_steps
@@ -57,10 +58,12 @@ def order_actions(
     leading: Collection[str],
     at_end: AtEnd,
     status: Status = Status.UNKNOWN,
+    *,
+    chain: CausalChain = NO_CHAIN,
 ) -> tuple[AdvisedStep, ...]:
     """Return all steps with their purposes and without duplicates, those of the first screen (`immediate`) first.
 
-    `leading` holds the ids of the findings of the incident that leads the report, and `status` is that incident's.
+    `leading` holds the ids of the findings of the incident that leads the report, and `status` and `chain` are its own.
     The other steps follow by purpose: for the leading incident, for ongoing failures, and then newest first.
     """
     ranking = _StepRanking(steps, findings, leading, at_end, status)
@@ -74,7 +77,8 @@ def order_actions(
     candidates = sorted(
         filter(ranking.may_be_immediate, merged), key=lambda step: (not is_protective(step), ranking.urgency(step))
     )
-    actions = _choose_for_each_purpose([step for step in candidates if not _is_caution(step)], ranking.rules)
+    focused = _focus_on_causes([step for step in candidates if not _is_caution(step)], chain)
+    actions = _choose_for_each_purpose(focused, ranking.rules)
     cautions = [step for step in candidates if _is_caution(step) and _is_caution_relevant(step, actions)]
     immediate = _by_purpose([*_put_checks_first(actions), *_choose_caution(cautions, ranking)])
     others = [step for step in merged if step not in immediate]
@@ -83,6 +87,26 @@ def order_actions(
         *(replace(step, immediate=False) for step in _by_purpose(_put_checks_first(others))),
     )
     return tuple(drop_side_issues(marked, by_id, {*leading, *at_end.ongoing}))
+
+
+def _focus_on_causes(candidates: Sequence[AdvisedStep], chain: CausalChain) -> list[AdvisedStep]:
+    """Return the candidates for the first screen, with the steps for the causes of the incident first.
+
+    A side effect neither explains nor prevents the incident. Its steps for now wait for the others, unless it needs a
+    change that saves data or ends a downtime.
+    """
+    for_now = [step for step in candidates if step.purpose == Purpose.NOW]
+    urgent_changes = (step for step in for_now if step.remedy.step == "press" or step.remedy.requires is not None)
+    needs_change = {name for step in urgent_changes if step.haste == "off" for name in step.findings}
+
+    def can_wait(step: AdvisedStep) -> bool:
+        is_urgent = step.haste in ("overwritten", "doubtful") or not needs_change.isdisjoint(step.findings)
+        return chain.are_side_effects(step.findings) and not is_urgent and not step.remedy.restores
+
+    for_later = [
+        step for step in candidates if step.purpose != Purpose.NOW and not chain.are_side_effects(step.findings)
+    ]
+    return [*sorted(for_now, key=can_wait), *sorted(for_later, key=lambda step: chain.position(step.findings))]
 
 
 def _by_purpose(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
@@ -394,7 +418,12 @@ def _is_second_check(step: AdvisedStep, chosen: Sequence[AdvisedStep], rules: di
 
 
 def _is_caution_relevant(caution: AdvisedStep, actions: Sequence[AdvisedStep]) -> bool:
-    """Return whether a caution is for now, or belongs to one of the actions. Otherwise, it would stand alone."""
+    """Return whether a caution is for now, or belongs to one of the actions. Otherwise, it would stand alone.
+
+    A caution whose goal is the precondition of one of the actions would only repeat what that action says.
+    """
+    if any(step.remedy.requires and step.remedy.requires.id == caution.remedy.goal != "" for step in actions):
+        return False
     related = (step for step in actions if not set(step.findings).isdisjoint(caution.findings))
     return caution.purpose == Purpose.NOW or any(step.purpose == caution.purpose for step in related)
 

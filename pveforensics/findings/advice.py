@@ -80,10 +80,11 @@ class _Adviser:
         self._running = {each.guest for each in at_end.guests if each.state is GuestState.RUNNING}
         self._is_any_guest_down = any(guest.state is GuestState.DOWN for guest in at_end.guests)
         self._boots = history.boots
+        self._has_qdevice = history.cluster.qdevice
         self._journal_starts = history.journal_starts
         self._versions = _major_versions(history)
         self._recoveries = Recoveries(history.intervals, history.boots, at_end)
-        self._forbidden = _forbidden_commands(findings, self._recoveries)
+        self._forbidden = _forbidden_commands(findings, self._recoveries, self._running)
         self._preconditions = PreconditionEvidence(history, at_end)
         self._guest_nodes = at_end.guest_nodes
         self._after_last_lines = group_by_key(
@@ -147,7 +148,14 @@ class _Adviser:
             is_needed = fits and not self._is_obsolete(remedy, finding)
             if is_needed and not self.is_forbidden(remedy, finding.id):
                 cautioned = _add_caution(remedy, self._quorum_caution(remedy, node))
-                yield from self._preconditions.guard(cautioned, finding)
+                yield from self._preconditions.guard(self._with_qdevice(cautioned, finding), finding)
+
+    def _with_qdevice(self, remedy: Remedy, finding: Finding) -> Remedy:
+        """Return a remedy that regains the missing votes with a note on the QDevice, if the cluster has one."""
+        regains_votes = finding.class_ == "quorum_loss" and "reconnect nodes" in remedy.acts
+        if not regains_votes or not self._has_qdevice:
+            return remedy
+        return _add_caution(remedy, "Restore the connection to the QDevice too, if its vote is missing.")
 
     def _on_owner_of_guest(self, remedy: Remedy) -> Remedy:
         """Return a remedy for a guest on the node where the guest is now, which HA may have changed since the failure."""
@@ -261,15 +269,22 @@ def _major_versions(history: History) -> dict[str, str]:
     return {each.node: each.fields.get("version", "").partition(".")[0] for each in packages}
 
 
-def _forbidden_commands(findings: Iterable[Finding], recoveries: Recoveries) -> Mapping[str, set[str]]:
+def _forbidden_commands(
+    findings: Iterable[Finding], recoveries: Recoveries, running: set[str]
+) -> Mapping[str, set[str]]:
     """Return the beginnings of forbidden commands, each with the ids of the findings that forbid it.
 
-    A precaution that applies only while its problem lasts forbids nothing after the recovery.
+    A precaution that applies only while its problem lasts forbids nothing after the recovery, and a step for guests
+    that are down forbids nothing once they are running.
     """
     forbidden: dict[str, set[str]] = defaultdict(set)
     for finding in findings:
         has_recovered = recoveries.has_recovered(finding)
-        in_force = (remedy for remedy in finding.remedies if not (remedy.lasting and has_recovered))
+        are_running = bool(finding.guests) and running.issuperset(finding.guests)
+        unexpired = (remedy for remedy in finding.remedies if not (remedy.lasting and has_recovered))
+        in_force = (
+            remedy for remedy in unexpired if not (remedy.while_down and remedy.step == "press" and are_running)
+        )
         for command in (command for remedy in in_force for command in remedy.forbids):
             forbidden[command].add(finding.id)
     return forbidden

@@ -62,6 +62,8 @@ def _passes(test: FieldTest, value: str) -> bool:
             return any(word in test.values for word in re.split(r"[\s,]+", value))
         case "contains":
             return any(part.lower() in value.lower() for part in test.values)
+        case "lacks":
+            return not any(part.lower() in value.lower() for part in test.values)
         case "bit":
             return _has_any_bit(value, test.values)
         case "versions":

@@ -24,15 +24,19 @@ class PreconditionEvidence:
 
     def __init__(self, history: History, at_end: AtEnd) -> None:
         self._replicas: dict[str, Interval] = {}
+        self._targets: dict[str, str] = {}
         self._locks: dict[str, Interval] = {}
         self._with_incomplete_snapshot: set[str] = set()
         for interval in history.intervals:
+            if interval.fields.get("jobid") and interval.fields.get("target") and interval.state == "failing":
+                self._targets[interval.fields["jobid"]] = interval.fields["target"]
             if interval.state == "replica":
                 self._replicas[interval.fields["jobid"]] = interval
             elif interval.state == "set" and interval.subject.startswith("lock:"):
                 self._locks[interval.fields["guest"]] = interval
             elif interval.state == "incomplete_snapshot":
                 self._with_incomplete_snapshot.add(interval.fields["guest"])
+        self._targets |= {job: replica.fields["target"] for job, replica in self._replicas.items()}
         self._configured = history.guest_nodes
         self._guest_states = {guest.guest: guest.state for guest in at_end.guests}
         self._tests: dict[str, Callable[[Finding], Iterable[Passes]]] = {
@@ -87,9 +91,9 @@ class PreconditionEvidence:
     def _targets_of(self, finding: Finding) -> str:
         """Return the target nodes of a finding's jobs, or an empty string unless all of them are known."""
         jobs = self._jobs_of(finding)
-        if any(job not in self._replicas for job in jobs):
+        if any(job not in self._targets for job in jobs):
             return ""
-        return join_names(sort_names(self._replicas[job].fields["target"] for job in jobs), None)
+        return join_names(sort_names(self._targets[job] for job in jobs), None)
 
     def _is_replica_unchanged(self, job: str) -> Passes:
         replica = self._replicas.get(job)

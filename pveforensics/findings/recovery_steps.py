@@ -165,7 +165,13 @@ def _guest_steps(
         naming = [each for each in findings if _is_failure(each) and not set(each.guests).isdisjoint(guests)]
         on_node = [each for each in findings if each.class_ in ENDS_A_NODE and node in each.nodes]
         if reasons := [*losses.get(node, ()), *naming[-1:]] or on_node[-1:]:
-            yield AdvisedStep(_guest_remedy(guests, node, is_node_lost=node in losses), "off", _ids(reasons))
+            remedy = _guest_remedy(guests, node, is_node_lost=node in losses, is_explained=any(map(_explains, reasons)))
+            yield AdvisedStep(remedy, "off", _ids(reasons))
+
+
+def _explains(finding: Finding) -> bool:
+    """Return whether a finding gives a cause. One that weighs no causes states the fault itself."""
+    return all(cause.cause != "unknown" for cause in finding.causes[:1])
 
 
 def _start_command(guest: str) -> str:
@@ -185,10 +191,11 @@ def _starts_guest(step: AdvisedStep, guest: str, findings: Mapping[str, Finding]
     return is_about_guest and (remedy.while_down or remedy.haste == "off")
 
 
-def _guest_remedy(guests: Sequence[str], node: str, *, is_node_lost: bool) -> Remedy:
+def _guest_remedy(guests: Sequence[str], node: str, *, is_node_lost: bool, is_explained: bool) -> Remedy:
     labels = join_names([guest_label(guest) for guest in sort_names(guests)], _MOST_GUESTS_NAMED)
     verb = "is" if len(guests) == 1 else "are"
-    condition = f"{node} is online again" if is_node_lost else "the cause is fixed"
+    repair = "the cause is fixed" if is_explained else "you have checked the node and its storage"
+    condition = f"{node} is online again" if is_node_lost else repair
     # A shortened list does not identify the guests, but their node does.
     where = f" on {node}" if node and not is_node_lost and len(guests) > _MOST_GUESTS_NAMED else ""
     return Remedy(

@@ -11,6 +11,7 @@ from pveforensics.wording import guest_label, sort_names
 
 ANY_NODE = "any node"
 
+_REFERS_TO_ONE_NODE = re.compile(r"\b(?:[Ii]ts?|is|has|was|which|where)\b")
 _TIME_IN_COMMAND = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)?")
 
 
@@ -259,7 +260,8 @@ def _naming_all(text: str, own: Sequence[str], every: Sequence[str]) -> str:
     if not rest:
         return text
     names = join_names(every, None)
-    is_plain_list = len(own) > 1 or rest == [""]
+    is_object = len(rest) == 1 and not _REFERS_TO_ONE_NODE.search(rest[0]) and first.endswith((" of ", " on "))
+    is_plain_list = len(own) > 1 or rest == [""] or is_object
     subject = names if is_plain_list else f"each of {names}"
     return first + subject + ("these nodes" if len(own) > 1 else "that node").join(rest)
 

@@ -13,14 +13,16 @@ from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import times_in
-from pveforensics.report.what_to_do import Action, ActionGroup, action_of, group_actions
+from pveforensics.report.what_to_do import Action, ActionGroup, action_of, describe_relevant_scenario, group_actions
 from pveforensics.summary.failures import HARMLESS_CLASSES
 from pveforensics.summary.migration import complete_document
+from pveforensics.timebase import SECOND, Instant
 from pveforensics.wording import count_words, sort_names
 
 AnyDocument = Mapping[str, Any] | schema.Document
 
 _PROOF_LINES = 3
+_SEPARATE_INCIDENTS_US = 300 * SECOND
 
 _MOST_NODE_NAMES = 5
 
@@ -74,12 +76,37 @@ class ReportContent:
         prediction = self.doc.next_failure
         return f"{prediction.text} For details, run `pveforensics whatif BUNDLE`." if prediction else ""
 
+    @property
+    def relevant_next_failure(self) -> str:
+        """The same for the first screen, where a report on an incident has only a scenario that bears on it."""
+        prediction = self.doc.next_failure
+        failures = [
+            finding for finding in self.look_up(self.summary.findings) if finding.class_ not in HARMLESS_CLASSES
+        ]
+        if prediction is None or not failures:
+            return self.next_failure
+        return describe_relevant_scenario(prediction, failures)
+
     def _action(self, step: schema.AdvisedStep) -> Action:
         """Return a recommended step for display, linked to the first finding that asks for it."""
         finding = next(iter(self.look_up(step.findings)), None)
         near = time_us(finding.start) if finding else None
         action = action_of(step.remedy, near, finding, is_immediate=step.immediate)
+        if step.immediate and not action.is_caution and (start := self._start_of_other_incident(step)):
+            origin = f"This step is for the earlier incident at {Instant(start).utc_words()}."
+            action = action._replace(text=f"{action.text} {origin}")
         return action._replace(purpose=step.purpose) if step.purpose else action
+
+    def _start_of_other_incident(self, step: schema.AdvisedStep) -> int | None:
+        """Return when the incident of a step began, if all of its findings are from well before the leading one."""
+        lead = self.incidents.get(self.lead_id)
+        lead_start = time_us(lead.start) if lead else None
+        own = [incident for incident in self.doc.incidents if not set(incident.findings).isdisjoint(step.findings)]
+        starts = [time_us(incident.start) for incident in own if incident.id in self.summaries]
+        if lead_start is None or not starts or None in starts:
+            return None
+        latest = max(start for start in starts if start is not None)
+        return latest if latest < lead_start - _SEPARATE_INCIDENTS_US else None
 
     def look_up(self, ids: Sequence[str]) -> list[schema.Finding]:
         """Return the findings with these ids."""

@@ -84,8 +84,8 @@ class _Screen:
                 yield self.wrap(f"Caution: {action.text} {action.caution}", near=action.near)
         if report.pointer_to_actions:
             yield self.wrap(report.pointer_to_actions)
-        if report.next_failure:
-            yield self.wrap(f"Next time: {report.next_failure}")
+        if report.relevant_next_failure:
+            yield self.wrap(f"Next time: {report.relevant_next_failure}")
 
     def _action(self, number: int, action: Action) -> Iterator[str]:
         yield self.wrap(f"{action.text} {action.caution}", f"{number}  ", action.near)

@@ -145,7 +145,7 @@ class _Ticket:
         return lines
 
     def _next_failure(self) -> str:
-        line = self.report.next_failure
+        line = self.report.relevant_next_failure
         return f"{self.markup.bold('Next time:')} {self._prose(line)}" if line else ""
 
     def _overview(self, most: int) -> str:

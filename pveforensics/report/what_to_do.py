@@ -1,15 +1,18 @@
 """The recommended steps as they are displayed, in groups by their purpose."""
 
 from collections.abc import Iterable, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.findings.recovery_steps import ENDS_A_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Purpose
 from pveforensics.report.phrases import as_sentence
 from pveforensics.wording import name_guests
 
 _TITLES = {Purpose.NOW: "Now", Purpose.DIAGNOSE: "Find the cause", Purpose.PREVENT: "Prevent it"}
+_CLUSTER_FAILURES = frozenset({"quorum_loss", "network_failure", "ha_failure", "ha_replication_mismatch", *ENDS_A_NODE})
 
 
 class Action(NamedTuple):
@@ -59,6 +62,31 @@ class ActionGroup(NamedTuple):
     first_number: int
 
 
+def describe_relevant_scenario(prediction: schema.NextFailure, failures: Iterable[schema.Finding]) -> str:
+    """Return the worst single failure if a node is down or the incident is of its kind, or else an empty string."""
+    classes = {finding.class_ for finding in failures}
+    if any(failure.startswith("link:") for failure in prediction.fail):
+        is_same_kind = "network_failure" in classes
+    elif any(failure.startswith("storage:") for failure in prediction.fail):
+        is_same_kind = "storage_failure" in classes
+    else:
+        is_same_kind = not classes.isdisjoint(_CLUSTER_FAILURES - {"hardware_error"})
+    return prediction.scenario if prediction.offline or is_same_kind else ""
+
+
+def _without_repeated_conditions(steps: Sequence[Action]) -> list[Action]:
+    """Return the steps, in which a change refers to the check directly before it instead of repeating its result."""
+    shortened = list(steps[:1])
+    for check, change in pairwise(steps):
+        condition = f"Proceed only if {check.expected.removeprefix('Expected: ')}"
+        if check.expected and change.caution.endswith(condition):
+            reference = "Proceed only if the previous step shows the expected result."
+            shortened.append(change._replace(caution=change.caution.removesuffix(condition) + reference))
+        else:
+            shortened.append(change)
+    return shortened
+
+
 def group_actions(actions: Iterable[Action], if_nothing_now: str = "") -> list[ActionGroup]:
     """Return the groups that have content, in the order in which they are worked through."""
     by_purpose = group_by_key((action.purpose, action) for action in actions)
@@ -66,7 +94,7 @@ def group_actions(actions: Iterable[Action], if_nothing_now: str = "") -> list[A
     number = 1
     for purpose, title in _TITLES.items():
         members = by_purpose.get(purpose, ())
-        steps = [action for action in members if not action.is_caution]
+        steps = _without_repeated_conditions([action for action in members if not action.is_caution])
         cautions = [action for action in members if action.is_caution]
         note = if_nothing_now if purpose is Purpose.NOW and not steps else ""
         if members or note:

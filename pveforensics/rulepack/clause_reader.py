@@ -73,6 +73,7 @@ _OPERATORS: dict[str, Callable[[Any, YamlPlace], tuple[str, ...]]] = {
     "not": fields.parse_one_or_more(parse_value),
     "has": fields.parse_one_or_more(parse_value),
     "contains": fields.parse_one_or_more(parse_value),
+    "lacks": fields.parse_one_or_more(parse_value),
     "bit": fields.parse_one_or_more(
         fields.accept("a bit number from 0 to 63", lambda value: type(value) is int and 0 <= value < 64, str)
     ),

@@ -31,8 +31,8 @@ class FieldTest(Struct, frozen=True):
     """A test of one field against `values`, which may contain placeholders.
 
     `op` is `in`, `not`, `below`, `above`, `has` (a word in a list separated by spaces or commas), `contains` (a
-    substring, ignoring case), `bit` (one of these bits is set in a decimal or hexadecimal number) or `versions` (a
-    package version that is at least the first value and older than the second).
+    substring, ignoring case), `lacks` (its opposite), `bit` (one of these bits is set in a decimal or hexadecimal
+    number) or `versions` (a package version that is at least the first value and older than the second).
     """
 
     op: str

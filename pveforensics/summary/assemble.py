@@ -79,7 +79,9 @@ def write_summary(case: Case, choose_opening: ChooseOpening) -> Case:
         at_end=replace(index.case.at_end, statement=statement, detail=detail),
         impact=tuple(row for each in assessments.values() for row in each.impact),
         story=_merge_stories(index, opening, list(assessments.values())),
-        steps=arrange_steps(case, leading, lead.status if lead else opening.status, lead.impact if lead else ()),
+        steps=arrange_steps(
+            case, leading, lead.status if lead else opening.status, lead.impact if lead else (), opening.view
+        ),
     )
 
 

@@ -3,22 +3,45 @@
 import math
 from collections.abc import Iterable, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.findings.actions import order_actions
+from pveforensics.findings.causal_chain import NO_CHAIN, trace_chain
 from pveforensics.findings.state_checks import write_state_checks
 from pveforensics.model import AdvisedStep, Case, Finding, ImpactRow, Status
 from pveforensics.summary.failures import is_failure
+from pveforensics.summary.incident_view import IncidentView
+from pveforensics.timebase import SECOND
+from pveforensics.wording import guest_label
 
 
 def arrange_steps(
-    case: Case, leading: Sequence[Finding], status: Status, impact: Iterable[ImpactRow]
+    case: Case, leading: Sequence[Finding], status: Status, impact: Sequence[ImpactRow], view: IncidentView | None
 ) -> tuple[AdvisedStep, ...]:
     """Return the steps with their purposes, given the findings, the status and the impact of the leading incident."""
     not_restarted = {row.guest for row in impact if row.effect == "down" and row.end is None}
     is_open = status in (Status.ONGOING, Status.UNKNOWN)
     checks = write_state_checks(case.steps, leading, case.at_end, not_restarted) if is_open else ()
-    steps = (*checks, *case.steps)
+    steps = (*checks, *(_with_newer_backup(step, impact) for step in case.steps))
     addressed = [*leading, *_cited_failures(case, leading)]
-    return order_actions(steps, case.findings, {finding.id for finding in addressed}, case.at_end, status)
+    chain = trace_chain(view.findings, view.incident.links, view.group) if view else NO_CHAIN
+    return order_actions(steps, case.findings, {finding.id for finding in addressed}, case.at_end, status, chain=chain)
+
+
+def _with_newer_backup(step: AdvisedStep, impact: Iterable[ImpactRow]) -> AdvisedStep:
+    """Return a step that keeps the lost data of a guest with a note on its backup, if that is newer than the replica."""
+    for row in impact:
+        if step.remedy.goal != f"keep newer data of {row.guest}":
+            continue
+        if row.last_backup is None or row.start is None or row.data_age_s is None:
+            continue
+        if row.last_backup.us > row.start.us - row.data_age_s * SECOND:
+            caution = (
+                f"The backup of {guest_label(row.guest)} that was made at {row.last_backup.utc_words()} is also newer "
+                "than the replica. Protect it from pruning, and restore it to a new VMID if these disks are lost."
+            )
+            return replace(step, remedy=replace(step.remedy, caution=caution))
+    return step
 
 
 def _cited_failures(case: Case, leading: Sequence[Finding]) -> list[Finding]:

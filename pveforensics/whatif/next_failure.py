@@ -1,7 +1,7 @@
 """Sums up all single failures in the one line that a post-mortem has about the next failure."""
 
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.model import NextFailure
+from pveforensics.model import NextFailure, join_names
 from pveforensics.whatif.failures import single_failures
 from pveforensics.whatif.not_known import describe_unchecked_memory
 from pveforensics.whatif.phrases import count_bad_failures, describe_scenario
@@ -22,7 +22,9 @@ def predict_next_failure(state: ClusterState) -> NextFailure | None:
     unknown = sum(map(is_uncertain, outcomes))
     memory_note = describe_unchecked_memory(outcomes)
     count = count_bad_failures(bad, unknown, len(outcomes), is_memory_checked=not memory_note)
-    result = f"If {describe_scenario(state, worst)}. {count}." if bad else f"{count}."
+    offline = tuple(sorted(name for name, node in state.nodes.items() if node.is_offline))
+    scenario = f"{_write_opening(offline)} {describe_scenario(state, worst)}." if bad else ""
+    result = f"{scenario} {count}.".lstrip()
     return NextFailure(
         text=f"{result} {memory_note}".rstrip(),
         criticality=rate_outcome(worst),
@@ -30,4 +32,13 @@ def predict_next_failure(state: ClusterState) -> NextFailure | None:
         bad=bad,
         unknown=unknown,
         total=len(outcomes),
+        scenario=scenario,
+        offline=offline,
     )
+
+
+def _write_opening(offline: tuple[str, ...]) -> str:
+    """Return the first words of a scenario. A node that is offline may be running, but cut off from the others."""
+    if not offline:
+        return "If"
+    return f"While {join_names(offline)} {'is' if len(offline) == 1 else 'are'} offline, if"

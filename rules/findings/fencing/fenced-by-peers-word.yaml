@@ -51,7 +51,7 @@ look:
     on: "{node}"
     command: "journalctl --until {claim.end} -n 300 --no-pager"
 hold:
-  - text: "Do not let {node} rejoin the cluster until you have verified its network"
+  - text: "Do not migrate guests back to {node} until you have verified its network"
     while: offline
 press:
   - text: "[[Power on {node} if it is off, then start the guests that are still on it: {left.fields.guests}]]"

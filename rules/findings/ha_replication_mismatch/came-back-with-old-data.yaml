@@ -36,7 +36,7 @@ look:
   - text: "Check whether {back.fields.guest} has already been replicated back to {back.fields.node_before}"
     on: "{back.fields.node_after}"
     command: "pvesr status"
-    expect: "`LastSync` is earlier than the recovery. A later time or `SYNCING` means that the newer data on {back.fields.node_before} has been or is being overwritten."
+    expect: "`LastSync` is `-` or earlier than the recovery. A later time or `SYNCING` means that the newer data on {back.fields.node_before} has been or is being overwritten."
 hold:
   - text: "Disable the replication job of {back.fields.guest}, because its next run overwrites the newest data on {back.fields.node_before} as soon as that node is reachable"
     on: "any node"
@@ -52,7 +52,8 @@ hold:
     haste: overwritten
     forbids: ["migrate {vmid}"]
     where: {jobid: ""}
-  - text: "Do not start {back.fields.guest} on {back.fields.node_before} until its disks there are backed up"
+  - text: "Do not start {back.fields.guest} on {back.fields.node_before} until its disks there are backed up. The newer data can be copied from these disks"
+    goal: "keep newer data of {back.fields.guest}"
 press:
   - text: "While replication of {back.fields.guest} is disabled, rename its disks on {back.fields.node_before} with the prefix `old-` to preserve their data, then enable the job again"
     on: "{back.fields.node_before}"

@@ -44,6 +44,7 @@ hold:
 press: []
 later:
   - text: "If {guests} uses local storage, replicate it to the other nodes, or restrict it to the nodes that have its disks with a strict HA rule"
+    where: {reason: {contains: [logical volume, dataset, zvol, local]}}
 why: |
   HA selects a node by load and priority, not by storage, and a recovery moves only the configuration of a guest.
 not_to_confuse:

@@ -42,10 +42,11 @@ press:
     haste: unprotected
   - while: down
     haste: off
-    text: "Remove {guests} from HA, which also clears any error state"
+    text: "Remove {guests} from HA, which also clears any error state. The next step is to move its configuration back to {moved.fields.from} and start it there"
     on: "any node"
     caution: "The guest is not recovered automatically until you add it to HA again. On Proxmox VE 9, the command also removes the guest from its HA rules and deletes rules that become empty. Add `--purge 0` to keep them (pve-ha-manager 5.0.7 or later)."
     command: "ha-manager remove {start.fields.guest}"
+    forbids: ["ha-manager set {start.fields.guest}", "retry start of {vmid}"]
   - while: down
     haste: off
     text: "Move the configuration of {guests} back to {moved.fields.from}, and start the guest there"

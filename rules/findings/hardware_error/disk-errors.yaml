@@ -22,10 +22,20 @@ find:
   - {as: disk, state: disk.failing, where: {remote: "", phase: "", together: "", lost: ""}, on: same}
   - {as: smart, state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [failing, sectors, self_test, errors]}, on: same, between: [disk.start - 30d, disk.start - 1m], optional: true}
 look:
+  - text: "Check the state and the redundancy of pool {disk.fields.pool}"
+    on: "{node}"
+    command: "timeout -k 5 20 zpool status -v {disk.fields.pool}"
+    where: {path: {not: ""}, pool: {not: ""}}
+    expect: "the pool is `ONLINE`, the disk is part of a mirror or RAIDZ, and there are no known data errors."
   - text: "Check the SMART data of disk {disk.fields.dev}"
     on: "{node}"
     command: "smartctl -x {disk.fields.path}"
-    where: {path: {not: ""}}
+    where: {path: {contains: nvme}}
+    expect: "`Critical Warning` is 0x00, `Media and Data Integrity Errors` is 0, and `Available Spare` is above its threshold."
+  - text: "Check the SMART data of disk {disk.fields.dev}"
+    on: "{node}"
+    command: "smartctl -x {disk.fields.path}"
+    where: {path: {not: ""}, disk.fields.path: {lacks: nvme}}
     expect: "no reallocated, pending or uncorrectable sectors. These indicate a failing disk, while CRC errors alone indicate the cable or slot."
   - text: "Identify the disk on port {disk.fields.dev}"
     on: "{node}"

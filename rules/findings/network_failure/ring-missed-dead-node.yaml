@@ -23,7 +23,7 @@ nodes: [seen]
 causes:
   - {name: unknown, cause: unknown, prior: 0.0, asks_for: bmc_log, decided_by: "the node's BMC event log"}
 look:
-  - text: "Review the journal of {trouble.node} just before it went down"
+  - text: "Review the journal of {trouble.node} just before the outage"
     on: "{trouble.node}"
     command: "journalctl --until {end.start} -n 200 --no-pager"
 hold: []

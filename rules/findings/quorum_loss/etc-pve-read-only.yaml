@@ -34,7 +34,7 @@ look:
 hold:
   - text: "Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks"
 press:
-  - text: "Restore the network connection to the missing nodes or the QDevice, or start them if they are down. Quorum returns automatically"
+  - text: "Restore the corosync network connection to the missing nodes, or start them if they are down. Quorum returns automatically"
     acts: ["reconnect nodes", "restore the network"]
     while: lasting
 why: |

@@ -68,7 +68,7 @@ look:
 hold:
   - text: "Do not force guests to start without quorum, because they may be running on another node"
 press:
-  - text: "Restore the network connection to the missing nodes or the QDevice, or start them if they are down. Quorum returns automatically"
+  - text: "Restore the corosync network connection to the missing nodes, or start them if they are down. Quorum returns automatically"
     acts: ["reconnect nodes", "restore the network"]
     while: lasting
 why: |

@@ -65,6 +65,7 @@ look:
   - text: "Check the journal of corosync for the reason of the exit"
     on: "{node}"
     command: "journalctl -u corosync[[ --until {stop.start}]] -n 100 --no-pager"
+    where: {killed.fields.unit: ""}
 hold: []
 press:
   - text: "Start corosync. A start within 40 seconds of the exit also prevents a watchdog reset"

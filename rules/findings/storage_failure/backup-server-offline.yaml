@@ -37,6 +37,7 @@ press:
     explained: false
 later:
   - text: "Enable fleecing for the backup jobs (Proxmox VE 8.2 or later), so that guest writes do not wait for the backup server during a backup"
+    where: {backing_up: {not: ""}}
 why: |
   Backups fail while the backup server is unavailable. Guests normally keep running, but a guest that is being backed
   up at that time can hang.

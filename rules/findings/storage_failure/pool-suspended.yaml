@@ -55,6 +55,9 @@ press:
     command: "zpool clear {store.fields.pool}"
     caution: "Run this only when `zpool status` finds all devices. If one is missing, the pool is suspended again, and pending writes can be lost."
     while: lasting
+later:
+  - text: "If pool {store.fields.pool} has no redundancy, rebuild it as a mirror or RAIDZ. Set up SMART and ZED email alerts, so that a failing disk is replaced in time"
+    cause: hardware
 why: |
   A suspended pool blocks every process that accesses it, including `zfs` and pvestatd. On a node with HA, this can
   trigger a watchdog reset. A pool without redundancy fails when any one of its disks fails.

@@ -33,6 +33,7 @@ look:
     expect: "the output has no `lock:` line."
 hold:
   - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
+    goal: lock-stale
     while: lasting
 press:
   - text: "Remove the lock from the guest"

@@ -23,6 +23,7 @@ find:
 look: []
 hold:
   - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
+    goal: lock-stale
 press:
   - text: "Remove the lock so that HA can start {guests}"
     on: "{place.fields.home}"

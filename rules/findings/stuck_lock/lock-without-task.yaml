@@ -42,6 +42,7 @@ guests: "{lock.fields.guest}"
 look: []
 hold:
   - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
+    goal: lock-stale
 press:
   - text: "Remove the lock from {lock.fields.guest}"
     on: "{node}"

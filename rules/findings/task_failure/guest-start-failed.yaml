@@ -36,6 +36,13 @@ press:
     while: down
     haste: off
   - text: "Start {guests} again once the cause is fixed"
+    where: {reason: {lacks: locked}}
+    acts: ["retry start of {vmid}"]
+    explained: true
+    while: down
+    haste: off
+  - text: "Start {guests} again once the lock is removed"
+    where: {reason: {contains: locked}}
     explained: true
     while: down
     haste: off

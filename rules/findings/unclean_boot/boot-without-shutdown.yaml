@@ -32,11 +32,11 @@ look:
     on: "{node}"
     command: "grep -e Mem -e Swap /proc/meminfo; ps -eo rss,pid,comm --sort=-rss | head -n 15"
     expect: "`MemAvailable` is several GiB while all guests are running."
-  - text: "Review the journal of {node} just before it went down"
+  - text: "Review the journal of {node} just before the outage"
     on: "{node}"
     command: "journalctl --until {end.start} -n 200 --no-pager"
   - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
-  - text: "Check whether {node} saved a kernel crash record"
+  - text: "Check for a kernel crash record on {node}"
     on: "{node}"
     command: "ls -l /sys/fs/pstore /var/lib/systemd/pstore"
     expect: "files named `dmesg-...` if a crash was recorded. Add them to the bundle."
@@ -46,6 +46,7 @@ press:
   - text: "[[Reduce the memory assigned to the guests of {node}, or migrate some of them. Its memory usage began to rise at about {burden.start}]]"
     haste: again
   - text: "[[Check the power supply that {node} shares with {end.fields.booted_with} (UPS, PDU, circuit breaker)]]"
+    goal: "shared power supply"
     haste: cause
 why: |
   An unclean shutdown stops all guests of a node at once and can leave file systems and replicas inconsistent. If the

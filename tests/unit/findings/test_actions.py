@@ -5,7 +5,19 @@ from facts import at
 from pve import case, excerpt
 
 from pveforensics.findings.actions import order_actions
-from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, Precondition, Remedy, Status
+from pveforensics.findings.causal_chain import trace_chain
+from pveforensics.model import (
+    AdvisedStep,
+    AtEnd,
+    Course,
+    Criticality,
+    Ending,
+    Finding,
+    Link,
+    Precondition,
+    Remedy,
+    Status,
+)
 
 
 def finding(rule, *remedies, node="alpha", start=0, end=5, **more):
@@ -217,3 +229,60 @@ def test_the_repair_of_a_consequence_that_is_over_is_not_offered_as_prevention()
     share = finding("share", Remedy("check", "look"), **ended)
     guest = finding("guest", Remedy("restart", haste="off"), start=1, **ended)
     assert texts(order(share, guest, status=Status.RECOVERED), immediate=True) == ["check"]
+
+
+def first_screen(root, main, side_effect, *, ongoing):
+    findings = (root, main, side_effect)
+    steps = [AdvisedStep(remedy, remedy.haste or "cause", (one.id,)) for one in findings for remedy in one.remedies]
+    chain = trace_chain(findings, [Link(root.id, main.id), Link(root.id, side_effect.id)], [main])
+    ids = [one.id for one in findings]
+    at_end = AtEnd(ongoing=tuple(ids) if ongoing else ())
+    status = Status.ONGOING if ongoing else Status.RECOVERED
+    return texts(order_actions(steps, findings, ids, at_end, status, chain=chain), immediate=True)
+
+
+def test_a_side_effect_neither_explains_nor_prevents_the_incident():
+    root = finding("power", Remedy("check the UPS"))
+    main = finding("reset", Remedy("read the journal", "look"), start=1)
+    effect = finding(
+        "write", Remedy("read the LRM log", "look", haste="again"), Remedy("fix the disk", "later"), start=2
+    )
+    assert first_screen(root, main, effect, ongoing=False) == ["read the journal", "check the UPS"]
+
+
+@pytest.mark.parametrize(
+    ("remedy", "is_shown"),
+    [
+        (Remedy("side", "look", haste="off"), False),
+        (Remedy("side", haste="off"), True),
+        (Remedy("side", haste="overwritten"), True),
+    ],
+)
+def test_a_side_effect_yields_to_the_fix_unless_it_ends_a_downtime_or_saves_data(remedy, is_shown):
+    root = finding("disk", Remedy("replace", haste="unprotected"), end=None)
+    main = finding("pool", Remedy("status", "look", haste="off"), Remedy("clear", haste="off"), start=1, end=None)
+    shown = first_screen(root, main, finding("slow", remedy, start=2, end=None), ongoing=True)
+    assert ("side" in shown, "replace" in shown) == (is_shown, not is_shown)
+
+
+def test_a_caution_does_not_repeat_the_check_of_a_precondition():
+    check = Remedy("check", "look", haste="off")
+    guarded = Remedy("check", "look", haste="off", requires=Precondition(id="lock-stale", check=check))
+    caution = Remedy("do not unlock", "hold", haste="off", goal="lock-stale")
+    for step, expected in ((guarded, ["check"]), (check, ["check", "do not unlock"])):
+        lock = finding("lock", step, caution, end=None)
+        assert texts(order(lock, ongoing=[lock]), immediate=True) == expected
+
+
+def test_nodes_that_are_the_object_of_a_step_are_a_plain_list():
+    resets = (finding("a", Remedy(f"Read the log of {node} again"), node=node) for node in ("beta", "alpha"))
+    assert texts(order(*resets)) == ["Read the log of alpha and beta again"]
+
+
+@pytest.mark.parametrize(("disk", "counter"), [("nvme-ACME_1TB_01", "Available Spare"), ("ata-ACME_4TB_01", "pending")])
+def test_the_smart_counters_fit_the_kind_of_disk(disk, counter):
+    error = f"zed[90]: eid=4 class=io pool='data' vdev={disk}-part1 size=4096 offset=8192 priority=1 err=5 flags=0x1808"
+    result = case(excerpt(*(f"01:00:0{second} {error}" for second in range(3))))
+    pool, smart = (step.remedy for step in result.steps if step.remedy.step == "look" and step.immediate)
+    assert pool.command.endswith("zpool status -v data")
+    assert counter in smart.expect

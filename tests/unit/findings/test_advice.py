@@ -227,3 +227,19 @@ def test_a_guest_without_a_logged_restart_gets_a_check(state, count):
     at_end = AtEnd(guests=(GuestAtEnd("vm:7", state),))
     checks = write_state_checks((), [finding("fence", "fencing")], at_end, {"vm:7"})
     assert sum("VM 7" in step.remedy.text for step in checks) == count
+
+
+@pytest.mark.parametrize("has_qdevice", [True, False])
+def test_a_qdevice_is_named_only_if_the_cluster_has_one(has_qdevice):
+    loss = finding("lost", "quorum_loss", Remedy("Reconnect", acts=("reconnect nodes",)))
+    _, (step,) = advise(loss, cluster=Cluster(qdevice=has_qdevice))
+    assert ("QDevice" in step.remedy.caution) is has_qdevice
+
+
+@pytest.mark.parametrize(("state", "expected"), [(GuestState.DOWN, "remove"), (GuestState.RUNNING, "set")])
+def test_a_procedure_excludes_others_only_while_its_guest_is_down(state, expected):
+    remove = Remedy("Remove", command="ha-manager remove vm:7", while_down=True, forbids=("ha-manager set vm:7",))
+    moved = replace(finding("moved", "ha_failure", remove), guests=("vm:7",))
+    error = finding("error", "ha_failure", Remedy("Disable", command="ha-manager set vm:7 --state disabled"))
+    findings, _ = advise(moved, error, guests=[GuestAtEnd("vm:7", state=state)])
+    assert [command.split()[1] for command in commands(findings)] == [expected]
