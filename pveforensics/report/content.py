@@ -8,7 +8,7 @@ from pveforensics.case.document import parse_document
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
-from pveforensics.model import FindingRole, Phrase, Purpose, join_names
+from pveforensics.model import FindingRole, Phrase, Purpose, Status, join_names
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
@@ -83,7 +83,7 @@ class ReportContent:
         failures = [
             finding for finding in self.look_up(self.summary.findings) if finding.class_ not in HARMLESS_CLASSES
         ]
-        if prediction is None or not failures:
+        if prediction is None or not failures or self.summary.status == Status.NO_FAILURE:
             return self.next_failure
         return describe_relevant_scenario(prediction, failures)
 
