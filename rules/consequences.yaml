@@ -845,6 +845,16 @@
   within: 1m
   because: replication fails while the node at the other end is down or unreachable
 
+# An SSH connection to a node that has just gone down can fail before corosync misses that node.
+- causes: network_failure
+  effects: replication_failure
+  cause_rules: lost-on
+  effect_rules: [job-failed, transfer-broke]
+  shared: other
+  within: 1m
+  logged_late: 15s
+  because: replication fails while the node at the other end is down or unreachable
+
 - causes: task_failure
   effects: [task_failure, service_failure]
   cause_rules: guest-files

@@ -15,6 +15,7 @@ from pveforensics.excerpts.steps import (
     ExcerptExtent,
     IncidentStep,
     choose_incidents,
+    end_of_previous_outage,
     periods_around,
     steps_of,
 )
@@ -96,7 +97,7 @@ class _ExcerptWriter:
         times |= {citations.lines[location].at.us for location in citations.of_incident}
         periods = periods_around(sorted(times), extent, self._window)
         passages = [self._read(period, citations) for period in periods]
-        self._mark_first_error(passages)
+        self._mark_first_error(passages, end_of_previous_outage(self._case, incident))
         outside = citations.times_outside(periods)
         passages += [
             self._read(period, citations) for period in periods_around(sorted(outside), BACKGROUND, self._window)
@@ -212,10 +213,10 @@ class _ExcerptWriter:
         is_error = weight > TROUBLE and line.location in self._first_of_kind
         return RatedLine(line, Relevance.NOTABLE if weight >= TROUBLE else Relevance.ROUTINE, is_error)
 
-    def _mark_first_error(self, passages: Iterable[_Passage]) -> None:
-        """Mark the first error of an incident. Its note speaks for all nodes only if none of their lines is missing."""
+    def _mark_first_error(self, passages: Iterable[_Passage], after_us: int) -> None:
+        """Mark the first error after `after_us`. Its note speaks for all nodes only if none of their lines is missing."""
         for passage in passages:
-            first = next((rated for rated in passage.lines if rated.is_error), None)
+            first = next((rated for rated in passage.lines if rated.is_error and rated.line.at.us > after_us), None)
             if first is None:
                 continue
             nodes = {rated.line.node for rated in passage.lines}

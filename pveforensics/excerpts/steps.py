@@ -4,10 +4,13 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.excerpts.log_lines import ExcerptPeriod
-from pveforensics.model import NODE_ENDING_CLASSES, Case, Evidence, IncidentSummary, NarrativeRole
+from pveforensics.grouping import group_by_key
+from pveforensics.model import NODE_ENDING_CLASSES, Case, Evidence, IncidentSummary, NarrativeRole, Status
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 MOST_OTHER_INCIDENTS = 10
+_SAME_FAULT_US = 30 * SECOND
+"""An incident that shows this shortly before another one may be a part of the same fault."""
 _BACKGROUND = frozenset({NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN})
 _OUTAGE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss"}
 
@@ -22,7 +25,8 @@ class ExcerptExtent(NamedTuple):
     characters: int
 
 
-LEADING = ExcerptExtent(2 * MINUTE, MINUTE, 3 * MINUTE, 1_000, 120_000)
+LEADING = ExcerptExtent(3 * MINUTE, MINUTE, 3 * MINUTE, 1_000, 120_000)
+"""The kernel reports a hang only after two minutes, so the lines that explain it are older than that."""
 OTHER = ExcerptExtent(20 * SECOND, 10 * SECOND, 2 * MINUTE, 60, 8_000)
 BACKGROUND = ExcerptExtent(0, 0, MINUTE, 0, 0)
 """The lines of a background fact get no margin, and share the limits of their incident."""
@@ -70,6 +74,15 @@ def steps_of(case: Case, incident: str) -> list[IncidentStep]:
     return steps + [
         IncidentStep(None, sentence.evidence, background=sentence.role in _BACKGROUND) for sentence in sentences
     ]
+
+
+def end_of_previous_outage(case: Case, incident: str) -> int:
+    """Return the last step of any recovered incident before this one began, in microseconds."""
+    times = group_by_key((row.incident, row.at.us) for row in case.story if row.at is not None)
+    start_us = min(times.get(incident, ()), default=-FOREVER_US)
+    recovered = (summary.incident for summary in case.summary.incidents if summary.status is Status.RECOVERED)
+    steps = (step_us for other in recovered for step_us in times.get(other, ()))
+    return max((step_us for step_us in steps if step_us < start_us - _SAME_FAULT_US), default=-FOREVER_US)
 
 
 def periods_around(

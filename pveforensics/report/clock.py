@@ -3,7 +3,7 @@
 import copy
 import datetime
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
 from pveforensics.model import WallClock
@@ -13,9 +13,15 @@ from pveforensics.wording import MONTHS, WEEKDAYS, date_words, local_time, time_
 
 
 class ReportClock:
-    """The local time of a report. The header shows the date of `day`, and `span` is the period of the logs."""
+    """The local time of a report. The header shows the date of `day`, and `span` is the period of the logs.
 
-    def __init__(self, wall: WallClock, day: int | None, span: tuple[int, int] | None = None) -> None:
+    `incident` holds the times of the leading incident.
+    """
+
+    def __init__(
+        self, wall: WallClock, day: int | None, span: tuple[int, int] | None = None, incident: Sequence[int] = ()
+    ) -> None:
+        self._incident = incident
         self.wall = wall
         self.day = day
         self.span = span
@@ -98,7 +104,9 @@ class ReportClock:
     @property
     def zone_line(self) -> str:
         """Return a line such as `Times in CET`, with a note if the time zone was assumed."""
-        return f"Times in {self.label}" + (" (time zone assumed)" if self.wall.assumed else "")
+        # A time in the other zone names that zone itself, so the line needs only those of the incident.
+        zones = "/".join(dict.fromkeys(map(self._zone_name, sorted(self._incident)))) or self.label
+        return f"Times in {zones}" + (" (time zone assumed)" if self.wall.assumed else "")
 
     def resolve(self, date: str | None, time: str, near: int | None) -> int | None:
         """Return the microseconds since 1970 of a UTC `date` and `time` from a sentence, or None if that is unknown.
@@ -123,7 +131,10 @@ def clock_of(doc: schema.Document) -> ReportClock:
     """Return the clock of a report that has its summary."""
     spans = (span for node in doc.nodes for span in node.coverage)
     edges = [us for span in spans for us in known_times(span.start, span.end)]
-    return ReportClock(doc.summary.clock, time_us(doc.summary.at), (min(edges), max(edges)) if edges else None)
+    rows = (row.at for row in doc.story if row.incident == doc.summary.incident)
+    incident = list(known_times(doc.summary.at, *rows)) if doc.summary.incident else []
+    logged = (min(edges), max(edges)) if edges else None
+    return ReportClock(doc.summary.clock, time_us(doc.summary.at), logged, incident)
 
 
 def timestamp(time: str | None, otherwise: str = "Unknown") -> str:

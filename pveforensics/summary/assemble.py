@@ -33,7 +33,7 @@ from pveforensics.summary.leading_incident import choose_lead
 from pveforensics.summary.narrative import add_gaps
 from pveforensics.summary.overview import add_overview, count_outages_in_headline
 from pveforensics.summary.recent_changes import describe_recent_changes
-from pveforensics.summary.root_cause import find_risks
+from pveforensics.summary.root_cause import find_node_loss, find_risks
 from pveforensics.summary.status import overall_status
 from pveforensics.summary.status_line import write_status_line
 from pveforensics.summary.steps import arrange_steps
@@ -172,7 +172,7 @@ def _findings_behind_headline(opening: Opening, lead: IncidentAssessment | None)
 
 def _time_of_report(index: CaseIndex, opening: Opening) -> Instant | None:
     """Return the time of what the headline describes. Its cause may lie days earlier, and the logs end days later."""
-    findings = opening.view.group if opening.view else opening.findings
+    findings = (find_node_loss(opening.view) or opening.view.group) if opening.view else opening.findings
     moments = [failure_time(each) or each.end for each in findings] + [row.at for row in opening.story]
     start_of_incident = opening.view.start if opening.view else None
     return min(filter(None, moments), default=start_of_incident or index.end or _time_of_collection(index))
@@ -191,12 +191,12 @@ def _key_facts(
     if lead is None or is_risk(lead.view.head):
         if lead is None:
             yield key_facts.describe_configuration_risk(index)
-        yield describe_recent_changes(index, index.end, has_incident=False)
+        yield describe_recent_changes(index, index.end)
     else:
         view = lead.view
         yield key_facts.describe_root_cause(index, view, lead.root, lead.explanation)
         yield key_facts.describe_recurrence(find_risks(index, view), count_repeats(views, view))
-        yield describe_recent_changes(index, _start_of_first(views, view), has_incident=True)
+        yield describe_recent_changes(index, _start_of_first(views, view), lead)
     yield key_facts.describe_confidence(index, lead.view if lead else None)
     yield key_facts.describe_missing_evidence(index, lead.view if lead else None, lead.root if lead else None)
 

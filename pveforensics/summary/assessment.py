@@ -13,7 +13,7 @@ from pveforensics.summary.incident_summary import summarize_impact, summarize_in
 from pveforensics.summary.incident_view import IncidentView
 from pveforensics.summary.narrative import write_narrative
 from pveforensics.summary.outages import chart_label, is_outage
-from pveforensics.summary.root_cause import explain, find_root
+from pveforensics.summary.root_cause import explain, find_node_loss, find_root
 from pveforensics.summary.status import status_of_incident
 from pveforensics.summary.story import write_story
 
@@ -36,7 +36,9 @@ class IncidentAssessment:
         self.status = status or status_of_incident(index, view, self.impact)
         self.rating = rate_impact(index, view.findings, self.impact, self.status)
         self.is_outage = is_outage(view, self.impact)
-        self.at = min(filter(None, map(failure_time, view.group)), default=view.start) or view.end
+        self.at = (
+            min(filter(None, map(failure_time, find_node_loss(view) or view.group)), default=view.start) or view.end
+        )
         self.story = write_story(index, view, self.root)
         self.narrative = write_narrative(index, view, self.root, self.explanation, self.impact)
 

@@ -20,8 +20,8 @@ from pveforensics.summary.clauses import as_sentence, describe, nodes_of, write_
 from pveforensics.summary.failures import failure_time, is_failure
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.incident_view import IncidentView, is_same_failure, weigh_finding
-from pveforensics.summary.milestones import find_fence_by_peers
-from pveforensics.summary.root_cause import Explanation
+from pveforensics.summary.milestones import find_fence_confirmation
+from pveforensics.summary.root_cause import Explanation, find_node_loss
 from pveforensics.summary.start_times import first_seen
 from pveforensics.summary.times import Sentence, TimePhrases, duration_between
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
@@ -62,7 +62,18 @@ def quote_error(text: str, most_words: int) -> str:
     is_too_long = len(text.split()) > most_words
     if is_too_long and wrappers and len(reason.split()) >= _FEWEST_QUOTED_WORDS:
         return quote_within(f"…{reason}", most_words)
-    return quote_within(text, most_words)
+    return quote_within(_without_middle(text, most_words), most_words)
+
+
+def _without_middle(text: str, most_words: int) -> str:
+    """Return a nested error that is too long without its middle, because the reason follows its last colon."""
+    wrappers, _, reason = text.rpartition(": ")
+    spare = most_words - len(reason.split())
+    if len(text.split()) <= most_words or spare < _FEWEST_QUOTED_WORDS:
+        return text
+    start = " ".join(wrappers.split()[:spare])
+    outer_errors, colon, _ = f"{start} ".rpartition(": ")
+    return f"{outer_errors}{colon}…{reason}" if colon else f"{start}… {reason}"
 
 
 def state_failure(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
@@ -158,9 +169,9 @@ def _when_peers_fenced(index: CaseIndex, group: Sequence[Finding], lost: Instant
     """Return a phrase such as ` between 02:16 and 02:18` for fences that only the HA manager reports.
 
     The span runs from the loss of the node (`lost`) to the last confirmation of a fence. The result is empty unless
-    every finding of the group is such a fence and has an end.
+    every finding of the group is such a fence and was confirmed.
     """
-    confirmations = [each.end for each in group if each.end and find_fence_by_peers(index, each)]
+    confirmations = [at for fence in group if (at := find_fence_confirmation(index, fence))]
     if len(confirmations) < len(group):
         return ()
     # The start is only HA's order to fence, which came after the loss, so it is no lower bound.
@@ -196,6 +207,8 @@ def write_headline(
     do not fit, the second sentence is dropped. The reason is dropped instead if that makes room to say that guests are
     still down or lost data. The last resort is the failure alone.
     """
+    if after_loss := _after_node_loss(index, view, times):
+        return after_loss
     failure = state_failure(index, view.group, times)
     if qualifier := doubt_about(view.head):
         failure = (Phrase(qualifier), *failure)
@@ -205,11 +218,9 @@ def write_headline(
     on_guests = [*_why_guests_are_down(index, view, impact), *_impact_options(index, view, impact)]
     on_nodes = list(_absent_nodes(index, view))
     on_others = list(_other_ongoing_failure(index, view, explanation))
-    has_grave_impact = any(map(_is_grave, impact))
+    urgent = list(on_guests) if any(map(_is_grave, impact)) else []
     # Data that can still be saved matters more than a downtime that is over.
-    is_data_at_risk = _is_data_at_risk(index)
-    urgent = list(on_guests) if has_grave_impact else []
-    if is_data_at_risk and not any((row.data_age_s or 0) >= _OLD_DATA_S for row in impact):
+    if _is_data_at_risk(index) and not _has_old_data(impact):
         urgent += on_others
     impacts = [*on_guests, *on_nodes, *on_others]
     extras = list(_ha_failure(index, view))
@@ -224,9 +235,24 @@ def write_headline(
     return next((each for each in (*options, full) if count_headline_words(each) <= MOST_WORDS), short)
 
 
+def _after_node_loss(index: CaseIndex, view: IncidentView, times: TimePhrases) -> Sentence:
+    """Return the loss of a node, followed by why HA could not start its guests; empty if that is not the incident."""
+    losses = find_node_loss(view)
+    if not losses or doubt_about(view.head):
+        return ()
+    reason = f" because {view.head.headline.because}" if view.head.headline.because else ""
+    failure = as_sentence(describe(view.group, index.count_nodes()) + reason)
+    headline = (*state_failure(index, losses, times), Phrase("."), Phrase(f" {failure}", strong=True))
+    return headline if count_headline_words(headline) <= MOST_WORDS else ()
+
+
 def _is_grave(row: ImpactRow) -> bool:
     """Return whether a guest is still down or was restarted with old data."""
     return bool(row.data_age_s) or (row.ongoing and row.effect == "down")
+
+
+def _has_old_data(impact: Sequence[ImpactRow]) -> bool:
+    return any((row.data_age_s or 0) >= _OLD_DATA_S for row in impact)
 
 
 def _is_data_at_risk(index: CaseIndex) -> bool:
@@ -274,7 +300,15 @@ def _ha_failures(view: IncidentView) -> list[Finding]:
     effects = {link.effect for link in view.incident.links}
     followed = (finding for finding in view.problems if finding.id in effects and finding not in view.group)
     serious = (finding for finding in followed if finding.criticality.rank >= Criticality.HIGH.rank)
-    return sorted((finding for finding in serious if finding.class_ == "ha_failure"), key=weigh_finding, reverse=True)
+    failures = (finding for finding in serious if finding.class_ == "ha_failure" and not _restates(finding, view.head))
+    return sorted(failures, key=weigh_finding, reverse=True)
+
+
+def _restates(effect: Finding, head: Finding) -> bool:
+    """Return whether an effect only repeats that the guests of an explained main failure are down."""
+    is_same_outcome = effect.impact.effect == head.impact.effect == "down"
+    is_same_guests = head.headline.about == "guests" and set(effect.guests) <= set(head.guests)
+    return is_same_outcome and is_same_guests and bool(head.headline.because)
 
 
 def _why_guests_are_down(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
@@ -336,7 +370,7 @@ def _quote_log(detail: str, spare: int) -> Phrase:
         for lead in ("The log states:", "Message:"):
             if len(f"{lead} {text}".split()) <= spare:
                 return Phrase(f" {lead} {quote_within(text, spare)}.")
-    return Phrase(f" The log states: {quote_within(detail, spare - 3)}.")
+    return Phrase(f" The log states: {quote_error(detail, spare - 3)}.")
 
 
 def _useful_quote(detail: str, spare: int, *, has_reason: bool) -> Iterator[Phrase]:
@@ -402,7 +436,8 @@ def _other_second_sentences(
         yield Phrase(f" {as_sentence(known)}")
     if headline.detail and len(view.group) == 1:
         yield from _useful_quote(headline.detail, spare, has_reason=bool(headline.because))
-    if cause is not None and cause.class_ == "service_failure" and not headline.detail:
+    is_reason_given = bool(explanation and cause and explanation.clause == cause.headline.because)
+    if cause is not None and cause.class_ == "service_failure" and not headline.detail and not is_reason_given:
         yield from _why_service_failed(cause, spare)
     if repeats > 1:
         yield Phrase(f" This happened {repeats} times in these logs.")

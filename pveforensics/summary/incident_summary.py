@@ -11,7 +11,7 @@ from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.impact_level import ImpactRating
 from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_without_guests
 from pveforensics.summary.incident_view import IncidentView
-from pveforensics.summary.root_cause import find_risks
+from pveforensics.summary.root_cause import find_node_loss, find_risks
 from pveforensics.wording import sort_names
 
 _ROLES_OF_CLASSES = {"planned_shutdown": "planned", "evidence_gap": "evidence_gap"}
@@ -30,7 +30,7 @@ def summarize_incident(
         kind_title=f"{title}, and similar incidents",
         severity=most_severe(view.problems, view.head).criticality,
         status=status,
-        start=min(filter(None, map(failure_time, view.group)), default=view.start),
+        start=min(filter(None, map(failure_time, find_node_loss(view) or view.group)), default=view.start),
         end=view.end,
         nodes=tuple(sort_names(nodes_of(view.group))),
         roles=_assign_roles(index, view, root),

@@ -98,6 +98,11 @@ def is_same_failure(one: Finding, other: Finding) -> bool:
     return first.about != "thing" or first.subject == second.subject
 
 
+def is_same_job(one: Finding, other: Finding) -> bool:
+    """Return whether two findings report that one replication job fails, such as its log and its status."""
+    return one.class_ == other.class_ == "replication_failure" and bool(one.jobs) and one.jobs == other.jobs
+
+
 def weigh_finding(finding: Finding, *, affects_guests: bool = False, may_be_over: bool = False) -> int:
     """Return how much a finding deserves the headline; 0 if it is not a problem.
 

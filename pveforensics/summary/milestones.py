@@ -77,6 +77,12 @@ def find_fence_by_peers(index: CaseIndex, finding: Finding) -> Interval | None:
     return next((claim for claim in cited if claim.fields.get("own_log") == "no"), None)
 
 
+def find_fence_confirmation(index: CaseIndex, finding: Finding) -> Instant | None:
+    """Return when the HA manager confirmed a fence that only it reports. A finding has no end while its node is down."""
+    claim = find_fence_by_peers(index, finding)
+    return (finding.end or claim.end) if claim else None
+
+
 def _guest_network_losses(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
     """Yield when each guest lost its network before it went down."""
     for hit in view.guests:

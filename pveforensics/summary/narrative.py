@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.findings.incidents.links import reach
+from pveforensics.findings.incidents.links import reach, start_us
 from pveforensics.grouping import group_by_key
 from pveforensics.model import (
     CONFIRMED,
@@ -35,9 +35,9 @@ from pveforensics.summary.fences import (
 from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.impact import describe_impact
-from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_failure, weigh_finding
+from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_failure, is_same_job, weigh_finding
 from pveforensics.summary.last_messages import recurs_until_end
-from pveforensics.summary.milestones import Milestone, find_milestones
+from pveforensics.summary.milestones import Milestone, find_fence_confirmation, find_milestones
 from pveforensics.summary.root_cause import (
     Explanation,
     cause_name,
@@ -73,6 +73,7 @@ def write_narrative(
     sentences = [
         *narrator.tell_chain(),
         *narrator.tell_aftermath(impact),
+        *narrator.tell_similar_tasks(),
         *narrator.tell_contributing(impact),
         *narrator.tell_unknown(),
     ]
@@ -159,6 +160,8 @@ class _Narrator:
             yield _about_guests(text if position else _with_guest_name(text, affected), affected)
         for text in describe_impact(self._index, with_old_data):
             yield _about_guests(text, with_old_data)
+        failed_jobs = [finding for finding in find_lead_up(self._view) if finding.class_ == "replication_failure"]
+        yield from self._tell_lead_up(failed_jobs, NarrativeRole.EFFECT, "The replica was out of date because ")
         yield from self._about_fence(describe_survivors(self._index, self._view.group), NarrativeRole.EFFECT)
 
     def _was_mentioned(self, row: ImpactRow) -> bool:
@@ -186,22 +189,46 @@ class _Narrator:
             return
         if earlier_fault := describe_earlier_fault(self._index, view.head):
             yield NarrativeSentence(NarrativeRole.CONTRIBUTING, earlier_fault, _lines_of(view.group))
-        yield from self._tell_lead_up()
+        # Failed replication explains a loss of data, not the outage.
+        lead_up = [finding for finding in find_lead_up(view) if finding.class_ != "replication_failure"]
+        yield from self._tell_lead_up(lead_up, NarrativeRole.CONTRIBUTING)
         for risk in find_risks(self._index, view)[:1]:
             if risk not in self._mentioned:
-                yield NarrativeSentence(NarrativeRole.CONTRIBUTING, as_sentence(title_of(risk)), _lines_of([risk]))
+                yield NarrativeSentence(NarrativeRole.CONTRIBUTING, self._describe_risk(risk), _lines_of([risk]))
 
-    def _tell_lead_up(self) -> _Sentences:
+    def _describe_risk(self, risk: Finding) -> str:
+        """Return a risk as a sentence. The title of a placement risk is a forecast, which is wrong once it came true."""
+        has_come_true = any(link.cause == risk.id for link in self._view.incident.links)
+        state = write_clause([risk], "present", self._index.count_nodes())
+        if has_come_true and state and risk.class_ == "ha_replication_mismatch":
+            return as_sentence(state + _stated_reason(risk))
+        return as_sentence(title_of(risk))
+
+    def tell_similar_tasks(self) -> _Sentences:
+        """Yield the tasks on other nodes that failed in the same way at about that time, which may share the cause."""
+        outside = (
+            finding for finding in self._index.findings.values() if finding.id not in self._view.incident.findings
+        )
+        similar = [finding for finding in outside if _is_similar_task(self._root, finding)]
+        for task in similar[:_MOST_CONSEQUENCES]:
+            if at := failure_time(task):
+                clause = describe([task], self._index.count_nodes())
+                text = as_sentence(f"{clause} with the same error {sentence_time(at)}")
+                yield NarrativeSentence(NarrativeRole.EFFECT, text, _lines_of([task]), link="the same error")
+
+    def _tell_lead_up(self, lead_up: _Group, role: NarrativeRole, opening: str = "") -> _Sentences:
         """Yield the earlier failure that made the consequences worse, and how long before the main one it began."""
         failed = failure_time(self._view.head)
-        for finding in find_lead_up(self._view)[:1]:
+        for finding in lead_up[:1]:
             if failed is not None and finding.start is not None:
                 group = self._equals(finding)
                 clause = describe(group, self._index.count_nodes())
+                if opening:
+                    clause = opening + in_mid_sentence(clause, self._index.nodes)
                 lead = duration_words(failed.seconds_since(finding.start))
                 first = "first " if finding.intermittent or len(group) > 1 else ""
                 text = as_sentence(f"{clause}, {first}{sentence_time(finding.start)}, {lead} before the outage")
-                yield NarrativeSentence(NarrativeRole.CONTRIBUTING, text, _lines_of(group))
+                yield NarrativeSentence(role, text, _lines_of(group))
 
     def tell_unknown(self) -> _Sentences:
         """Yield what the logs leave open about this incident, and what would settle it."""
@@ -227,11 +254,18 @@ class _Narrator:
             lines = _first_lines((*index.lines_at(at, _all_lines(group)), *lines))
             clause = f"{opening_time(at, self._previous_time)}, {in_mid_sentence(clause, index.nodes)}"
         self._previous_time = at
-        text = as_sentence(f"{clause}{reason}")
+        text = as_sentence(f"{clause}{reason}") + self._describe_confirmation(group)
         headline = group[0].headline
         phrases = map(name_guests, (headline.says, headline.many, headline.now, headline.now_many))
         link = next((phrase for phrase in phrases if phrase and phrase in text), "")
         return NarrativeSentence(role, text, lines, link)
+
+    def _describe_confirmation(self, group: _Group) -> str:
+        """Return when HA confirmed a fence that only its manager reports. That is minutes after the node was lost."""
+        confirmations = [at for fence in group if (at := find_fence_confirmation(self._index, fence))]
+        if len(confirmations) < len(group):
+            return ""
+        return f" HA confirmed the fencing {sentence_time(max(confirmations))}."
 
     def _time_of(self, group: _Group) -> Instant | None:
         """Return when the first of equal findings showed, or None if that time would confuse the order.
@@ -317,7 +351,7 @@ class _Narrator:
         chosen: list[Finding] = []
         for finding in findings:
             known = (*self._mentioned, *self._view.group, *chosen)
-            if not any(finding.rule == other.rule or is_mirror(finding, other) for other in known):
+            if not any(_is_alike(finding, other) for other in known):
                 chosen.append(finding)
             if len(chosen) == most:
                 break
@@ -333,6 +367,8 @@ class _Narrator:
     def _adds_nothing(self, consequence: Finding, impact: Sequence[ImpactRow]) -> bool:
         """Return whether a consequence restates a failure or the impact, or is the noise of a node that went down."""
         head = self._view.head
+        if _has_later_report(consequence, self._view.findings):
+            return True
         if head.class_ in NODE_ENDING_CLASSES and consequence.class_ in _SIGNS_OF_LOST_NODE:
             is_on_survivors = set(consequence.nodes).isdisjoint(
                 node for lost in self._view.group for node in lost.nodes
@@ -351,14 +387,13 @@ class _Narrator:
         alike = [milestone for milestone in milestones if milestone.sentences == last.sentences]
         subjects = {milestone.guest or milestone.node for milestone in alike}
         names = list_guests(subjects) if last.guest else list_nodes(subjects, self._index.count_nodes())
-        total = len({milestone.guest for milestone in milestones})
-        if last.guest and total > len(subjects):
-            names += f", the last of {total} guests,"
         singular, plural = last.sentences
         pattern = singular if len(subjects) == 1 else plural
         is_spread = len(subjects) > 1 and any(last.at.us - milestone.at.us >= SECOND for milestone in alike)
         at = last.at.meant_as(Meaning.DETECTED) if is_spread else last.at
         text = start_with_nodes(f"{pattern.replace('{}', names)} {sentence_time(at)}.")
+        if earlier := {milestone.guest for milestone in milestones if milestone.guest} - subjects:
+            text += f" {list_guests(earlier)} had been started before that."
         link = pattern.partition("{} ")[2]
         return last.at, NarrativeSentence(NarrativeRole.RECOVERY, text, (last.line,), link)
 
@@ -393,6 +428,28 @@ class _Narrator:
         shown = {finding.id for finding in self._view.findings}
         links = (link for link in self._view.incident.links if link.effect == self._root.id)
         return any(link.cause not in shown for link in links)
+
+
+def _is_alike(one: Finding, other: Finding) -> bool:
+    """Return whether a sentence about one finding would repeat a sentence about the other."""
+    return one.rule == other.rule or is_mirror(one, other) or is_same_job(one, other)
+
+
+def _has_later_report(job: Finding, findings: _Group) -> bool:
+    """Return whether a logged run says when a job failed. The status of the job is dated by its last success."""
+    reports = (other for other in findings if is_same_job(job, other) and other.rule != job.rule)
+    return any(start_us(report) > start_us(job) for report in reports)
+
+
+def _is_similar_task(task: Finding, other: Finding) -> bool:
+    """Return whether two tasks of one kind failed on different nodes for the same stated reason within minutes."""
+    if task.class_ != "task_failure" or other.rule != task.rule or not set(task.nodes).isdisjoint(other.nodes):
+        return False
+    reason, other_reason = (finding.headline.because or finding.headline.detail for finding in (task, other))
+    failed, other_failed = failure_time(task), failure_time(other)
+    if not reason or reason != other_reason or failed is None or other_failed is None:
+        return False
+    return abs(failed.us - other_failed.us) <= _LEAD_UP_US
 
 
 def _has_stated_reason(finding: Finding) -> bool:

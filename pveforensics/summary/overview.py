@@ -10,16 +10,16 @@ from pveforensics.model import CONFIRMED, ImpactLevel, Overview, OverviewRow, Ph
 from pveforensics.summary.assessment import IncidentAssessment
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.certainty import claimed_causes, doubt_about
-from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
+from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.failures import confidence_word
 from pveforensics.summary.headline import MOST_WORDS, count_headline_words, write_headline
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.incident_view import is_planned_work
 from pveforensics.summary.outages import outage_length
 from pveforensics.summary.patterns import describe_pattern
-from pveforensics.summary.root_cause import cause_name, certainty_of_root, limit_of_link
+from pveforensics.summary.root_cause import cause_name, certainty_of_root, find_node_loss, limit_of_link
 from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.timebase import DAY, HOUR
+from pveforensics.timebase import DAY, HOUR, MINUTE
 from pveforensics.wording import count_words, date_words, time_words
 
 
@@ -43,7 +43,7 @@ def _introduce(index: CaseIndex, worst: IncidentAssessment) -> str:
         title = as_sentence(describe(worst.view.group, index.count_nodes()))
         return f"{title} {worst.rating.reason}"
     when = f"{date_words(worst.at, index.clock)} at about {time_words(worst.at, index.clock)}"
-    return f"The worst outage was on {when}. {worst.rating.reason}"
+    return f"This rating is for the worst outage, which was on {when}. {worst.rating.reason}"
 
 
 def _write_overview(index: CaseIndex, assessments: Sequence[IncidentAssessment]) -> Overview:
@@ -100,7 +100,7 @@ def _urgency(group: Sequence[IncidentAssessment]) -> tuple[bool, tuple[int, floa
 def _row(index: CaseIndex, group: Sequence[IncidentAssessment]) -> OverviewRow:
     """Return the row of an outage and its repeats, which are given newest first."""
     newest, worst = group[0], max(group, key=_harm)
-    title = doubt_about(newest.view.head) + describe(newest.view.group, index.count_nodes())
+    title = _title(index, newest)
     effect = _describe_effect(index, worst)
     is_repeated = len(group) > 1
     return OverviewRow(
@@ -113,6 +113,16 @@ def _row(index: CaseIndex, group: Sequence[IncidentAssessment]) -> OverviewRow:
         cause=_common_cause(index, group),
         pattern=describe_pattern(index, [incident.at for incident in group if incident.at], newest.view.head),
     )
+
+
+def _title(index: CaseIndex, incident: IncidentAssessment) -> str:
+    """Return the name of a row. It begins with the loss of a node if that is what took the guests down."""
+    view, size = incident.view, index.count_nodes()
+    state = "" if incident.is_outage else write_clause(view.group, "present", size)
+    failure = state or describe(view.group, size)
+    if losses := find_node_loss(view):
+        failure = f"{describe(losses, size)}, and {in_mid_sentence(failure, index.nodes)}"
+    return doubt_about(view.head) + failure
 
 
 def _describe_duration(index: CaseIndex, group: Sequence[IncidentAssessment]) -> str:
@@ -175,7 +185,9 @@ def count_outages_in_headline(
     if not is_countable or lead is not outages[-1] or index.case.at_end.ongoing or is_grave:
         return ()
     span_us = _start_us(lead) - _start_us(outages[0])
-    if span_us < DAY or doubt_about(lead.view.head):
+    # The impact below the headline is that of the worst outage, so the headline must show that there were several.
+    is_outranked = max(outages, key=_harm).rating.level.rank > max(lead.rating.level.rank, ImpactLevel.MINOR.rank)
+    if (span_us < DAY and not is_outranked) or doubt_about(lead.view.head):
         return ()
     count = Phrase(f"{len(outages)} outages in {_period_words(span_us)}.", strong=True)
     for explanation, impact in ((lead.explanation, lead.impact), (lead.explanation, ()), (None, ())):
@@ -189,5 +201,9 @@ def count_outages_in_headline(
 
 def _period_words(span_us: int) -> str:
     """Return a period that includes the span. An hour is disregarded, so that a weekly failure adds no day."""
+    if span_us < HOUR:
+        return count_words(-(-span_us // MINUTE), "minute")
+    if span_us < DAY:
+        return count_words(-(-span_us // HOUR), "hour")
     days = -(-(span_us - HOUR) // DAY)
     return count_words(days, "day") if days <= 14 else count_words(-(-days // 7), "week")

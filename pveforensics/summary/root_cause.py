@@ -19,15 +19,16 @@ from pveforensics.model import (
     Finding,
 )
 from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.certainty import CAUSES, ONLY_POSSIBLE, certainty_as_cause, claimed_causes
+from pveforensics.summary.certainty import CAUSES, ONLY_POSSIBLE, certainty_as_cause, claimed_causes, doubt_about
 from pveforensics.summary.clauses import nodes_of
 from pveforensics.summary.failures import failure_time, is_failure, is_problem, is_risk
 from pveforensics.summary.fences import mechanism_clause, missing_votes_clause
-from pveforensics.summary.incident_view import IncidentView, is_same_failure
+from pveforensics.summary.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.timebase import MINUTE
 
 _BMC_CLOCK_US = 10 * MINUTE
 """A BMC has its own clock, so its record of a failure may be this far from the node's."""
+_HA_CLASSES = ("ha_failure", "ha_replication_mismatch")
 _LEAD_UP_US = 30 * MINUTE
 """A failure that began at least this long before the main failure is not part of the same event."""
 
@@ -128,6 +129,18 @@ def find_ancestors(view: IncidentView) -> list[Finding]:
     ids = set().union(*(reach(finding.id, causes_of) for finding in view.group))
     linked = (each for each in view.findings if each.id in ids)
     return [each for each in linked if not _restates(each, view.head) and not _is_outweighed(each, view.head)]
+
+
+def find_node_loss(view: IncidentView) -> list[Finding]:
+    """Return the loss of nodes that took the guests down, if the main failure is that HA could not start them again."""
+    head = view.head
+    if head.class_ not in _HA_CLASSES or head.impact.effect != "down" or not head.guests:
+        return []
+    losses = [cause for cause in find_ancestors(view) if cause.class_ in NODE_ENDING_CLASSES and cause.start]
+    worst = max(losses, key=weigh_finding, default=None)
+    if worst is None or doubt_about(worst):
+        return []
+    return [loss for loss in losses if is_same_failure(worst, loss)]
 
 
 def find_lead_up(view: IncidentView) -> list[Finding]:
@@ -244,11 +257,19 @@ def _confidence_of_link(head: Finding, cause: Finding, weighed: Cause | None) ->
     cause, unless the failure's own weighing supports it.
     """
     if weighed is not None and _describes(cause, weighed):
+        if _was_stopped_on_request(cause):
+            return head.confidence
         return min(weighed.confidence, certainty_as_cause(cause))
     failed = failure_time(head)
     if cause.start is None or failed is None or certainty_as_cause(cause) < LIKELY:
         return ONLY_POSSIBLE
     return None if cause.start.us <= failed.us else limit_of_link(head, cause)
+
+
+def _was_stopped_on_request(cause: Finding) -> bool:
+    """Return whether a line states that a user or script ended a service, which leaves no other cause to weigh."""
+    is_requested = any(claim.cause == "operator" and claim.confidence >= LIKELY for claim in cause.causes)
+    return cause.class_ == "service_failure" and bool(cause.headline.because) and is_requested
 
 
 def limit_of_link(head: Finding, cause: Finding) -> float:
@@ -263,7 +284,7 @@ def _reason_clause(view: IncidentView, cause: Finding) -> str:
     is_same_nodes = set(nodes_of(equals)) >= set(nodes_of(view.group))
     is_subject = view.head.headline.about == "nodes" or len(nodes_of(equals)) > 1
     if is_same_nodes and is_subject:
-        return cause.headline.reason
+        return cause.headline.because if _was_stopped_on_request(cause) else cause.headline.reason
     return cause.headline.reason_elsewhere or cause.headline.reason
 
 

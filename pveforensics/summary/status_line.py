@@ -20,7 +20,7 @@ from pveforensics.model import (
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.downtime import presumably_down_guests
-from pveforensics.summary.incident_view import is_mirror, is_same_failure, weigh_finding
+from pveforensics.summary.incident_view import is_mirror, is_same_failure, is_same_job, weigh_finding
 from pveforensics.summary.last_messages import recurs_until_end, seconds_of_silence
 from pveforensics.timebase import duration_words
 from pveforensics.wording import count_words, list_guests, list_nodes, start_with_nodes
@@ -113,6 +113,8 @@ def _group_ongoing_failures(index: CaseIndex, leading: Sequence[Finding]) -> lis
     findings.sort(key=lambda each: (each.id not in leading_ids, -weigh_finding(each)))
     groups: list[list[Finding]] = []
     for finding in findings:
+        if any(is_same_job(earlier[0], finding) for earlier in groups):
+            continue
         group = next((each for each in groups if is_same_failure(each[0], finding)), None)
         if group is None:
             groups.append([finding])
@@ -132,7 +134,7 @@ def _ongoing_failures(groups: Sequence[Sequence[Finding]], cluster_size: int) ->
         clause = write_clause(group, "present", cluster_size)
         yield as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}."
     if others := sum(map(len, groups[_MOST_FAILURES:])):
-        yield f"{count_words(others, 'more finding')} {'is' if others == 1 else 'are'} ongoing."
+        yield f"{count_words(others, 'other problem')} {'is' if others == 1 else 'are'} still unresolved."
 
 
 def _without_placeholders(index: CaseIndex) -> AtEnd:

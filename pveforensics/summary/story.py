@@ -1,8 +1,10 @@
 """The timeline of an incident, from its first cause to the recovery."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, Evidence, Finding, StoryRow
 from pveforensics.summary.case_index import CaseIndex
@@ -14,12 +16,13 @@ from pveforensics.summary.milestones import Milestone, find_fence_by_peers, find
 from pveforensics.summary.start_times import first_seen
 from pveforensics.summary.times import bound_of, timeline_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
-from pveforensics.wording import list_guests, list_nodes, start_with_nodes, without_parentheses
+from pveforensics.wording import date_words, list_guests, list_nodes, start_with_nodes, time_words, without_parentheses
 
 KEY_ROWS = 10
 _FEWEST_LABELS, _MOST_LABELS = 3, 5
 _TOGETHER_US = 3 * SECOND
 _LINES_PER_ROW = 3
+_FEWEST_MERGED = 3
 _APPROXIMATE = "The time is approximate."
 _LAST_RECORD = "This is the last record of the node before it went down."
 _WHY_INFERRED = {
@@ -58,6 +61,7 @@ def write_story(index: CaseIndex, view: IncidentView, root: Finding) -> list[Sto
     entries += _milestone_entries(index, view, entries)
     entries = list({(each.at, each.text): each for each in entries if each.evidence}.values())
     entries.sort(key=lambda each: (each.at.us, each.is_last))
+    entries = list(_merge_repeats(index, entries))
     labeled = _choose_labeled(entries)
     candidates = (position for position, entry in enumerate(entries) if entry.priority != _ROUTINE)
     by_priority = sorted(candidates, key=lambda position: (position not in labeled, entries[position].priority))
@@ -79,6 +83,19 @@ def write_story(index: CaseIndex, view: IncidentView, root: Finding) -> list[Sto
         )
         for position, each in enumerate(entries)
     ]
+
+
+def _merge_repeats(index: CaseIndex, entries: Sequence[_Entry]) -> Iterator[_Entry]:
+    """Yield the entries. The first of a run of equal ones counts the others, which are then no key rows."""
+    for _, run in groupby(entries, key=lambda entry: (entry.clause or entry.text, entry.nodes)):
+        first, *repeats = run
+        if len(repeats) + 1 < _FEWEST_MERGED:
+            yield from (first, *repeats)
+            continue
+        last = f"{date_words(repeats[-1].at, index.clock)} at {time_words(repeats[-1].at, index.clock)}"
+        text = f"{first.text}. This recurred {len(repeats)} times, most recently on {last}"
+        yield replace(first, text=text, clause=first.clause or first.text)
+        yield from (entry if entry.priority == _ESSENTIAL else replace(entry, priority=_ROUTINE) for entry in repeats)
 
 
 def _choose_labeled(entries: Sequence[_Entry]) -> set[int]:
@@ -129,13 +146,22 @@ def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Ite
     for at, group in _group_simultaneous(starts):
         kind = (group[0].rule, group[0].nodes)
         priority = _REPEATED if kind in rules_seen else _IMPORTANT
-        if _is_wait_after_boot(index, group[0]):
+        if _is_wait_after_boot(index, group[0]) or _is_told_by_cause(view, group[0]):
             priority = _ROUTINE
         if any(each.id in (root.id, view.head.id) for each in group):
             priority = _ESSENTIAL
         rules_seen.add(kind)
         yield _start_entry(index, at, group, priority)
     yield from _end_entries(index, view, findings)
+
+
+def _is_told_by_cause(view: IncidentView, task: Finding) -> bool:
+    """Return whether a failed task is the very event by which its cause is dated, so that both rows say the same."""
+    if task.class_ != "task_failure" or not task.guests:
+        return False
+    ids = {link.cause for link in view.incident.links if link.effect == task.id}
+    causes = (cause for cause in view.findings if cause.id in ids and cause.impact.effect == "down")
+    return any((cause.start, cause.guests) == (task.start, task.guests) for cause in causes)
 
 
 def _is_wait_after_boot(index: CaseIndex, finding: Finding) -> bool:
@@ -168,14 +194,20 @@ def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Findin
             yield entry
     for at, group in _group_simultaneous((each.recovered_by, each) for each in findings if each.recovered_by):
         priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
-        yield _output_entry(index, at, group, priority)
+        # Without words for its recovery, the row of a minor failure would only repeat that failure.
+        is_filler = priority != _ESSENTIAL and not group[0].headline.recovered
+        yield _output_entry(index, at, group, _ROUTINE if is_filler else priority)
 
 
 def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
     """Return the entry for command output that shows a failure to be over."""
     recovery = write_clause(group, "recovered", index.count_nodes())
-    when = timeline_time(at.meant_as(Meaning.OUTPUT), index.clock)
-    text = f"{recovery}{when}" if recovery else f"Resolved{when}: {describe(group, index.count_nodes())}"
+    when = timeline_time(at.meant_as(Meaning.OUTPUT))
+    text = (
+        f"{recovery}{when}"
+        if recovery
+        else f"The following problem was over{when}: {describe(group, index.count_nodes())}"
+    )
     lines = tuple(line for finding in group for line in finding.recovery_proof)
     why = "This is when the state was recorded. The problem may have ended earlier."
     nodes = tuple(nodes_of(group))
@@ -243,7 +275,7 @@ def _describe_start(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> 
     text = describe(group, index.count_nodes())
     if at.meaning is Meaning.OUTPUT:
         return write_clause(group, "present", index.count_nodes()) or text
-    when = timeline_time(at, index.clock)
+    when = timeline_time(at)
     if group[0].staggered:
         return f"{text}, the first of them{when or ' at about this time'}"
     return text + (when or _spread_words(filter(None, map(failure_time, group))))
@@ -271,10 +303,13 @@ def _loss_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priorit
     names = list_nodes(nodes, index.count_nodes()) or "The node"
     if at.meaning is Meaning.FENCE_ORDER:
         clause = start_with_nodes(f"{names} had been lost")
-        text = clause + timeline_time(at, index.clock)
+        text = clause + timeline_time(at)
         why = "The loss itself is not in the logs."
         return _Entry(at, text, group[0], tuple(_lines_of(group)), priority, nodes, why=why, clause=clause)
-    text = start_with_nodes(f"{names} became unreachable")
+    # If the loss of its links has a row of its own, this one is about the later change of the membership.
+    link_losses = (loss for loss in index.findings.values() if loss.class_ == "network_failure" and loss.nodes == nodes)
+    has_own_row = any(loss.start and 0 <= at.us - loss.start.us <= MINUTE for loss in link_losses)
+    text = start_with_nodes(f"{names} {'dropped out of the cluster' if has_own_row else 'became unreachable'}")
     text += _spread_words(filter(None, map(failure_time, group)))
     lines = index.lines_at(at, _lines_of(group)) or _peer_lines_at(index, group[0], at)
     why = "" if lines else _APPROXIMATE
@@ -305,7 +340,7 @@ def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority
     text = clause = ""
     if first.ending is Ending.RECOVERY:
         clause = write_clause(group, "recovered", index.count_nodes())
-        at, when = _time_of_recovery(index, at, group)
+        at, when = _time_of_recovery(at, group)
         text = clause + when
     elif first.ending is not Ending.INTERRUPTED and at.us - first.start.us >= MINUTE:
         if any(is_logged_again(index, each) for each in group):
@@ -345,11 +380,11 @@ def _lines_of_restored_links(index: CaseIndex, at: Instant, finding: Finding) ->
     return index.lines_at(at, (line for up in ups for line in up.evidence[:1]))
 
 
-def _time_of_recovery(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> tuple[Instant, str]:
+def _time_of_recovery(at: Instant, group: Sequence[Finding]) -> tuple[Instant, str]:
     """Return when a group recovered, and the words that qualify that. Several nodes recover with the last of them."""
     if len(group) == 1 and len(group[0].nodes) > 1:
         latest = at.meant_as(Meaning.DETECTED)
-        return latest, timeline_time(latest, index.clock)
+        return latest, timeline_time(latest)
     return at, _spread_words(each.end for each in group if each.end)
 
 

@@ -109,12 +109,12 @@ def find_wall_clock(nodes: Sequence[NodeInfo]) -> WallClock:
     return WallClock(zone, assumed=bool(seen) and not zones, year_assumed=is_year_assumed)
 
 
-def timeline_time(moment: Instant, clock: WallClock) -> str:
-    """Return the words that qualify the time of a timeline row, such as ` at or after 02:16:05`; empty if it is exact."""
+def timeline_time(moment: Instant) -> str:
+    """Return the words that qualify the time of a timeline row, such as ` by this time`; empty if it is exact."""
     if moment.meaning is Meaning.ITSELF:
         return ""
     preposition = "in a task that began at" if moment.meaning is Meaning.TASK_START else moment.meaning.preposition
-    return f" {preposition} {time_words(moment, clock, seconds=not moment.is_approximate)}"
+    return f" {preposition} this time"
 
 
 def opening_time(moment: Instant, previous: Instant | None = None) -> str:

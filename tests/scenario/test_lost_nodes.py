@@ -28,7 +28,7 @@ def case_of(folder, *rows, node="elm"):
 def test_fence_order_is_only_the_latest_time_of_the_loss(tmp_path):
     case = case_of(tmp_path, *FENCE)
     assert "was fenced by 02:15" in case.summary.headline
-    assert case.story[0].text == "oak had been lost by 02:14:11."
+    assert case.story[0].text == "oak had been lost by this time."
     assert case.impact[0].start_bound == "latest"
 
 
@@ -103,4 +103,4 @@ def test_last_line_is_only_the_earliest_time_of_an_unlogged_end(tmp_path, last, 
     case = case_of(tmp_path, "02:00:00 systemd[1]: Started cron.service.", last, *NEXT_BOOT)
     (crash,) = [finding for finding in case.findings if finding.class_ == "unclean_boot"]
     assert crash.start.meaning is meaning
-    assert any(row.text.endswith(" at or after 02:10:00.") for row in case.story) is meaning.is_earliest
+    assert any(row.text.endswith(" at or after this time.") for row in case.story) is meaning.is_earliest

@@ -35,6 +35,7 @@ def group_findings(findings: Sequence[Finding], pairs: Iterable[tuple[str, str]]
         *_on_adjoining_lines([each for each in failures if not _is_status(each)]),
         *_statuses_of_guests(failures),
         *_statuses_of_open_failures(failures),
+        *_statuses_of_jobs(failures),
         *_on_same_disk(failures),
     ):
         related[one].add(other)
@@ -136,6 +137,20 @@ def _statuses_of_open_failures(failures: Sequence[Finding]) -> Iterator[tuple[st
             latest[key] = finding
         elif finding.end is None and key in latest and latest[key].ending is not Ending.RECOVERY:
             yield latest[key].id, finding.id
+
+
+def _statuses_of_jobs(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids that join the failing status of a replication job to the logged failures that it counts.
+
+    The status is dated by the last successful run, so these are all later runs of the job on that node.
+    """
+    runs = [finding for finding in failures if finding.rule == "job-failed" and finding.ending is not Ending.RECOVERY]
+    for status in failures:
+        if status.rule != "job-failing-by-state":
+            continue
+        for run in runs:
+            if (run.jobs, run.nodes) == (status.jobs, status.nodes) and end_us(run) >= start_us(status):
+                yield run.id, status.id
 
 
 def _on_same_disk(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:

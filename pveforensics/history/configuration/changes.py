@@ -37,6 +37,7 @@ _TOPICS_OF_TASKS = {
     "qmrollback": "rollback",
     "vzrollback": "rollback",
 }
+COROSYNC_RELOADED = "corosync reloaded its configuration"
 _CLUSTER_EVENTS = (
     "pmxcfs_corosync_conf_written",
     "corosync_config_reload",
@@ -253,7 +254,7 @@ def _describe_cluster_change(event: Event) -> str:
         case "pmxcfs_corosync_conf_written":
             return f"corosync.conf was updated to version {fields['version']}"
         case "corosync_config_reload":
-            return "corosync reloaded its configuration"
+            return COROSYNC_RELOADED
         case "change.network_command":
             return f"user {fields['user']} ran `{fields['command'][:100]}`"
         case "change.node_added":

@@ -6,10 +6,10 @@ headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
   since: "has been missing its newest data"
-  now: "is missing {newest.fields.overwritten}"
+  now: "{newest.fields.overwritten}"
   because: "HA recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
 phrases:
-  newest.fields.overwritten: {"no": "data that replication can overwrite", "*": "its newest data"}
+  newest.fields.overwritten: {"no": "will lose its newest data if replication runs", "*": "is missing its newest data"}
   back.fields.job_basis:
     shown: "using its replica on {back.fields.node_after}"
     assumed: "using its disks in a local ZFS pool on {back.fields.node_after}. Those are likely a replica, although the bundle does not show the job"

@@ -5,8 +5,8 @@ summary: "ZFS reports {lost.fields.written} written to the replica of {lost.fiel
 headline:
   subject: "The replica of {lost.fields.guest} on {lost.fields.target}"
   says: "was modified"
-  since: "has held changes of its own"
-  now: "holds changes of its own"
+  since: "has had writes that were never replicated"
+  now: "has writes that were never replicated"
   consequence: "The next replication run discards those changes."
 phrases:
   lost.fields.former_home:

@@ -14,8 +14,8 @@ headline:
   node_state: cluster_stopped
   consequence: "A node has no quorum without corosync."
   detail: "[[{refused.quote}]]"
-  because: "[[a user or script had systemd send {killed.fields.signal} to {killed.fields.unit} (`systemctl kill`)]]"
-  lead: "[[systemd reported that the process was killed with SIG{signal.fields.name}.]]"
+  because: "[[a user or script killed {killed.fields.unit}]]"
+  lead: "[[It was sent {killed.fields.signal} with `systemctl kill`. ]][[systemd reported that the process was killed with SIG{signal.fields.name}.]]"
   reason: "corosync[[ on {elsewhere}]] failed"
 proof: [stop, killed, refused]
 error: {lines: [refused, stop]}

@@ -11,7 +11,8 @@ headline:
   now: "is not running"
   recovered: "was running again"
   detail: "[[{svc.fields.reason}]]"
-  because: "[[a user or script had systemd send {killed.fields.signal} to {killed.fields.unit} (`systemctl kill`)]]"
+  because: "[[a user or script killed {killed.fields.unit}]]"
+  lead: "[[It was sent {killed.fields.signal} with `systemctl kill`.]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] failed"
 phrases:
   svc.fields.ended: {crash: crashed, hang: timed out, unknown: was killed, silent: was not running}

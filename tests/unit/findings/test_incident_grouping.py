@@ -115,3 +115,17 @@ def test_a_job_that_kept_failing_until_the_recovery_explains_the_old_data(last_e
 def test_a_backup_that_fails_as_the_file_system_fills_is_part_of_that_incident(second, count):
     backup = finding("backup-task-failed", 0)
     assert len(incidents(replace(backup, end=backup.start), finding("file-system-full", second))) == count
+
+
+@pytest.mark.parametrize(("lost_at", "count"), [(3, 1), (120, 2)])
+def test_a_job_that_fails_as_its_target_is_lost_belongs_to_that_loss(lost_at, count):
+    status = finding("job-failing-by-state", -200, jobs=("7-0",))
+    run = finding("job-failed", 0, jobs=("7-0",))
+    assert len(incidents(status, run, finding("lost-on-the-network", lost_at, node="beta"))) == count
+
+
+def test_the_status_of_a_job_does_not_join_a_failure_before_its_last_success():
+    assert (
+        len(incidents(finding("job-failed", 0, jobs=("7-0",)), finding("job-failing-by-state", 900, jobs=("7-0",))))
+        == 2
+    )

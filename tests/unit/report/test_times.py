@@ -73,3 +73,10 @@ def test_an_assumed_zone_and_year_are_stated():
 
 def test_a_report_without_a_date_does_not_claim_that_its_lines_have_none():
     assert ReportClock(WallClock(), None).day_line == "Date unknown"
+
+
+def test_the_header_names_only_the_time_zones_of_the_incident():
+    summer = time_us("2026-04-14T12:00:00Z")
+    berlin = WallClock("Europe/Berlin")
+    assert ReportClock(berlin, NOON, (NOON, summer), [NOON]).zone_line == "Times in CET"
+    assert ReportClock(berlin, summer, (NOON, summer), [summer, NOON]).zone_line == "Times in CET/CEST"

@@ -1,5 +1,7 @@
 """Small cases for the summary, built from findings and intervals. Times are seconds after 02:00 UTC on 14 March 2026."""
 
+from itertools import pairwise
+
 from msgspec.structs import replace
 
 from pveforensics.findings.incidents import order_incidents
@@ -14,7 +16,9 @@ from pveforensics.model import (
     Finding,
     Headline,
     History,
+    Incident,
     Interval,
+    Link,
     NodeInfo,
     Options,
     SourceInfo,
@@ -134,6 +138,13 @@ def account(*findings, intervals=(), nodes=(), changes=(), **keys):
         incidents=order_incidents(findings, history, (path,)),
     )
     return add_summary(add_state_at_end(mark_stored_starts(replace(case, **keys))))
+
+
+def chain(*findings, links=None):
+    """One incident in which each finding leads to the next, unless `links` gives the pairs."""
+    pairs = links or pairwise(findings)
+    incident = Incident("A title", findings[0].id, tuple(each.id for each in findings))
+    return (replace(incident, links=tuple(Link(cause.id, effect.id, "it follows") for cause, effect in pairs)),)
 
 
 def fact(case, topic):

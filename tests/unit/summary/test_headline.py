@@ -5,9 +5,9 @@ import itertools
 import pytest
 from invariants import SUMMARY_CHECKS
 from msgspec.structs import replace
-from small_cases import NIC_HANG, NO_QUORUM, NODES, account, downtime, fact, finding, line, node, rebooted, reset
+from small_cases import NIC_HANG, NO_QUORUM, NODES, account, chain, downtime, fact, finding, line, node, rebooted, reset
 
-from pveforensics.model import Cause, Course, Criticality, Ending, Headline, Reason
+from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline, Reason
 from pveforensics.summary.headline import quote_error
 from pveforensics.timebase import Meaning
 
@@ -146,3 +146,28 @@ def test_a_timeline_row_that_joins_different_seconds_says_so():
 )
 def test_a_long_error_is_quoted_from_its_last_reason(error, expected):
     assert quote_error(error, 6) == expected
+
+
+def test_a_nested_error_keeps_the_reason_at_its_end():
+    error = "sync failed: Error: cannot open the connection to the remote side: connect error: Network is unreachable"
+    assert quote_error(error, 8) == "“sync failed: Error: …Network is unreachable”"
+
+
+def test_a_logged_kill_is_the_reason_of_a_fence_and_is_not_hedged():
+    killed = Headline(says="failed", because="a user or script killed corosync", reason="corosync failed")
+    keys = {"rule": "killed", "class_": "service_failure", "headline": killed, "confidence": 0.93}
+    service = finding(start=540, end=720, causes=(Cause("operator", 0.93, SUPPORT),), **keys)
+    fence = reset(causes=(Cause("daemon_crash", 0.9, SUPPORT),))
+    text = headline(service, fence, incidents=chain(service, fence), nodes=[rebooted("alpha")])
+    assert text.endswith("02:10 because a user or script killed corosync.")
+
+
+def test_the_loss_of_a_node_names_and_dates_a_failed_recovery():
+    no_disk = Headline(about="guests", says="could not start on beta", because="its disk is missing")
+    keys = {"guests": ("vm:7",), "impact": GuestEffect("down"), "course": Course.EVENT}
+    fence = reset()
+    start = finding("beta", 800, None, rule="no-disk", class_="ha_failure", headline=no_disk, **keys)
+    summary = account(fence, start, incidents=chain(fence, start), nodes=[rebooted("alpha")]).summary
+    assert summary.headline.startswith("alpha was reset by its watchdog")
+    assert summary.headline.endswith("02:10. VM 7 could not start on beta because its disk is missing.")
+    assert summary.at == summary.incidents[0].start == fence.start

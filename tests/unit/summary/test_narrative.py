@@ -1,7 +1,7 @@
 """The sentences of "What happened": their order, their times, and what they hedge."""
 
 from msgspec.structs import replace
-from small_cases import NIC_HANG, NO_QUORUM, account, at, downtime, finding, line, meant, node, rebooted, reset
+from small_cases import NIC_HANG, NO_QUORUM, account, at, chain, downtime, finding, line, meant, node, rebooted, reset
 
 from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline
 from pveforensics.summary.clauses import in_mid_sentence
@@ -121,3 +121,32 @@ def test_only_a_common_word_loses_its_capital():
     clauses = ("Storage nas was offline", "NIC eno1 hung", "Ceph was full", "Merlin lost quorum")
     lowered = [in_mid_sentence(clause, {"Merlin"}) for clause in clauses]
     assert lowered == ["storage nas was offline", *clauses[1:]]
+
+
+def test_failed_replication_explains_the_old_data_and_not_the_outage():
+    keys = {"course": Course.EVENT, "criticality": Criticality.MEDIUM}
+    job = finding(
+        start=10,
+        end=10,
+        rule="job",
+        class_="replication_failure",
+        headline=Headline(subject="Job 7-0", about="thing", says="failed"),
+        **keys,
+    )
+    fence = reset(start=3000, end=3100)
+    old_data = finding("beta", 3080, 3080, rule="old-data", class_="ha_replication_mismatch", **keys)
+    incidents = chain(job, fence, old_data, links=[(job, old_data), (fence, old_data)])
+    case = account(job, fence, old_data, incidents=incidents, nodes=[rebooted("alpha", 3000, 3100)])
+    assert told(case, "contributing") == []
+    assert any(text.startswith("The replica was out of date because job 7-0 failed") for text in told(case, "effect"))
+
+
+def test_tasks_that_fail_alike_on_other_nodes_are_told_together():
+    def backup(name, start, because):
+        headline = Headline(subject=f"A backup on {name}", about="thing", says="failed", because=because)
+        return finding(name, start, start, rule="backup", class_="task_failure", course=Course.EVENT, headline=headline)
+
+    case = account(
+        backup("gamma", 500, "the disk was full"), backup("beta", 550, "it hung"), backup("alpha", 600, "it hung")
+    )
+    assert told(case, "effect") == [f"A backup on beta failed with the same error at {DAY} 02:09:10 UTC."]

@@ -35,7 +35,7 @@ def test_the_headline_names_the_newest_outage_and_the_impact_is_that_of_the_wors
     summary = several_outages().summary
     assert summary.headline.startswith("4 outages in 14 days. Most recently, alpha was reset by its watchdog on 29 Mar")
     assert summary.impact_level == "major"
-    assert summary.impact_reason.startswith("The worst outage was on 18 Mar")
+    assert summary.impact_reason.startswith("This rating is for the worst outage, which was on 18 Mar")
 
 
 @pytest.mark.parametrize("output", [terminal_summary, markdown_summary])
@@ -114,3 +114,9 @@ def test_a_serious_risk_leads_only_over_a_minor_outage_that_is_old(day, is_risk_
     assert (case.summary.findings == (risk.id,)) == is_risk_leading
     text = " ".join(terminal_summary(make_document(case)).split())
     assert ("Impact: none. This is a risk, not a failure. Risk: high." in text) == is_risk_leading
+
+
+def test_the_headline_counts_the_outages_of_one_day_if_an_earlier_one_sets_the_impact():
+    guest = downtime("vm:104", 600, 4 * 3600, node_before="beta")
+    case = weeks(reset("beta", 600, 4 * 3600), *resets(6 * 3600), intervals=guest)
+    assert case.summary.headline.startswith("2 outages in 6 hours. Most recently, alpha was reset")

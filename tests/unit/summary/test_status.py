@@ -198,7 +198,7 @@ def test_the_timeline_says_whose_line_dates_an_unclean_shutdown(witness, meaning
     lines = (line("alpha", 720), line(witness, 600))
     crash = finding(end=720, class_="unclean_boot", course=Course.EVENT, evidence=lines, proof=lines[:1])
     row = account(meant(crash, meaning), nodes=[rebooted("alpha")]).story[0]
-    assert row.text.endswith(f" {when} 02:10:00.")
+    assert row.text.endswith(f" {when} this time.")
     assert (row.why, row.evidence[0]) == (note, lines[1])
 
 
@@ -263,3 +263,9 @@ def test_a_guest_that_is_down_is_not_followed_by_doubt_that_the_problem_persists
     failure = finding(class_="resource_exhaustion", guests=("vm:100",), course=Course.EVENT, end=600)
     case = account(failure, intervals=downtime("vm:100", 600, None, state="ended"))
     assert case.at_end.statement == "VM 100 is down. It is unknown whether the cause has been fixed."
+
+
+def test_a_task_on_a_guest_is_a_recent_change_only_for_an_incident_of_that_guest():
+    created = [Change(at(100), "alpha", "VM 7 was created", "task", (line("alpha", 100),), guest="vm:7")]
+    assert "changes" not in [known.topic for known in account(finding(), changes=created).summary.facts]
+    assert fact(account(finding(guests=("vm:7",)), changes=created), "changes").startswith("VM 7 was created.")

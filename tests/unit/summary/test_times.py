@@ -37,9 +37,9 @@ def test_one_duration_for_several_guests_is_true_of_each():
 @pytest.mark.parametrize(
     ("keys", "in_headline", "in_timeline"),
     [
-        ({"class_": "storage_failure", "end": None}, "since at least 02:10", " by 02:10:00."),
-        ({"class_": "storage_failure"}, "by 02:10 for at least 60 s", " by 02:10:00."),
-        ({"class_": "storage_failure", "start": 5}, "by 02:00 for at least 10 min 55 s", " by 02:00:05."),
+        ({"class_": "storage_failure", "end": None}, "since at least 02:10", " by this time."),
+        ({"class_": "storage_failure"}, "by 02:10 for at least 60 s", " by this time."),
+        ({"class_": "storage_failure", "start": 5}, "by 02:00 for at least 10 min 55 s", " by this time."),
         ({"class_": "hardware_error", "course": Course.EVENT}, "at 02:10", " lost quorum."),
         ({}, "at 02:10 for 60 s", " lost quorum."),
     ],
