@@ -15,7 +15,7 @@ from pveforensics.excerpts.steps import (
     ExcerptExtent,
     IncidentStep,
     choose_incidents,
-    end_of_previous_outage,
+    earliest_own_error,
     periods_around,
     steps_of,
 )
@@ -97,7 +97,7 @@ class _ExcerptWriter:
         times |= {citations.lines[location].at.us for location in citations.of_incident}
         periods = periods_around(sorted(times), extent, self._window)
         passages = [self._read(period, citations) for period in periods]
-        self._mark_first_error(passages, end_of_previous_outage(self._case, incident))
+        self._mark_first_error(passages, earliest_own_error(self._case, incident))
         outside = citations.times_outside(periods)
         passages += [
             self._read(period, citations) for period in periods_around(sorted(outside), BACKGROUND, self._window)

@@ -76,13 +76,18 @@ def steps_of(case: Case, incident: str) -> list[IncidentStep]:
     ]
 
 
-def end_of_previous_outage(case: Case, incident: str) -> int:
-    """Return the last step of any recovered incident before this one began, in microseconds."""
+def earliest_own_error(case: Case, incident: str) -> int:
+    """Return the time before which errors are the aftermath of another incident, in microseconds.
+
+    There is such a limit only if a recovered incident reaches into the margin before this one.
+    """
     times = group_by_key((row.incident, row.at.us) for row in case.story if row.at is not None)
     start_us = min(times.get(incident, ()), default=-FOREVER_US)
     recovered = (summary.incident for summary in case.summary.incidents if summary.status is Status.RECOVERED)
     steps = (step_us for other in recovered for step_us in times.get(other, ()))
-    return max((step_us for step_us in steps if step_us < start_us - _SAME_FAULT_US), default=-FOREVER_US)
+    limit_us = start_us - _SAME_FAULT_US
+    follows_other = any(start_us - LEADING.before_us <= step_us < limit_us for step_us in steps)
+    return limit_us if follows_other else -FOREVER_US
 
 
 def periods_around(

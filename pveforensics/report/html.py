@@ -26,7 +26,7 @@ from pveforensics.wording import count_words
 if TYPE_CHECKING:
     from jinja2 import Environment
 
-_UNBROKEN = re.compile(r"\b(?:(?:VM|CT) \d{1,9}|\d{1,4}(?:\.\d)? (?:s|min|h|d))\b")
+_UNBROKEN = re.compile(r"\b(?:(?:VM|CT) \d{1,9}|\d{1,4}(?:\.\d)? (?:s|min|h|d)(?: \d{1,2} (?:s|min|h))?)\b")
 # In a style sheet, a line that is indented by eight spaces continues the previous one. The page has them as one line.
 _CSS_CONTINUATION = "\n" + " " * 8
 
@@ -94,7 +94,7 @@ def _piece_html(piece: Piece) -> Markup:
 
 
 def _keep_together(markup: Markup) -> Markup:
-    """Return the markup with `VM 105` and `81 s` each kept on one line."""
+    """Return the markup with `VM 105` and `2 min 31 s` each kept on one line."""
     return Markup(_UNBROKEN.sub(r'<span class="nb">\g<0></span>', str(markup)))  # noqa: S704 - it was escaped before
 
 

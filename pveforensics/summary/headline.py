@@ -441,5 +441,6 @@ def _other_second_sentences(
         yield from _why_service_failed(cause, spare)
     if repeats > 1:
         yield Phrase(f" This happened {repeats} times in these logs.")
-    if headline.consequence:
+    # A consequence that names one node would be read as that of the whole group.
+    if headline.consequence and all(other.headline.consequence == headline.consequence for other in view.group):
         yield Phrase(f" {as_sentence(headline.consequence)}")

@@ -194,9 +194,7 @@ def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Findin
             yield entry
     for at, group in _group_simultaneous((each.recovered_by, each) for each in findings if each.recovered_by):
         priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
-        # Without words for its recovery, the row of a minor failure would only repeat that failure.
-        is_filler = priority != _ESSENTIAL and not group[0].headline.recovered
-        yield _output_entry(index, at, group, _ROUTINE if is_filler else priority)
+        yield _output_entry(index, at, group, priority)
 
 
 def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
@@ -212,6 +210,9 @@ def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], prior
     why = "This is when the state was recorded. The problem may have ended earlier."
     nodes = tuple(nodes_of(group))
     clause = recovery or "The problem had ended"
+    # Without words for its recovery, the row of a minor failure would only repeat that failure.
+    if not recovery and priority != _ESSENTIAL:
+        priority = _ROUTINE
     recorded = at.meant_as(Meaning.OUTPUT)
     return _Entry(recorded, text, group[0], lines, priority, nodes, why=why, clause=clause, is_end=True)
 

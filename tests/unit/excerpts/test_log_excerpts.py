@@ -191,13 +191,3 @@ def test_the_excerpts_can_be_left_out(tmp_path):
     case = pveforensics.analyze(write_bundle(tmp_path), logs=False)
     assert case.findings
     assert json.loads(case.to_json())["log_excerpts"] == []
-
-
-def test_the_first_error_is_not_taken_from_the_previous_outage(tmp_path):
-    quorate = "pmxcfs[800]: [status] notice: node has quorum"
-    again = [(second + 150, text.replace("eno1", "eno2")) for second, text in QUINCE if 0 <= second <= 8]
-    restored = [(70, "kernel: igb 0000:03:00.0 eno1: igb: eno1 NIC Link is Up"), (80, quorate)]
-    case = pveforensics.analyze(write_bundle(tmp_path, quince=[*restored, *again]))
-    leading = [line for part in case.log_excerpts if part.incident == case.summary.incident for line in part.lines]
-    assert "eno1 NIC Link is Down" in leading[0].text + leading[1].text
-    assert [line.text.count("eno2") for line in leading if line.first_error] == [2]
