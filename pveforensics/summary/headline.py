@@ -414,8 +414,11 @@ def _later_planned_work(index: CaseIndex, view: IncidentView) -> Iterator[Phrase
         yield Phrase(f" Later, {describe(later[-1:], index.count_nodes())}.")
 
 
-def _why_service_failed(cause: Finding, spare: int) -> Iterator[Phrase]:
+def _why_service_failed(explanation: Explanation, spare: int) -> Iterator[Phrase]:
     """Yield the reason that a service stated for its failure, where the first sentence names only that failure."""
+    cause = explanation.finding
+    if cause is None or cause.class_ != "service_failure" or explanation.clause == cause.headline.because:
+        return
     if cause.headline.because:
         yield Phrase(f" The service failed because {name_guests(cause.headline.because)}.")
     elif cause.headline.detail and spare - 3 >= _FEWEST_QUOTED_WORDS:
@@ -436,9 +439,8 @@ def _other_second_sentences(
         yield Phrase(f" {as_sentence(known)}")
     if headline.detail and len(view.group) == 1:
         yield from _useful_quote(headline.detail, spare, has_reason=bool(headline.because))
-    is_reason_given = bool(explanation and cause and explanation.clause == cause.headline.because)
-    if cause is not None and cause.class_ == "service_failure" and not headline.detail and not is_reason_given:
-        yield from _why_service_failed(cause, spare)
+    if explanation is not None and not headline.detail:
+        yield from _why_service_failed(explanation, spare)
     if repeats > 1:
         yield Phrase(f" This happened {repeats} times in these logs.")
     # A consequence that names one node would be read as that of the whole group.
