@@ -174,4 +174,4 @@ def test_suspended_pool_names_only_its_own_devices_that_failed_at_that_time():
         (900, "kernel: WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended."),
     )
     [(_, _, fields)] = told(storage.track(log(*lines)), "storage:tank@alpha", "offline")
-    assert fields["unusable"] == "sdc1"
+    assert fields["unusable"] == "sdc"
