@@ -50,15 +50,19 @@ def begins_with_network_loss(index: CaseIndex, row: ImpactRow) -> bool:
     return any(loss.start == row.start for loss in losses)
 
 
+def _is_start_of_outage(index: CaseIndex, view: IncidentView, hit: GuestImpact, loss: Interval) -> bool:
+    """Return whether a guest that is known to have gone down lost its network in this incident."""
+    down = downtime_interval(index, hit)
+    if down is None or loss.start is None or view.start is None or loss.start.us < view.start.us:
+        return False
+    is_known_down = down.fields.get("presumed") != "yes" and not _is_presumed(view.findings, down)
+    return is_known_down and index.record_of(hit.guest).node_at(loss.start) == hit.node_before
+
+
 def _with_network_loss(index: CaseIndex, view: IncidentView, row: ImpactRow, hits: Sequence[GuestImpact]) -> ImpactRow:
     """Start the row when the guest lost its network in this incident, because its users lost it then."""
     loss = network_loss_before(index, hits[0])
-    down = downtime_interval(index, hits[0])
-    if loss is None or loss.start is None or down is None or len(hits) > 1 or view.start is None:
-        return row
-    is_known_down = down.fields.get("presumed") != "yes" and not _is_presumed(view.findings, down)
-    was_on_node = index.record_of(row.guest).node_at(loss.start) == hits[0].node_before
-    if not is_known_down or not was_on_node or loss.start.us < view.start.us or row.restart == "unknown":
+    if loss is None or len(hits) > 1 or row.restart == "unknown" or not _is_start_of_outage(index, view, hits[0], loss):
         return row
     # Without the configuration, the bridge may have had an uplink that was never logged.
     is_likely = loss.fields.get("basis") == "logged"
