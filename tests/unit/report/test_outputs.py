@@ -90,7 +90,7 @@ def test_steps_and_answers_are_those_of_the_page():
     remedy = Remedy("Check `it` now", "look", "pvecm status", "Mind the `gap`.", "alpha", "`Quorate: Yes`.")
     steps = (
         AdvisedStep(remedy, "off", (base.findings[0].id,), immediate=True),
-        AdvisedStep(Remedy("Do not restart it", "hold"), "off", (base.findings[0].id,)),
+        AdvisedStep(Remedy("Do not restart it", "hold"), "cause", (base.findings[0].id,)),
     )
     whole = document.case_document(replace(base, steps=steps))
     ticket, terminal, page = markdown_summary(whole), terminal_summary(whole), report_html(whole)
