@@ -92,7 +92,7 @@ def _underlying_cause(root: Finding) -> str:
     Planned work and configuration risks need no reason, so the result is empty if they state none.
     """
     if root.headline.because:
-        return f"This happened because {root.headline.because}."
+        return f"This happened because {root.headline.because}. {root.headline.lead}".rstrip()
     if causes := claimed_causes(root):
         names = " or ".join(cause_name(each.cause) for each in causes)
         return f"{confidence_word(causes[0].confidence).capitalize()} reason: {names}. {root.headline.lead}".rstrip()
