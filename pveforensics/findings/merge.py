@@ -118,12 +118,21 @@ def _is_close_to_group(finding: Finding, group: _FindingGroup, merge: MergeRule)
     if finding.start is None or first.start is None:
         both_end = finding.end is not None and first.end is not None
         return finding.start is first.start and (not both_end or _times_agree(finding.end, first.end, merge.within_s))
+    if _has_succeeded_since(finding, group):
+        return False
     if group.end is None and _is_task_of_another_guest(finding, group):
         # A task with an unknown end has still ended, so it does not absorb every later one.
         last = group.drafts[-1].finding
         begins_with_last = _times_agree(finding.start, last.start, merge.within_s)
         return begins_with_last or _times_agree(finding.start, last.end, merge.within_s)
     return group.end is None or finding.start.seconds_since(group.end) <= merge.within_s
+
+
+def _has_succeeded_since(finding: Finding, group: _FindingGroup) -> bool:
+    """Return whether the job of a finding ran successfully after its failure in the group, and then failed again."""
+    earlier = (draft for draft in group.drafts if finding.jobs and draft.finding.jobs == finding.jobs)
+    ended = (draft for draft in earlier if draft.finding.end and finding.start and draft.finding.end < finding.start)
+    return any("failed_again" in match.fields for draft in ended for match in draft.bound.values())
 
 
 def _is_task_of_another_guest(finding: Finding, group: _FindingGroup) -> bool:

@@ -57,12 +57,23 @@ def outage_length(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactR
 
 
 def _length_of_failure(index: CaseIndex, view: IncidentView) -> OutageLength | None:
-    """Return the time from the main failure to its recovery, if both are known."""
-    start = min(filter(None, (failure.start for failure in view.group)), default=None)
-    recoveries = [_recovery_of(index, failure) for failure in view.group]
-    if start is None or not all(recoveries):
-        return None
-    end = max(filter(None, recoveries))
+    """Return the time from the main failure to its recovery, if both are known.
+
+    If the failure recurred within the incident, this is its longest period, because the time in between is no outage.
+    """
+    spans = []
+    for failure in view.group:
+        recovery = _recovery_of(index, failure)
+        if failure.start is None or recovery is None:
+            return None
+        spans.append((failure.start, recovery))
+    periods: list[tuple[Instant, Instant]] = []
+    for start, end in sorted(spans):
+        if periods and start <= periods[-1][1]:
+            periods[-1] = (periods[-1][0], max(periods[-1][1], end))
+        else:
+            periods.append((start, end))
+    start, end = max(periods, key=lambda period: period[1].us - period[0].us)
     return OutageLength(end.seconds_since(start), duration_between(start, end))
 
 

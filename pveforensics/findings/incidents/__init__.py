@@ -39,7 +39,7 @@ def _make_incidents(
 
     groups: list[list[Finding]] = []
     loose: list[Finding] = []
-    pairs = [(link.cause, link.effect) for link in links] + related_pairs(findings, paths)
+    pairs = [(link.cause, link.effect) for link in links] + related_pairs(findings, paths, intervals)
     for group in group_findings(findings, pairs):
         if len(group) == 1 and group[0].criticality is Criticality.INFO:
             loose += group

@@ -42,12 +42,45 @@ def find_links(
 
     The downtimes among `intervals` show which guests the loss of a node did not affect.
     """
-    by_id = {finding.id: finding for finding in findings}
-    downtimes = [state for state in intervals if state.state == "down" and state.subject.startswith("guest:")]
     links = _links(findings, [leads for leads in paths if not leads.only_related])
-    plausible = [link for link in links if not _spared_guests(by_id[link.cause], by_id[link.effect], downtimes)]
+    plausible = _without_disproved(links, findings, intervals)
     plausible += _links_from_blocked_storage(findings, paths, plausible)
     return _drop_implied_links(plausible)
+
+
+def _without_disproved(links: Iterable[Link], findings: Sequence[Finding], intervals: Iterable[Interval]) -> list[Link]:
+    """Return the links except those that fit in time although the logs show that the cause had no such effect."""
+    by_id = {finding.id: finding for finding in findings}
+    downtimes = [state for state in intervals if state.state == "down" and state.subject.startswith("guest:")]
+
+    def is_disproved(cause: Finding, effect: Finding) -> bool:
+        return (
+            _spared_guests(cause, effect, downtimes)
+            or _was_synced_since(cause, effect, downtimes)
+            or _lrm_outlasted(cause, effect)
+        )
+
+    return [link for link in links if not is_disproved(by_id[link.cause], by_id[link.effect])]
+
+
+def _was_synced_since(failure: Finding, failover: Finding, downtimes: Sequence[Interval]) -> bool:
+    """Return whether the replicas that a failover used were newer than a replication failure that had ended."""
+    if failure.class_ != "replication_failure" or failover.class_ != "ha_replication_mismatch" or failure.end is None:
+        return False
+    subjects = {f"guest:{guest}" for guest in failover.guests if guest in failure.guests}
+    syncs_us = [
+        down.start.us - int(age_s) * SECOND
+        for down in downtimes
+        if down.subject in subjects and down.start is not None and _overlaps(down, failover, late_s=_REJOIN_S)
+        if (age_s := down.fields.get("data_age_s", "")).isdecimal()
+    ]
+    return bool(syncs_us) and min(syncs_us) > failure.end.us
+
+
+def _lrm_outlasted(loss: Finding, effect: Finding) -> bool:
+    """Return whether an LRM still wrote its status after a lost node was back. That last status dates `lrm-dead`."""
+    is_over = loss.class_ == "node_lost" and loss.ending is Ending.RECOVERY
+    return is_over and effect.rule == "lrm-dead" and start_us(effect) > end_us(loss) + GRACE_S * SECOND
 
 
 def _links_from_blocked_storage(
@@ -99,16 +132,21 @@ def _settled_us(loss: Finding, downtimes: Sequence[Interval]) -> float:
     return min(max(restarts, default=math.inf), rejoined_us)
 
 
-def _overlaps(down: Interval, finding: Finding) -> bool:
-    """Return whether a downtime overlaps a finding. A downtime can be logged a moment after the failure."""
+def _overlaps(down: Interval, finding: Finding, late_s: float = 0) -> bool:
+    """Return whether a downtime overlaps a finding, which may begin up to `late_s` after it.
+
+    A downtime can be logged a moment after the failure.
+    """
     begins_in_time = down.start is None or down.start.us <= end_us(finding) + GRACE_S * SECOND
-    return begins_in_time and (down.end is None or down.end.us >= start_us(finding))
+    return begins_in_time and (down.end is None or down.end.us + late_s * SECOND >= start_us(finding))
 
 
-def related_pairs(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[tuple[str, str]]:
+def related_pairs(
+    findings: Sequence[Finding], paths: Sequence[CausalPath], intervals: Iterable[Interval] = ()
+) -> list[tuple[str, str]]:
     """Return the pairs of findings that belong to one incident although neither is said to have led to the other."""
     links = _links(findings, [leads for leads in paths if leads.only_related])
-    return [(link.cause, link.effect) for link in links]
+    return [(link.cause, link.effect) for link in _without_disproved(links, findings, intervals)]
 
 
 def _links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Link]:

@@ -343,7 +343,7 @@ def find_recovered_jobs(
         job: _recovery_fields(view, configuration, intervals, failure) for job, failure in last_failures.items()
     }
     for index, failure in failures.items():
-        if fields := recoveries[failure.subject]:
+        if "recovered" not in failure.fields and (fields := recoveries[failure.subject]):
             yield index, fields
 
 
@@ -357,10 +357,10 @@ def end_at_last_failure(interval: Interval) -> Interval:
 def _last_failure(failed: Interval) -> Instant | None:
     """Return when a job last failed within an interval of failures, or None if that is unknown.
 
-    An interval that was closed because the errors stopped (`quiet`) ends at its last failure. Any other may end later,
-    so its latest dated line is used.
+    An interval that was closed because the errors stopped (`quiet`) or by a success ends at its last failure. Any other
+    may end later, so its latest dated line is used.
     """
-    if failed.fields.get("closed_by") == ClosedBy.QUIET:
+    if failed.fields.get("closed_by") in (ClosedBy.QUIET, ClosedBy.SUCCEEDED):
         return failed.end
     times = (failed.start, *(line.at for line in failed.evidence))
     return max(filter(None, times), key=lambda at: at.us, default=failed.end)

@@ -1,12 +1,14 @@
 """Finds the runs of storage replication that failed, and those whose log has no end."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache, partial
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.history.by_node import for_every_node
+from pveforensics.history.configuration.successful_runs import logged_runs
 from pveforensics.history.meanings import replication_cause
 from pveforensics.history.nodes import is_off_on_purpose
 from pveforensics.history.timeline_index import TimelineIndex
@@ -73,7 +75,8 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     """Return the intervals `job:<id>@<n>` failed and unfinished.
 
     The `cause` of a failure is one from `errors.yaml`, `conflict` (a volume on the target blocks the job), or
-    `target_stopped`. An unfinished run has `died` if the node's boot ended after its last line.
+    `target_stopped`. A failure has `failed_again` if a successful run separates it from the next one. An unfinished run
+    has `died` if the node's boot ended after its last line.
     """
     return (*_failures(view, node), *_runs_without_end(view, node))
 
@@ -81,6 +84,7 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
 def _failures(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the times when each replication job kept failing, with the most specific error that was logged."""
     episodes = NodeEpisodes(view, node, QUIET_US, outlives_boot=True)
+    successes_of = cache(partial(_successes, view, node))
     for at, event in events_of_kinds(view, node, FAILED, *REFUSED):
         jobid = event.fields.get("jobid", "")
         # A refusal counts only if a service logged it for a job. In the job's own log, FAILED follows and is counted.
@@ -92,13 +96,30 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         reason = _reason_fields(view, at, error)
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], **reason}
         key = (f"job:{jobid}@{node}", "failed")
-        if (earlier := episodes.going_on.get(key)) and _is_another_fault(earlier, at, reason["cause"]):
+        earlier = episodes.going_on.get(key)
+        if earlier and (success := _success_between(successes_of(jobid), earlier.last, at)):
+            earlier.fields.update(recovered="yes", failed_again="yes", succeeded_at=success.utc_words())
+            episodes.end(key, earlier.last, ClosedBy.SUCCEEDED)
+        elif earlier and _is_another_fault(earlier, at, reason["cause"]):
             episodes.end(key, earlier.last, ClosedBy.LAST_MESSAGE)
         episode = episodes.add(at, event, *key, fields)
         if _is_more_informative(reason["cause"], episode.fields["cause"]):
             episode.fields.update(reason)
     reasons = _reasons_of_last_runs(view, node)
     return [_with_error_from_job_log(each, reasons) for each in episodes.close()]
+
+
+def _successes(view: TimelineIndex, node: str, jobid: str) -> list[Instant]:
+    """Return the sorted times of the runs of a job that the node's logs show to have succeeded."""
+    ended = (at for at, run in view.dated_events(node, "replication.run_ok") if run.fields.get("jobid") == jobid)
+    return sorted({*logged_runs(view, node, jobid), *ended})
+
+
+def _success_between(successes: Sequence[Instant], failed: Instant | None, again: Instant | None) -> Instant | None:
+    """Return the first successful run between two failures of a job, which makes them separate problems."""
+    if failed is None or again is None:
+        return None
+    return next((at for at in successes if failed.us + failed.error_us < at.us < again.us), None)
 
 
 def _reason_fields(view: TimelineIndex, at: Instant | None, error: str) -> dict[str, str]:
@@ -188,7 +209,7 @@ def _with_error_from_job_log(failed: Interval, reasons: Mapping[str, _RunError])
     known = reasons.get(failed.fields["jobid"])
     if known is None or failed.fields["cause"] not in (*TARGET_MAY_BE_DOWN, "unknown") or failed.start is None:
         return failed
-    if failed.fields["closed_by"] == ClosedBy.LAST_MESSAGE:
+    if failed.fields["closed_by"] in (ClosedBy.LAST_MESSAGE, ClosedBy.SUCCEEDED):
         return failed  # The job's log belongs to the fault that followed.
     at, cause, reason, line = known
     if at.us < failed.start.us - _RUN_ENDS_US or (failed.end is not None and at.us > failed.end.us + QUIET_US):

@@ -32,8 +32,8 @@ causes:
     cause: network
     prior: -0.5
     for:
-      - {weight: 3.5, because: "an error of this job shows that the connection to the target failed", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: unreachable}, on: same}
-      - {weight: 2.0, because: "the remote command failed while a node was unreachable", all: [{state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [unreachable, command_failed]}, on: same}, {state: node.unreachable, where: {manner: [vanished]}, on: any, between: [job.start - 2m, job.start + 1m]}]}
+      - {weight: 3.5, because: "an error of this job shows that the connection to the target failed", state: job.failed, where: {jobid: "{job.fields.jobid}", error: "{job.fields.error}", cause: unreachable}, on: same}
+      - {weight: 2.0, because: "the remote command failed while a node was unreachable", all: [{state: job.failed, where: {jobid: "{job.fields.jobid}", error: "{job.fields.error}", cause: [unreachable, command_failed]}, on: same}, {state: node.unreachable, where: {manner: [vanished]}, on: any, between: [job.start - 2m, job.start + 1m]}]}
     against:
       - {weight: 5.5, because: "the error is not a connection error", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: stated}, on: same, between: [job.start, job.start]}
       - {weight: 5.5, because: "a connection was refused, which points to the SSH server or a firewall", state: job.failed, where: {jobid: "{job.fields.jobid}", error: {contains: "connection refused"}}, on: same}

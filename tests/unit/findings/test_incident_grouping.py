@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from pveforensics.findings.incidents import order_incidents
-from pveforensics.model import Cluster, Criticality, Ending, Evidence, Finding, History
+from pveforensics.model import Cluster, Criticality, Ending, Evidence, Finding, History, Interval
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant
 
@@ -129,3 +129,25 @@ def test_the_status_of_a_job_does_not_join_a_failure_before_its_last_success():
         len(incidents(finding("job-failed", 0, jobs=("7-0",)), finding("job-failing-by-state", 900, jobs=("7-0",))))
         == 2
     )
+
+
+def instant(second):
+    return Instant((1_773_453_600 + second) * SECOND, 0)
+
+
+@pytest.mark.parametrize(("data_age_s", "count"), [("60", 3), ("7200", 1)])
+def test_a_replication_failure_explains_no_failover_that_used_a_later_sync(data_age_s, count):
+    failures = [finding("job-failed", 0, guests=("vm:1",), end=instant(0), ending=Ending.RECOVERY)]
+    downtimes = []
+    for second, lost, target in ((300, "alpha", "beta"), (1500, "beta", "alpha")):
+        failures.append(finding("boot-without-shutdown", second, node=lost, end=instant(second + 200)))
+        failures.append(finding("newer-data-set-aside", second + 130, node=target, guests=("vm:1",)))
+        fields = {"data_age_s": data_age_s, "node_before": lost, "recovered_to": target}
+        downtimes.append(Interval("guest:vm:1", "down", instant(second), instant(second + 130), fields))
+    assert len(order_incidents(failures, History(Cluster(), intervals=tuple(downtimes)), PACK.consequences)) == count
+
+
+@pytest.mark.parametrize(("last_status", "is_linked"), [(20, True), (50, False)])
+def test_a_loss_does_not_explain_an_lrm_that_wrote_its_status_after_the_rejoin(last_status, is_linked):
+    loss = finding("vanished", 20, end=instant(30), ending=Ending.RECOVERY)
+    assert bool(links(loss, finding("lrm-dead", last_status))) is is_linked

@@ -31,3 +31,16 @@ def test_an_existing_volume_alone_does_not_prove_replication():
     log = "Mar 14 02:10:00 alpha pvedaemon[900]: volume 'tank/vm-310-disk-0' already exists\n"
     (finding,) = findings_of("copy-in-the-way", {"alpha/var/log/syslog": log})
     assert "replication" not in f"{finding.title} {finding.summary}".lower()
+
+
+def failed_run(time, last_sync):
+    command = f"/usr/bin/ssh root@192.0.2.2 -- pvesr prepare-local-job 100-0 tank:vm-100-disk-0 --last_sync {last_sync}"
+    error = f"command '{command}' failed: exit code 255"
+    return f"2026-03-14T{time}+00:00 alpha pvescheduler[900]: 100-0: got unexpected replication job error - {error}\n"
+
+
+@pytest.mark.parametrize(("synced_after_s", "endings"), [(1200, ["recovery", "open"]), (0, ["open"])])
+def test_a_successful_sync_separates_two_failures_of_a_job(synced_after_s, endings):
+    two_o_clock = 1_773_453_600
+    log = failed_run("02:05:00", two_o_clock) + failed_run("02:25:00", two_o_clock + synced_after_s)
+    assert [finding.ending for finding in findings_of("job-failed", {"alpha/var/log/syslog": log})] == endings
