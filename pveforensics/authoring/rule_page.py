@@ -309,7 +309,9 @@ def _readable(template: str) -> str:
 
 def _command(template: str) -> str:
     """Return a command with each placeholder as an uppercase word, such as `VMID` for `{it.fields.vmid}`."""
-    return re.sub(r"\{([a-z_][A-Za-z0-9_.]*)\}", lambda found: found[1].rpartition(".")[2].upper(), template)
+    # Double brackets around a placeholder mark an optional part, and are not part of the command.
+    complete = re.sub(r"\[\[([^]]*\{[^]]*)\]\]", r"\1", template)
+    return re.sub(r"\{([a-z_][A-Za-z0-9_.]*)\}", lambda found: found[1].rpartition(".")[2].upper(), complete)
 
 
 def _table_cell(text: str) -> str:

@@ -19,7 +19,8 @@ def test_a_rule_is_shown_in_words_and_as_it_is_written(rule):
     words, _, written = text.partition("\n## YAML source\n\n")
     for part in ("## Explanation", "## Detection", "## Recommended actions"):
         assert part in words
-    assert "{" not in words.replace("${", "")
+    # Commands have braces of their own, as in `${name}`, `{a,b}` and `{print $2}`.
+    assert re.findall(r"(?<![$%])\{[a-z_][\w.]*\}|\[\[(?!:)", words) == []
     assert f"\nid: {rule.id}\n" in f"\n{written}\n"
     for remedy in rule.remedies:
         assert re.split(r"[{[]", remedy.text)[0] in words.replace("*", "")
