@@ -89,9 +89,9 @@ def _guest_network_losses(index: CaseIndex, view: IncidentView) -> Iterator[Mile
         loss = network_loss_before(index, hit)
         if loss is not None and loss.start is not None:
             is_likely = loss.fields.get("basis") == "logged"
-            port, words = ("known uplink", _NETWORK_LIKELY_LOST) if is_likely else ("port", _NETWORK_LOST)
+            port, wording = ("known uplink", _NETWORK_LIKELY_LOST) if is_likely else ("port", _NETWORK_LOST)
             why = f"The NIC that lost its link is the only {port} of the guest bridge."
-            yield Milestone(loss.start, words, view.head, loss.evidence[0], hit.node_before, hit.guest, why=why)
+            yield Milestone(loss.start, wording, view.head, loss.evidence[0], hit.node_before, hit.guest, why=why)
 
 
 def _space_warnings(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:

@@ -165,7 +165,7 @@ def test_a_case_from_python_draws_itself(desk, tmp_path):
     assert case.to_html(tmp_path / "page.html") is None
     assert (tmp_path / "page.html").read_text() == case.to_html()
     assert json.loads(case.to_json())["schema"] == "pveforensics.case/1"
-    assert "### Summary" in case.to_markdown()
+    assert "### What happened" in case.to_markdown()
     assert {"analyze", "timeline"} <= set(dir(pveforensics))
 
 

@@ -176,8 +176,7 @@ def test_which_storage_since_when_how_long_and_what_waited():
     (found,) = outage({**stored(guests={("alpha", 100): ON_NAS, ("alpha", 101): ELSEWHERE}), **logged(AWAY)})
     assert (found.nodes, found.guests) == (("alpha",), ("vm:100",))
     assert "nas" in found.storages
-    assert "this occurrence begins" in found.summary
-    assert "01:10:00 UTC" in found.summary.partition("this occurrence begins")[2][:25]
+    assert "The problem was detected at 01:10:00 UTC" in found.summary
     assert found.end.seconds_since(found.start) == 120
     assert "failures of pvestatd" in found.summary
     assert "Guests with disks on this storage: VM 100 (web)" in found.summary
@@ -240,7 +239,7 @@ def test_ceph_hurts_since_it_is_full_not_since_it_fills():
         "[WRN] Health check failed: 1 nearfull osd(s) (OSD_NEARFULL)",
         "[ERR] Health check failed: 1 full osd(s) (OSD_FULL)",
     )
-    assert "occurrence begins at 01:11:00 UTC" in full.summary
+    assert "The problem was detected at 01:11:00 UTC" in full.summary
 
 
 def test_an_osd_that_ceph_lost_is_named_with_its_host():

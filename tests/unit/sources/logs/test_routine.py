@@ -228,7 +228,8 @@ def test_the_last_guest_location_before_a_boot_and_the_first_after_it_are_kept()
         ends(1700, 103, "vncproxy"),
     ]
     told = seconds(recall_of(scanned("alpha/syslog", BOOT, *lines, *moved, *STEADY))[0].records)
-    assert told == [1100, 1300, 1400, 1600, 31_000, 34_000, 39_000, 40_000, 48_000, 50_000]
+    # The first change of each guest is also kept, because it shows which node had the guest.
+    assert told == [1000, 1100, 1300, 1400, 1500, 1600, 31_000, 34_000, 39_000, 40_000, 48_000, 50_000]
 
 
 def test_a_stop_that_is_taken_comes_with_the_start_that_ends_it():
@@ -263,12 +264,14 @@ def test_the_clocks_of_two_nodes_are_aligned_if_they_differ():
 
 
 def test_where_a_log_ends_its_node_may_have_gone_down():
-    alpha = scanned("alpha/syslog", ends(1000, 100), ends(2000, 100), line(20_000, "corosync[1]", "x"))
+    alpha = scanned(
+        "alpha/syslog", *(ends(second, 100) for second in (1000, 1500, 2000)), line(20_000, "corosync[1]", "x")
+    )
     beta = scanned(
         "beta/syslog", *(ends(second, 100) for second in (26_000, 40_000, 50_000)), line(80_000, "corosync[1]", "x")
     )
     first, second = recall_of(alpha, beta)
-    assert seconds(first.records) == [2000]
+    assert seconds(first.records) == [1000, 2000]
     assert 26_000 in seconds(second.records)
 
 
