@@ -140,6 +140,15 @@
 
 - causes: network_failure
   effects: [network_failure, quorum_loss, storage_failure]
+  cause_rules: nic-name-changed
+  effect_rules: [corosync-finds-nobody, start-without, nas-, storage-offline, iscsi]
+  shared: same
+  within: 2m
+  while_it_lasts: true
+  because: a bridge without its port carries no traffic to other hosts
+
+- causes: network_failure
+  effects: [network_failure, quorum_loss, storage_failure]
   cause_rules: address-used
   effect_rules: [cluster-split, flapping-link, lost-on, node-cut-off, one-end, lost-quorum, nas-, storage-offline, iscsi]
   shared: same

@@ -174,6 +174,23 @@
     - 'Mar 14 02:13:01 alpha kernel: vmbr0: port 4(tap310i0) entered disabled state'
     - 'Mar 14 02:13:01 alpha kernel: vmbr0v20: port 1(eno1.20) entered disabled state'
     - 'Mar 14 02:13:01 alpha kernel: vmbr0: port 1(eno1) entered forwarding state'
+- id: kernel.bridge_uplink_forwarding
+  kind: bridge_port_state
+  says: A NIC or bond began to forward traffic as a port of a bridge.
+  program: [kernel]
+  match: '(?P<bridge>\w+): port (?P<n>\d+)\((?P<ifname>(?:en|eth|nic|bond)[^)]*)\) entered (?P<state>forwarding) state'
+  versions: all
+  source: 'torvalds/linux:net/bridge/br_stp.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:13:01 alpha kernel: vmbr0: port 1(eno1) entered forwarding state'
+      fields:
+        bridge: 'vmbr0'
+        n: '1'
+        ifname: 'eno1'
+        state: 'forwarding'
+  not:
+    - 'Mar 14 02:13:01 alpha kernel: vmbr0: port 4(tap310i0) entered forwarding state'
 - id: kernel.bridge_stp
   kind: bridge_port_state
   timeline: true
@@ -476,7 +493,6 @@
     - 'Mar  4 02:14:31 alpha kernel: nf_conntrack: nf_conntrack: table full, dropping packet'
 - id: renamed-iface
   kind: change.iface_renamed
-  timeline: true
   says: A network interface was renamed.
   program: [kernel]
   match: '(?P<driver>\S+) (?P<pci>\S+) (?P<new>[^\s:]+): renamed from (?P<old>\S+)'
@@ -496,7 +512,7 @@
   kind: net.ifreload_error
   says: An error or warning occurred while ifupdown2 was applying the network configuration.
   program: [networking, ifup, ifreload]
-  match: '^(?P<level>error|warning): (?P<iface>[a-z][\w.-]*): (?P<detail>.+)'
+  match: '^(?P<level>error|warning): (?P<iface>[a-z][\w.-]*): (?P<detail>bridge port (?P<port>\S+) does not exist.*|.+)'
   versions: ifupdown2 (default in PVE 7-9, optional in earlier versions)
   source: CumulusNetworks/ifupdown2 (the messages are not listed individually)
   severity: err
@@ -506,6 +522,7 @@
         level: 'error'
         iface: 'vmbr0'
         detail: 'bridge port eno1 does not exist'
+        port: 'eno1'
   not:
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: bridge ''vmbr2'' does not exist'
 - id: kern-iptables-drop
