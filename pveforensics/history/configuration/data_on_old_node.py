@@ -21,7 +21,7 @@ class RecoveredGuest(NamedTuple):
 
     It runs on the replica from the `last` run of `job`, or on a disk that is `left_over` without a job. `disks` holds
     the age of each disk's data in seconds. The guest had left `before` by `left_by`, and that node was up again at
-    `returned`.
+    `returned`. If nobody saw it fail, `lost` is only its last record, and it may have run for `unseen_s` more seconds.
     """
 
     sid: str
@@ -34,13 +34,16 @@ class RecoveredGuest(NamedTuple):
     left_over: bool = False
     left_by: Instant | None = None
     returned: Instant | None = None
+    unseen_s: float = 0.0
 
     @property
     def age(self) -> float | None:
-        """The age of the data in seconds: that of the oldest disk, or else the time since the last known run."""
+        """The greatest possible age of the data in seconds: of the oldest disk, or else since the last known run."""
         if self.disks:
-            return max(self.disks.values())
-        return self.lost.seconds_since(self.last) if self.lost is not None and self.last is not None else None
+            return max(self.disks.values()) + self.unseen_s
+        if self.lost is None or self.last is None:
+            return None
+        return self.lost.seconds_since(self.last) + self.unseen_s
 
 
 class SavedVolumes(NamedTuple):

@@ -19,7 +19,7 @@ from pveforensics.history.trackers.guest_listings import listed_names
 from pveforensics.history.trackers.replication import FAILED, REFUSED, RUN
 from pveforensics.model import ClosedBy, Interval, join_names
 from pveforensics.reasons import ssh_target
-from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, duration_words, upper_bound_words
+from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, Meaning, duration_words, upper_bound_words
 
 _NEVER_SHARED_TYPES = ("zfspool", "lvmthin", "btrfs")  # These are local even if storage.cfg marks them as shared.
 _LEFT_OVER_FIELDS = ("guest", "vmid", "name", "node_before", "node_after", "age", "data")
@@ -95,7 +95,9 @@ def _recovery_fields(
         # A later sync may be missing from the bundle, and the loss is often dated by its detection.
         "data": f"data up to {age_text} old" if age_text else "data of unknown age",
         "allowed": _exceeded_interval(job, age),
-        "disks": ", ".join(f"{key} up to {upper_bound_words(seconds)}" for key, seconds in differing_ages.items()),
+        "disks": ", ".join(
+            f"{key} up to {upper_bound_words(seconds + found.unseen_s)}" for key, seconds in differing_ages.items()
+        ),
         "returned": "no" if found.returned is None else "yes",
         "overwritten": overwritten,
         "saved": volumes.saved,
@@ -162,6 +164,7 @@ def _find_recovery(view: TimelineIndex, configuration: Configuration, down: Inte
         last=_last_run_before(_known_runs(view, configuration, job), lost),
         disks=_ages_of_replicas(configuration, after, disks, job, lost),
         returned=_when_node_returned(view, before, lost),
+        unseen_s=_seconds_unseen(view, before, lost, down.end),
     )
     return (
         found if down.fields.get("end_basis") != "seen_running" else _if_still_evident(view, configuration, down, found)
@@ -234,6 +237,15 @@ def _when_node_was_lost(view: TimelineIndex, node: str, outage_start: Instant) -
         return max(recent_ends)
     missed = (loss.at for loss in nodes_missed_by_crm(view) if loss.node == node and loss.at.us in window)
     return min(missed, default=outage_start)
+
+
+def _seconds_unseen(view: TimelineIndex, node: str, lost: Instant, restarted: Instant | None) -> float:
+    """Return how long a node may have kept running, and its guests writing, after the last record of it."""
+    if lost.meaning is not Meaning.LAST_LINE:
+        return 0.0
+    missed = [loss.at for loss in nodes_missed_by_crm(view) if loss.node == node and loss.at.us >= lost.us]
+    latest = min(filter(None, (*missed, view.starts_of_boots(node).after(lost.us), restarted)), default=lost)
+    return max(0.0, latest.seconds_since(lost))
 
 
 def _when_node_returned(view: TimelineIndex, node: str, lost: Instant) -> Instant | None:

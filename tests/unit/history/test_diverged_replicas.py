@@ -186,6 +186,18 @@ def test_the_age_of_the_data_is_rounded_up_once_for_the_table_and_the_finding(se
     assert (f"{down.fields['data_age_s']} s", back.fields["age"]) == (words, words)
 
 
+def test_the_age_of_the_data_includes_the_time_for_which_the_node_may_have_run_after_its_last_line():
+    boot = "Mar 14 01:20:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP\n"
+    files = {
+        **tree(vm(scsi0=ZFS), jobs=job(), home="beta"),
+        STATE: state(last=EPOCH - 260, seen=EPOCH - 260),
+        "alpha/var/log/syslog": "Mar 14 01:05:00 alpha CRON[77]: (root) CMD (true)\n" + boot,
+        "beta/var/log/syslog": CRM,
+    }
+    (back,) = [span for span in case(files, rules=False).history.intervals if span.state == "restored"]
+    assert back.fields["age"] == "14 min 20 s"
+
+
 def test_a_run_after_the_loss_is_not_data_of_the_recovered_guest():
     files = {
         **tree(vm(scsi0=ZFS), jobs=job(), home="beta"),
