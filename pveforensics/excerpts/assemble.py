@@ -124,7 +124,9 @@ class _ExcerptWriter:
         own = next((line for line in lines if step.at and line.at.us == step.at.us), None)
         if own is not None and len(step.text) <= _LONGEST_STEP_NOTE:
             citations.required[own.location] = citations.required.get(own.location) or step.text
-        for line in merge_logs(lines, citations.required, _places(step.evidence[:1])):
+        in_system_logs = {line.location for line in lines if self._logs[line.path].log.kind in SYSTEM_LOG_KINDS}
+        preferred = in_system_logs or _places(step.evidence[:1])
+        for line in merge_logs(lines, preferred & citations.required.keys(), preferred):
             citations.required.setdefault(line.location, "")
             if not step.background and abs(line.at.us - step_at.us) <= _SAME_STEP_US:
                 citations.of_incident.add(line.location)

@@ -9,6 +9,7 @@ from pveforensics.model import AdvisedStep, AtEnd, Finding, GuestState, NodeStat
 from pveforensics.wording import guest_label, sort_names
 
 _MOST_GUESTS_NAMED = 8
+_LIST_GUESTS = "pvesh get /cluster/resources --type vm"
 
 
 def write_state_checks(
@@ -21,7 +22,9 @@ def write_state_checks(
     if not any(step.remedy.restores == "node" for step in steps):
         yield from _node_check(leading, at_end)
     unknown = [guest.guest for guest in at_end.guests if guest.state is GuestState.UNKNOWN]
-    if guests := sort_names(guest for guest in unknown if guest in not_restarted):
+    with_listing = {key for step in steps if step.remedy.command == _LIST_GUESTS for key in step.findings}
+    already_checked = {guest for finding in leading if finding.id in with_listing for guest in finding.guests}
+    if guests := sort_names(guest for guest in unknown if guest in not_restarted and guest not in already_checked):
         naming = [finding for finding in leading if not set(finding.guests).isdisjoint(guests)] or leading[:1]
         yield AdvisedStep(_guest_check(guests), "off", tuple(finding.id for finding in naming))
 
@@ -40,7 +43,7 @@ def _guest_check(guests: Sequence[str]) -> Remedy:
     return Remedy(
         f"Check that {labels} {'is' if len(guests) == 1 else 'are'} running, because the logs show no restart",
         "look",
-        command="pvesh get /cluster/resources --type vm",
+        command=_LIST_GUESTS,
         node=ANY_NODE,
         expect="the status is `running`. Before you start a stopped guest, make sure that no other node runs it.",
         restores="guest",

@@ -196,6 +196,7 @@ def _key_facts(
         view = lead.view
         yield key_facts.describe_root_cause(index, view, lead.root, lead.explanation)
         yield key_facts.describe_recurrence(find_risks(index, view), count_repeats(views, view))
+        yield key_facts.describe_configuration_risk(index, view)
         yield describe_recent_changes(index, _start_of_first(views, view), lead)
     yield key_facts.describe_confidence(index, lead.view if lead else None)
     yield key_facts.describe_missing_evidence(index, lead.view if lead else None, lead.root if lead else None)

@@ -352,6 +352,8 @@ def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequen
     # A sentence about nodes, or about a thing that several guests share, is taken to name no guest.
     if about == "nodes" or (about == "thing" and len(named) > 1):
         return rows
+    if view.head.impact.effect == "data_lost":  # The first sentence has the age of the data.
+        return [row for row in rows if row.guest not in named or not row.data_age_s]
     return [row for row in rows if row.guest not in named or (row.end and row.effect == "down")]
 
 

@@ -110,10 +110,12 @@ def describe_recurrence(risks: Sequence[Finding], repeats: int) -> KeyFact | Non
     return KeyFact("recurrence", "High.", " ".join(reasons), tuple(risk.id for risk in risks[:1]))
 
 
-def describe_configuration_risk(index: CaseIndex) -> KeyFact | None:
-    """Return the worst configuration risk of a cluster that had no failure."""
-    findings = index.case.counted_findings
-    risks = [each for each in findings if is_risk(each) and each.criticality.rank >= Criticality.MEDIUM.rank]
+def describe_configuration_risk(index: CaseIndex, view: IncidentView | None = None) -> KeyFact | None:
+    """Return the worst configuration risk. Next to the incident `view`, only a serious one outside of it counts."""
+    least = Criticality.MEDIUM if view is None else Criticality.HIGH
+    in_incident = {finding.id for finding in view.findings} if view else set()
+    findings = (finding for finding in index.case.counted_findings if finding.id not in in_incident)
+    risks = [finding for finding in findings if is_risk(finding) and finding.criticality.rank >= least.rank]
     worst = max(risks, key=lambda each: each.criticality.rank, default=None)
     if worst is None:
         return None

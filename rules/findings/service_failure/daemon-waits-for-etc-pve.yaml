@@ -5,7 +5,7 @@ summary: "The kernel[[ on {node}]] reported[[ at {stuck.start}]] that {stuck.fie
 headline:
   subject: "{stuck.fields.comm}[[ on {node}]]"
   says: "was hung"
-  consequence: "It was likely waiting for pmxcfs (/etc/pve)[[, which had first failed to send a message through corosync at {first.start}]]."
+  consequence: "It was likely waiting for pmxcfs (/etc/pve)[[, which had failed to send messages through corosync on {first.node}]]."
   reason: "a process[[ on {elsewhere}]] hung on a FUSE file system"
 check: "Processes that hang on /etc/pve"
 course: event
