@@ -8,6 +8,7 @@ from pveforensics.model import AdvisedStep, AtEnd, Course, Finding, GuestState, 
 
 _DATA_AT_RISK = frozenset({"overwritten", "doubtful"})
 _IMPAIRED = frozenset({"off", "unprotected"})
+_COLLECTS_LOGS = "pveforensics collect"
 
 IsCurrent = Callable[[AdvisedStep, Finding], bool]
 """Returns whether the problem for which a finding asks for a step may persist, and matters enough to act on it now."""
@@ -67,6 +68,8 @@ def _purpose_after_failure(step: AdvisedStep, findings: Sequence[Finding]) -> Pu
     is_about_risk = bool(findings) and all(finding.class_ == "misconfiguration" for finding in findings)
     if is_about_risk or remedy.requires is not None:
         return Purpose.PREVENT
+    if remedy.command.startswith(_COLLECTS_LOGS):
+        return Purpose.DIAGNOSE
     serves_diagnosis = (
         remedy.step == "look" or bool(remedy.restores) or (remedy.step == "hold" and step.haste != "again")
     )

@@ -135,6 +135,10 @@ def _node_step(
     else:  # The node is needed only to examine failures that have ended.
         haste = "cause"
         reasons = failures
+        if node.state is NodeState.SHUT_DOWN:
+            remedy = replace(
+                remedy, text=f"Power on {node.name} for these checks, unless it is still under maintenance"
+            )
     if reasons:
         yield AdvisedStep(remedy, haste, _ids(reasons))
 

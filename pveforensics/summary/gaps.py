@@ -14,6 +14,11 @@ def describe_gaps(index: CaseIndex) -> list[str]:
     return [*_other_cluster_stack(index), *_missing_logs(index), *_damaged_files(index)]
 
 
+def lacks_logs(index: CaseIndex) -> bool:
+    """Return whether the bundle has no system log of some node."""
+    return bool(_missing_logs(index))
+
+
 def _other_cluster_stack(index: CaseIndex) -> list[str]:
     if not is_pacemaker_cluster(index.case):
         return []

@@ -4,6 +4,9 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.model import Course, Ending, Event, Finding
 from pveforensics.summary.case_index import CaseIndex
+from pveforensics.summary.clauses import as_sentence, describe
+from pveforensics.summary.failures import is_failure
+from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _LEAST_SILENCE_US = 5 * MINUTE
@@ -39,6 +42,30 @@ def recurs_until_end(index: CaseIndex, finding: Finding) -> bool:
         return False
     is_repeated = finding.ending is Ending.LAST_MESSAGE and start.us < end.us
     return is_repeated and index.end.us - end.us <= SECOND
+
+
+def describe_recurrence_after(index: CaseIndex, findings: Sequence[Finding]) -> tuple[str, Finding] | None:
+    """Return a sentence on the last repetition of these events on their nodes, and the finding that shows it."""
+    events = [finding for finding in findings if finding.course is Course.EVENT and is_failure(finding)]
+    last = max((finding.start for finding in findings if finding.start), default=None)
+    if last is None:
+        return None
+    repeats = [
+        (other.start, other)
+        for other in index.case.counted_findings
+        if other.start and other.start > last and any(_is_repetition(event, other) for event in events)
+    ]
+    if not repeats:
+        return None
+    at, latest = max(repeats, key=lambda repeat: repeat[0])
+    return as_sentence(f"{describe([latest], index.count_nodes())} again {sentence_time(at)}"), latest
+
+
+def _is_repetition(event: Finding, other: Finding) -> bool:
+    """Return whether a node had the same shortage again. Other events differ in their task, device or cause."""
+    if event.class_ != "resource_exhaustion" or (other.rule, other.nodes) != (event.rule, event.nodes):
+        return False
+    return event.headline.about == "nodes" or other.guests == event.guests
 
 
 def _ends_with_message(finding: Finding) -> bool:

@@ -32,11 +32,11 @@ from pveforensics.summary.fences import (
     describe_survivors,
     find_last_minutes,
 )
-from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps
+from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps, lacks_logs
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_failure, is_same_job, weigh_finding
-from pveforensics.summary.last_messages import recurs_until_end
+from pveforensics.summary.last_messages import describe_recurrence_after, recurs_until_end
 from pveforensics.summary.milestones import Milestone, find_fence_confirmation, find_milestones
 from pveforensics.summary.root_cause import (
     Explanation,
@@ -73,6 +73,7 @@ def write_narrative(
     sentences = [
         *narrator.tell_chain(),
         *narrator.tell_aftermath(impact),
+        *narrator.tell_recurrence(),
         *narrator.tell_similar_tasks(),
         *narrator.tell_contributing(impact),
         *narrator.tell_unknown(),
@@ -83,7 +84,11 @@ def write_narrative(
 
 def add_gaps(index: CaseIndex, narrative: Sequence[NarrativeSentence]) -> tuple[NarrativeSentence, ...]:
     """Return the narrative of the leading incident with the gaps that concern the whole bundle."""
-    return (*narrative, *(NarrativeSentence(NarrativeRole.UNKNOWN, gap) for gap in describe_gaps(index)))
+    gaps = describe_gaps(index)
+    names_an_unknown = any(sentence.role is NarrativeRole.UNKNOWN for sentence in narrative)
+    if not names_an_unknown and lacks_logs(index):
+        gaps.insert(0, "What the missing logs would add.")
+    return (*narrative, *(NarrativeSentence(NarrativeRole.UNKNOWN, gap) for gap in gaps))
 
 
 class _Narrator:
@@ -135,6 +140,12 @@ class _Narrator:
         self._previous_time = None
         for group in late:
             yield self._state(group, NarrativeRole.EFFECT, _reason_of_ha(group[0]))
+
+    def tell_recurrence(self) -> _Sentences:
+        """Yield that the main failure happened again in a later incident, so that it does not read as a single one."""
+        if recurrence := describe_recurrence_after(self._index, self._view.findings):
+            text, finding = recurrence
+            yield NarrativeSentence(NarrativeRole.EFFECT, text, _lines_of([finding]))
 
     def _find_consequences(self, impact: Sequence[ImpactRow]) -> list[_Group]:
         """Return the worst failures that the main one led to, and those of the incident that persist."""
@@ -235,7 +246,12 @@ class _Narrator:
         head = self._view.head
         texts = []
         if not _has_stated_reason(self._root):
-            texts = [*self._describe_open_reason(), *describe_deciding_evidence(head, self._root)]
+            texts = list(self._describe_open_reason())
+            deciding = describe_deciding_evidence(head, self._root)
+            # The sentences follow the label "Still unknown", so the first one has to name what is unknown.
+            if deciding and not texts:
+                texts.append("The exact cause.")
+            texts += deciding
         is_ongoing = any(finding.id in self._index.case.at_end.ongoing for finding in self._view.findings)
         is_lasting_failure = is_failure(head) and head.course is not Course.EVENT
         if is_lasting_failure and not is_ongoing and not self._index.has_recovered(head):

@@ -21,7 +21,7 @@ from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.downtime import presumably_down_guests
 from pveforensics.summary.incident_view import is_mirror, is_same_failure, is_same_job, weigh_finding
-from pveforensics.summary.last_messages import recurs_until_end, seconds_of_silence
+from pveforensics.summary.last_messages import describe_recurrence_after, recurs_until_end, seconds_of_silence
 from pveforensics.timebase import duration_words
 from pveforensics.wording import count_words, list_guests, list_nodes, start_with_nodes
 
@@ -96,6 +96,8 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
         return "A full recovery could not be confirmed."
     if any(recurs_until_end(index, finding) for finding in leading):
         return "The failure was still occurring at the end of the logs."
+    if recurrence := describe_recurrence_after(index, leading):
+        return recurrence[0]
     if has_known_effect:  # After "VM 101 is down", doubt about "the problem" would read as doubt about that.
         return "It is unknown whether the cause has been fixed."
     if silence_s := seconds_of_silence(index, leading):

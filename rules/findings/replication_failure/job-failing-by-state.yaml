@@ -4,10 +4,10 @@ title: "Replication[[ job {job.fields.jobid}]] to {job.fields.target} is failing
 summary: "The replication status[[ on {node}]] shows a failure count of {job.fields.failures} for the job[[ {job.fields.jobid}]][[ of {job.fields.guest}]] to {job.fields.target}.[[ Error: “{job.fields.error}”.]][[ The last successful sync was at {job.start}.]][[ `LastSync` reads `{job.fields.last_written}`.]]"
 headline:
   subject: "Replication[[ job {job.fields.jobid}]] to {job.fields.target}"
-  says: "last succeeded before it began to fail"
+  says: "had its last successful sync"
   since: "has not succeeded"
   now: "is failing"
-  lead: "The failure count of the job is {job.fields.failures}.[[ A failover would lose everything written since the last sync at {job.start}.]]"
+  lead: "Later runs failed, and the failure count is {job.fields.failures}.[[ A failover would lose everything written since the last sync at {job.start}.]]"
   detail: "[[{job.fields.error}]]"
 check: "Failures in the replication job status"
 component: replication
@@ -36,7 +36,7 @@ look:
     expect: "`FailCount` is 0. `LastSync` is the time of the data in the replica."
 hold: []
 press:
-  - text: "Fix the error shown in the replication log"
+  - text: "Fix the error shown in the replication log. If it is only exit code 255, test SSH from {node} to {job.fields.target} first"
     explained: false
     while: lasting
   - text: "Run the job again once the cause is fixed"

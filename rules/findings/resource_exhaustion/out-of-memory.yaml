@@ -6,6 +6,7 @@ course: event
 headline:
   says: "ran out of memory"
   consequence: "[[The OOM killer terminated {kill.fields.victim}.]]"
+  lead: "[[The OOM killer terminated {kill.fields.victim}.]]"
   reason: "the node[[ {elsewhere}]] ran out of memory"
 phrases:
   kill.fields.victim:

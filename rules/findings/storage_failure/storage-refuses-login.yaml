@@ -1,7 +1,7 @@
 id: storage-refuses-login
 class: storage_failure
-title: "The server of storage {store.fields.storage} denied access[[ to {node}]]"
-summary: "The server of storage {store.fields.storage} ({store.fields.kind}) denied access[[ to {node}]].[[ The problem was detected at {store.start}.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
+title: "Storage {store.fields.storage} denied access[[ to {node}]]"
+summary: "Storage {store.fields.storage} denied access[[ to {node}]].[[ The storage type is {store.fields.kind}.]][[ The problem was detected at {store.start}.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]]"
 course: outage
 headline:
   subject: "Storage {store.fields.storage}"
@@ -30,7 +30,7 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "Check that the storage is active"
+  - text: "Check whether the storage still denies access"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
     expect: "the status of the storage[[ {store.fields.ids}]] is `active`."

@@ -62,6 +62,12 @@ def test_the_purpose_of_a_step_follows_from_the_state_at_the_end():
     }
 
 
+def test_collecting_logs_serves_the_diagnosis_and_prevents_nothing():
+    collect = Remedy("collect", command="pveforensics collect | ssh root@alpha sh")
+    over = finding("a", collect, course=Course.OUTAGE, ending=Ending.RECOVERY)
+    assert purposes(order(over, status=Status.RECOVERED)) == {"collect": "diagnose"}
+
+
 def test_data_at_risk_is_for_now_even_after_a_recovery():
     over = finding("a", Remedy("save", haste="overwritten"), course=Course.OUTAGE, ending=Ending.RECOVERY)
     assert purposes(order(over, status=Status.RECOVERED)) == {"save": "now"}

@@ -92,6 +92,11 @@ def test_an_open_cause_is_named_with_what_would_settle_it():
     assert told(case, "unknown") == ["Why alpha lost quorum.", "To determine the cause, check the switch log."]
 
 
+def test_advice_on_a_likely_cause_follows_the_name_of_what_is_unknown():
+    case = account(finding(causes=(Cause("network", 0.8, decided_by="the switch log"),)))
+    assert told(case, "unknown") == ["The exact cause.", "To determine the cause, check the switch log."]
+
+
 def test_messages_that_merely_stop_are_no_recovery():
     case = account(finding(ending=Ending.LAST_MESSAGE))
     assert told(case, "recovery", "unknown") == ["The logs do not show whether the problem is over."]
@@ -99,7 +104,7 @@ def test_messages_that_merely_stop_are_no_recovery():
 
 def test_a_missing_log_is_among_the_unknowns():
     case = account(finding(), nodes=[node("gamma", log_end=None)])
-    assert told(case, "unknown") == ["The bundle has no logs from gamma."]
+    assert told(case, "unknown") == ["What the missing logs would add.", "The bundle has no logs from gamma."]
 
 
 def test_a_risk_explains_an_outage_but_not_a_fault_without_one():

@@ -269,3 +269,12 @@ def test_a_task_on_a_guest_is_a_recent_change_only_for_an_incident_of_that_guest
     created = [Change(at(100), "alpha", "VM 7 was created", "task", (line("alpha", 100),), guest="vm:7")]
     assert "changes" not in [known.topic for known in account(finding(), changes=created).summary.facts]
     assert fact(account(finding(guests=("vm:7",)), changes=created), "changes").startswith("VM 7 was created.")
+
+
+@pytest.mark.parametrize(("second_node", "is_repeated"), [("alpha", True), ("beta", False)])
+def test_a_shortage_that_recurs_on_its_node_is_not_left_in_doubt(second_node, is_repeated):
+    keys = {"class_": "resource_exhaustion", "course": Course.EVENT, "headline": Headline(says="ran out of memory")}
+    first = finding(end=600, guests=("vm:100",), criticality=Criticality.CATASTROPHIC, **keys)
+    second = finding(second_node, 3590, 3590, **keys)
+    case = account(first, second, intervals=downtime("vm:100", 600, None, state="ended"))
+    assert ("alpha ran out of memory again at" in case.at_end.statement) is is_repeated
