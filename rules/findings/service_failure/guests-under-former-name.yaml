@@ -21,7 +21,7 @@ guests: "{renamed.fields.sids}"
 find:
   - {as: renamed, state: node.renamed, on: same}
 look:
-  - text: "List the guest configurations under each node name"
+  - text: "Check which node directory holds the configuration of {renamed.fields.guests}"
     on: "{node}"
     command: "ls /etc/pve/nodes/*/qemu-server /etc/pve/nodes/*/lxc"
     expect: "all configurations are under {node}. Guests that are listed under {renamed.fields.former} cannot be started."
