@@ -71,8 +71,13 @@ def test_an_example_is_decided_the_same_with_scrambled_sentences(analyzed):
 
 
 def test_a_printed_remedy_can_be_run_unchanged(analyzed):
-    _, case = analyzed.first_that_fires()
-    remedies = [remedy for finding in case.findings if finding.rule == analyzed.rule.id for remedy in finding.remedies]
+    # An example has no steps if its problem is over, or if its logs already answer the checks.
+    advice = (
+        [remedy for finding in case.findings if finding.rule == analyzed.rule.id for remedy in finding.remedies]
+        for example, case in analyzed.cases
+        if example.fires
+    )
+    remedies = next(filter(None, advice), [])
     assert remedies or not analyzed.rule.remedies
     for remedy in remedies:
         texts = (remedy.text, remedy.command, remedy.caution, remedy.expect)
