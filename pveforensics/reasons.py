@@ -34,6 +34,7 @@ _RELAYED = LazyPattern(rf"^{_DATE} (?:ERROR: )?\[(?P<node>[A-Za-z][\w.-]*)\] ")
 _SSH_TARGET = LazyPattern(r"HostKeyAlias=([\w.-]+)")
 _PROGRAM = LazyPattern(r"command '(?:/\S*/)?([\w.-]+) .*' failed: exit code")
 _LONG_COMMAND = LazyPattern(r"(command '.{40}).{40,}(?=' failed: )", re.DOTALL)
+_SHORTENED_COMMAND = LazyPattern(r"command '.*…' failed: exit code \d+", re.DOTALL)
 _TAG = LazyPattern(r"\d\d:\d\d:\d\d\S* (?:\d{4} )?\S+ (?P<tag>(?P<program>[\w.-]+)\[\d+\]|kernel|systemd): +")
 _ERROR_LEVEL = LazyPattern(r"^(?:\[\w+ *\] )?(?:crit|critical|fatal|error): ", re.IGNORECASE)
 _CLOCK = LazyPattern(r"\b(\d\d):(\d\d):(\d\d)\b")
@@ -239,6 +240,11 @@ def ssh_target(text: str) -> str:
 def shorten_command(error: str) -> str:
     """Return an error with only the beginning of a command that would hide how it ended."""
     return _LONG_COMMAND.sub(r"\1…", error)
+
+
+def is_shortened_command(error: str) -> bool:
+    """Return whether an error consists of the beginning of a command and its exit code, which explain nothing."""
+    return _SHORTENED_COMMAND.fullmatch(error) is not None
 
 
 def unwrap_reason(line: str) -> str:

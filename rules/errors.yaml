@@ -412,7 +412,8 @@
   press:
     - text: "Check that the disks of ZFS pool {error.fields.pool} are present[[ on {node}]], and that the storage is restricted to the nodes that have the pool"
       on: "{node}"
-      command: "timeout -k 5 20 zpool list"
+      command: "timeout -k 5 20 zpool list && timeout -k 5 60 zpool import"
+      expect: "the pool is listed. Without arguments, `zpool import` only shows the pools that are not imported, with their disks."
 
 - id: thin-pool-part-active
   means: thin_inactive

@@ -1130,6 +1130,14 @@
   verdict: trouble
   look: [iscsi, paths]
   rules: [iscsi-lost]
+- kinds: [storage.iscsi_first_retry]
+  verdict: depends
+  when: Isolated retries are harmless. Many of them indicate an overloaded target or a queue that is too short.
+  look: [iscsi]
+- kinds: [storage.iscsi_no_allocation_status]
+  verdict: depends
+  when: It is harmless unless reads or writes also fail, because QEMU then treats the blocks as allocated.
+  look: [iscsi]
 - kinds: [storage.paths_remaining]
   where: {count: "0"}
   means: A multipath device has no active path left.

@@ -203,14 +203,19 @@ class ReportContent:
             return "No action required."
         has_steps = any(action.purpose == Purpose.NOW and not action.is_caution for action in self.actions)
         if self.summary.status == "recovered" and not has_steps:
-            return f"Nothing. {self.doc.at_end.statement if self._is_all_up() else 'The logs show the recovery.'}"
+            return f"Nothing. {self._describe_recovery()}"
         if self.summary.status in ("ongoing", "unknown") and self.lead is not None:
             return "Check the current state of the affected nodes and guests, because the logs show no full recovery."
         return "No immediate action was identified."
 
-    def _is_all_up(self) -> bool:
-        """Return whether the status line begins with the nodes that are online."""
-        return any(node.state == "online" for node in self.doc.at_end.nodes)
+    def _describe_recovery(self) -> str:
+        """Return why nothing is urgent. If a node is online, the status line begins with that."""
+        states = {node.state for node in self.doc.at_end.nodes}
+        if "online" in states:
+            return self.doc.at_end.statement
+        if states == {"shut_down"}:
+            return "The logs show the recovery and a later planned shutdown."
+        return "The logs show the recovery."
 
     @property
     def what_to_do(self) -> list[ActionGroup]:

@@ -14,6 +14,7 @@ from pveforensics.model import (
     ImpactRow,
     Phrase,
 )
+from pveforensics.reasons import is_shortened_command
 from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.certainty import doubt_about
 from pveforensics.summary.clauses import as_sentence, describe, nodes_of, write_clause
@@ -383,7 +384,7 @@ def _useful_quote(detail: str, spare: int, *, has_reason: bool) -> Iterator[Phra
     """
     # The introduction `The log states:` takes three words.
     most_quoted = spare - 3
-    if most_quoted < _FEWEST_QUOTED_WORDS:
+    if most_quoted < _FEWEST_QUOTED_WORDS or is_shortened_command(detail):
         return
     quote = _quote_log(detail, spare)
     is_stub = quote.text.endswith("…”.") and most_quoted < _FEWEST_WORDS_AFTER_REASON

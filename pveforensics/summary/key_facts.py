@@ -18,6 +18,8 @@ from pveforensics.wording import count_words, repeats_error
 
 UNDETERMINED_REASON = "The underlying reason was not determined."
 
+_LONGEST_EXCERPT = 10
+_MOST_BENIGN = 2
 _QUOTED_WORDS = 30
 _AS_CAUSE = {"likely": "the likely cause", "possible": "a possible cause"}
 
@@ -123,10 +125,17 @@ def describe_configuration_risk(index: CaseIndex, view: IncidentView | None = No
     return KeyFact("risk", as_sentence(title_of(worst)), f"{worst.headline.consequence}{others}".strip(), (worst.id,))
 
 
+def _explain_benign_excerpt(index: CaseIndex) -> str:
+    """Return why the messages of a short excerpt are harmless, since they are the reason why it was sent."""
+    if sum(source.lines for source in index.case.sources) > _LONGEST_EXCERPT:
+        return ""
+    return " ".join(f"{as_sentence(message.text)} {message.why}" for message in index.case.benign[:_MOST_BENIGN])
+
+
 def describe_confidence(index: CaseIndex, view: IncidentView | None) -> KeyFact:
     """Return how certain the main finding is. The root cause carries its own qualifier."""
     if view is None:
-        return KeyFact("confidence", "This result covers only the files provided.")
+        return KeyFact("confidence", "This result covers only the files provided.", _explain_benign_excerpt(index))
     head = view.head
     answer = f"{confidence_word(head.confidence).capitalize()}:"
     is_state = not index.is_from_logs(head) and head.end is None

@@ -496,3 +496,34 @@
           2026-03-14 11:00:01 starting migration of VM 613 to node 'beta' (192.0.2.12)
           2026-03-14 11:00:01 ERROR: migration aborted (duration 00:00:01): storage 'fast' is not available on node 'beta'
       expect: {fires: false}
+- id: iscsi-target-briefly-busy
+  event: storage.iscsi_first_retry
+  unless: {threshold: {event: storage.iscsi_first_retry, on: same, between: [line.at - 60s, line.at + 60s]}, count: 10, within: 60s}
+  text: "QEMU repeated a request to a busy iSCSI target"
+  why: "QEMU repeats such a request within milliseconds, and the retry is not an I/O error for the guest. Only many retries indicate an overloaded target."
+  examples:
+    - name: one retry
+      lines:
+        alpha: |
+          Mar 14 02:00:21 alpha QEMU[4711]: kvm: iSCSI Busy/TaskSetFull/TimeOut (retry #1 in 4 ms): BUSY
+      expect: {fires: true}
+    - name: the fifth retry of a request
+      lines:
+        alpha: |
+          Mar 14 02:00:21 alpha QEMU[4711]: kvm: iSCSI Busy/TaskSetFull/TimeOut (retry #5 in 900 ms): BUSY
+      expect: {fires: false}
+- id: iscsi-no-allocation-status
+  event: storage.iscsi_no_allocation_status
+  text: "An iSCSI target rejected the query GET_LBA_STATUS"
+  why: "The query only asks which blocks are allocated. Without an answer, QEMU treats them as allocated, so no data is affected."
+  examples:
+    - name: the target rejects the query
+      lines:
+        alpha: |
+          Mar 14 02:00:21 alpha QEMU[4711]: kvm: iSCSI GET_LBA_STATUS failed at lba 0: SENSE KEY:ILLEGAL_REQUEST(5) ASCQ:INVALID_FIELD_IN_CDB(0x2400)
+      expect: {fires: true}
+    - name: the medium is damaged
+      lines:
+        alpha: |
+          Mar 14 02:00:21 alpha QEMU[4711]: kvm: iSCSI GET_LBA_STATUS failed at lba 0: SENSE KEY:MEDIUM_ERROR(3)
+      expect: {fires: false}

@@ -705,6 +705,32 @@
         trap: '../block/block-backend.c:1780: blk_drain: Assertion `qemu_in_main_thread()'' failed'
   not:
     - 'Mar  4 02:14:31 alpha QEMU[4711]: kvm: terminating on signal 15 from pid 870 (/usr/sbin/qmeventd)'
+- id: qemu-iscsi-first-retry
+  kind: storage.iscsi_first_retry
+  says: An iSCSI target was busy, and QEMU repeated its request for the first time.
+  program: [QEMU, kvm]
+  match: 'iSCSI Busy/TaskSetFull/TimeOut \(retry #1 in \d+ ms\): (?P<status>BUSY|TASK_SET_FULL)'
+  versions: all
+  source: 'qemu/qemu:block/iscsi.c'
+  severity: notice
+  samples:
+    - line: 'Mar  4 02:14:31 alpha QEMU[4711]: kvm: iSCSI Busy/TaskSetFull/TimeOut (retry #1 in 4 ms): BUSY'
+      fields:
+        status: 'BUSY'
+  not:
+    - 'Mar  4 02:14:31 alpha QEMU[4711]: kvm: iSCSI Busy/TaskSetFull/TimeOut (retry #5 in 900 ms): BUSY'
+- id: qemu-iscsi-no-allocation-status
+  kind: storage.iscsi_no_allocation_status
+  says: An iSCSI target rejected a query for the allocation status of its blocks.
+  program: [QEMU, kvm]
+  match: 'iSCSI GET_LBA_STATUS failed at lba \S+ SENSE KEY:ILLEGAL_REQUEST'
+  versions: all
+  source: 'qemu/qemu:block/iscsi.c'
+  severity: notice
+  samples:
+    - line: 'Mar  4 02:14:31 alpha QEMU[4711]: kvm: iSCSI GET_LBA_STATUS failed at lba 0: SENSE KEY:ILLEGAL_REQUEST(5) ASCQ:INVALID_FIELD_IN_CDB(0x2400)'
+  not:
+    - 'Mar  4 02:14:31 alpha QEMU[4711]: kvm: iSCSI GET_LBA_STATUS failed at lba 0: SENSE KEY:MEDIUM_ERROR(3)'
 - id: qemu-iscsi-connect
   kind: storage.iscsi_connect_failed
   says: QEMU could not connect to the iSCSI LUN of a VM.

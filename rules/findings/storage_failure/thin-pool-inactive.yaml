@@ -12,7 +12,7 @@ headline:
 impact: {effect: unknown, text: "Disk on the inactive LVM-thin storage"}
 check: "Inactive LVM-thin storages"
 component: lvm
-error: {text: "{store.quote}"}
+error: {text: "{store.fields.error}", lines: [store]}
 criticality: high
 severity_reason: "guests with disks on an inactive storage cannot start"
 confidence: 0.9
@@ -23,10 +23,10 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 look:
-  - text: "Check whether the thin pool is active"
+  - text: "Check why the thin pool is not active"
     on: "{node}"
     command: "lvs -a; journalctl -b -t lvm --no-pager | tail -n 50"
-    expect: "no activation errors. `Manual repair required` indicates damaged metadata. If a subvolume is reported as active, deactivate it first."
+    expect: "no activation errors. The message “Manual repair required” indicates damaged metadata. If the `_tmeta` or `_tdata` volume is active, deactivate it first."
 hold: []
 press:
   - text: "If the thin pool is inactive, activate it with `lvchange -ay`, after deactivating its `_tmeta` and `_tdata` volumes if only those are active"

@@ -25,7 +25,7 @@ look:
     command: "journalctl -u proxmox-backup-proxy --until {broken.end} -n 100 --no-pager"
 hold: []
 press:
-  - text: "Check the free space, permissions and file system of the datastore, then run the backup again"
+  - text: "Check the file system of the datastore[[ {begun.fields.store}]], including its type, mount options and free space, then run the backup again"
 why: |
   The backup server removes an incomplete backup, so a failed run creates no restore point.
 not_to_confuse:

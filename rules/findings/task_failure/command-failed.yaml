@@ -19,10 +19,21 @@ find:
   - {as: run, snapshot: shell_failure, on: same}
 look:
   - text: "Check which steps of the command were completed before it failed"
+    where: {reason: {lacks: "systemctl start corosync-qdevice"}}
+  - text: "Check why corosync-qdevice did not start on the node whose address is in the error"
+    on: "every node"
+    command: "journalctl -u corosync-qdevice -n 50 --no-pager"
+    where: {reason: {contains: "systemctl start corosync-qdevice"}}
 hold: []
 press:
   - text: "Fix the error that the command printed, then run it again"
     explained: false
+    where: {reason: {lacks: "systemctl start corosync-qdevice"}}
+  - text: "Fix the error of corosync-qdevice, and check that the QDevice provides its vote before you reboot any node"
+    on: "any node"
+    command: "pvecm status"
+    expect: "`Total votes` equals `Expected votes`. The QDevice is already in the cluster configuration, so it must be removed before the setup can be repeated."
+    where: {reason: {contains: "systemctl start corosync-qdevice"}}
 why: |
   A command that fails may have been carried out only in part.
 not_to_confuse:

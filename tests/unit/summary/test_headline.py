@@ -171,3 +171,9 @@ def test_the_loss_of_a_node_names_and_dates_a_failed_recovery():
     assert summary.headline.startswith("alpha was reset by its watchdog")
     assert summary.headline.endswith("02:10. VM 7 could not start on beta because its disk is missing.")
     assert summary.at == summary.incidents[0].start == fence.start
+
+
+def test_the_beginning_of_a_command_is_not_quoted():
+    detail = "command 'set -o pipefail && pvesm export…' failed: exit code 255"
+    assert "pipefail" not in headline(finding(headline=replace(NO_QUORUM, detail=detail)))
+    assert "disk is full" in headline(finding(headline=replace(NO_QUORUM, detail="the disk is full")))

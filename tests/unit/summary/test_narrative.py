@@ -3,7 +3,7 @@
 from msgspec.structs import replace
 from small_cases import NIC_HANG, NO_QUORUM, account, at, chain, downtime, finding, line, meant, node, rebooted, reset
 
-from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline
+from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline, Reason
 from pveforensics.summary.clauses import in_mid_sentence
 from pveforensics.timebase import Meaning
 
@@ -93,7 +93,8 @@ def test_an_open_cause_is_named_with_what_would_settle_it():
 
 
 def test_advice_on_a_likely_cause_follows_the_name_of_what_is_unknown():
-    case = account(finding(causes=(Cause("network", 0.8, decided_by="the switch log"),)))
+    link_errors = Reason("the NIC had errors", 3.0, (line("alpha", 590),))
+    case = account(finding(causes=(Cause("network", 0.8, (link_errors,), decided_by="the switch log"),)))
     assert told(case, "unknown") == ["The exact cause.", "To determine the cause, check the switch log."]
 
 
