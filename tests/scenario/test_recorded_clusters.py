@@ -90,10 +90,14 @@ def test_hours_of_silence_do_not_show_what_became_of_the_newest_data(tmp_path):
 
 
 def test_no_data_is_at_risk_after_replication_has_run_back():
-    case = recorded_case("risk-after-an-old-recovery")
     assert "came-back-with-old-data" not in rules_of("risk-after-an-old-recovery")
     assert "pvesr disable 100-0" not in advised_commands("risk-after-an-old-recovery")
-    assert not any(interval.fields.get("data_age_s") for interval in case.history.intervals)
+
+
+def test_the_last_line_of_a_replication_log_does_not_limit_the_data_loss():
+    # The replica is from 12:22:02, and that log ends at 12:22:29. The node ran until 12:24:38 and booted at 12:24:52.
+    intervals = recorded_case("risk-after-an-old-recovery").history.intervals
+    assert [interval.fields["data_age_s"] for interval in intervals if "data_age_s" in interval.fields] == ["170"]
 
 
 def test_a_replica_without_a_snapshot_has_diverged_but_was_not_modified():

@@ -70,7 +70,7 @@ def test_a_hung_daemon_is_detected_after_pmxcfs_failed():
     )
     (finding,) = findings_of("daemon-waits-for-etc-pve", files)
     assert finding.start.meaning is Meaning.DETECTED
-    assert "through corosync at 02:13:10" in finding.headline.consequence
+    assert "failed to send messages through corosync on alpha" in finding.headline.consequence
 
 
 IO_ERROR = "kernel: I/O error, dev {}, sector 2048 op 0x1:(WRITE) flags 0x0 phys_seg 1 prio class 2"
