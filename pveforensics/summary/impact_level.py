@@ -166,7 +166,7 @@ def _rate_without_downtime(index: CaseIndex, failures: Sequence[Finding], status
     if harmful and all(_has_limited_effect(failure, status) for failure in harmful):
         service = _interrupted_service(harmful)
         effect = f"The failure disrupted {service}." if service else "An operation failed."
-        return ImpactRating(ImpactLevel.MINOR, f"{effect} No guest downtime is logged.")
+        return ImpactRating(ImpactLevel.MINOR, f"{effect} No guest downtime is logged for this incident.")
     return ImpactRating(ImpactLevel.UNKNOWN, "The logs do not show the effect on guests.")
 
 

@@ -17,7 +17,7 @@ _SENTENCES = {
         "{} is stopped, but the logs do not show that this incident stopped it.",
         "{} are stopped, but the logs do not show that this incident stopped them.",
     ),
-    "spared": ("No downtime is logged for {}.", "No downtime is logged for {}."),
+    "spared": ("No downtime is logged for {} in this incident.", "No downtime is logged for {} in this incident."),
     "unknown": (
         "It is unknown whether this incident caused downtime for {}.",
         "It is unknown whether this incident caused downtime for {}.",
@@ -55,7 +55,7 @@ def describe_without_guests(index: CaseIndex, findings: Sequence[Finding]) -> st
     """Return the impact of an incident in which no guest is named or was down."""
     failures = list(filter(is_failure, findings))
     if failures and _are_operations(failures):
-        return "No guest downtime is logged."
+        return "No guest downtime is logged for this incident."
     nodes = {node for failure in failures for node in failure.nodes}
     if all(failure.class_ in _CONFINED_TO_NODES for failure in failures) and _had_no_guests(index, nodes, failures):
         return f"{list_nodes(nodes)} hosted no guests, and no downtime is logged for the guests of other nodes."

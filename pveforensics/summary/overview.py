@@ -14,6 +14,7 @@ from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence,
 from pveforensics.summary.failures import confidence_word
 from pveforensics.summary.headline import MOST_WORDS, count_headline_words, write_headline
 from pveforensics.summary.impact import describe_impact
+from pveforensics.summary.impact_level import outage_rows
 from pveforensics.summary.incident_view import is_planned_work
 from pveforensics.summary.outages import outage_length
 from pveforensics.summary.patterns import describe_pattern
@@ -33,8 +34,18 @@ def add_overview(index: CaseIndex, summary: Summary, assessments: Sequence[Incid
     candidates = ongoing or (_dated_outages(failures) if summary.overview.rows else [])
     worst = max(candidates, key=_harm, default=None)
     if worst is None or worst.rating.level.rank <= max(summary.impact_level.rank, ImpactLevel.MINOR.rank):
-        return summary
+        return _with_other_downtime(summary, failures)
     return replace(summary, impact_level=worst.rating.level, impact_reason=_introduce(index, worst))
+
+
+def _with_other_downtime(summary: Summary, failures: Sequence[IncidentAssessment]) -> Summary:
+    """Return the summary with a count of the other outages, if its own incident had no downtime."""
+    with_downtime = [incident for incident in failures if outage_rows(incident.impact)]
+    is_lead_among_them = any(incident.view.incident.id == summary.incident for incident in with_downtime)
+    if not summary.overview.rows or not with_downtime or is_lead_among_them:
+        return summary
+    others = count_words(len(with_downtime), "other incident")
+    return replace(summary, impact_reason=f"{summary.impact_reason} Guests were unavailable in {others}.")
 
 
 def _introduce(index: CaseIndex, worst: IncidentAssessment) -> str:
@@ -122,7 +133,18 @@ def _title(index: CaseIndex, incident: IncidentAssessment) -> str:
     failure = state or describe(view.group, size)
     if losses := find_node_loss(view):
         failure = f"{describe(losses, size)}, and {in_mid_sentence(failure, index.nodes)}"
+    if remaining := _remaining_failure(index, incident):
+        failure = f"{failure}, and {in_mid_sentence(remaining, index.nodes)}"
     return doubt_about(view.head) + failure
+
+
+def _remaining_failure(index: CaseIndex, incident: IncidentAssessment) -> str:
+    """Return what keeps an incident ongoing after its main failure is over, so that the two are not confused."""
+    ongoing = index.case.at_end.ongoing
+    if incident.status is not Status.ONGOING or any(failure.id in ongoing for failure in incident.view.group):
+        return ""
+    remaining = (failure for failure in incident.view.problems if failure.id in ongoing)
+    return next(filter(None, (write_clause([failure], "present", index.count_nodes()) for failure in remaining)), "")
 
 
 def _describe_duration(index: CaseIndex, group: Sequence[IncidentAssessment]) -> str:

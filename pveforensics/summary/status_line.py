@@ -175,9 +175,14 @@ def _without_hosts(at_end: AtEnd) -> AtEnd:
     return replace(at_end, nodes=tuple(node for node in at_end.nodes if node.name not in hosts))
 
 
+def _cuts_off(failure: Finding) -> bool:
+    """Return whether a failure separates its nodes from the cluster, which then lists them as offline."""
+    return failure.class_ in _CUT_OFF or failure.rule == "pmxcfs-offline-by-status"
+
+
 def _without_cut_off_nodes(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:
     """Leave out the nodes that one of these failures cuts off, because calling them online would mislead."""
-    cut_off = {node for group in groups for each in group if each.class_ in _CUT_OFF for node in each.nodes}
+    cut_off = {node for group in groups for each in group if _cuts_off(each) for node in each.nodes}
     return replace(at_end, nodes=tuple(node for node in at_end.nodes if node.name not in cut_off))
 
 

@@ -129,3 +129,10 @@ def test_the_aftermath_of_one_outage_is_not_the_first_error_of_the_next(second_s
     limit_us = earliest_own_error(case, case.summary.incidents[-1].incident)
     assert (limit_us > at(700).us) is is_limited
     assert limit_us < at(second_start).us
+
+
+def test_an_impact_without_downtime_mentions_the_downtime_of_other_incidents():
+    keys = FAILED_BACKUP | {"class_": "stuck_lock", "criticality": Criticality.MEDIUM, "course": Course.FAULT}
+    lock = finding("gamma", 21 * DAY_S - 60, None, **keys)
+    case = weeks(*resets(1000, 50_000), lock, intervals=downtime("vm:104", 1000, 1100))
+    assert case.summary.impact_reason.endswith("for this incident. Guests were unavailable in 1 other incident.")

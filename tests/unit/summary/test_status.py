@@ -278,3 +278,8 @@ def test_a_shortage_that_recurs_on_its_node_is_not_left_in_doubt(second_node, is
     second = finding(second_node, 3590, 3590, **keys)
     case = account(first, second, intervals=downtime("vm:100", 600, None, state="ended"))
     assert ("alpha ran out of memory again at" in case.at_end.statement) is is_repeated
+
+
+def test_a_node_whose_pmxcfs_is_offline_is_not_called_online():
+    offline = finding(end=None, rule="pmxcfs-offline-by-status", class_="service_failure")
+    assert account(offline).at_end.detail == "beta and gamma are online."
