@@ -84,7 +84,7 @@ states:
     expired_undated: {}
     missed: {seen_by: any}
     powered_off: {seen_by: any}
-    without_pmxcfs: {seen_by: any, shown_by: collect_manifest}
+    without_pmxcfs: {fields: logged, seen_by: any, shown_by: collect_manifest}
     stop_announced: {seen_by: any}
     listed: {seen_by: any}
     quorate_apart: {fields: other votes expected other_votes other_expected, seen_by: any}
@@ -280,7 +280,7 @@ states:
   job:
     stale: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
     failing: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
-    failed: {fields: jobid guest sid error cause target said_by count closed_by recovered succeeded_at}
+    failed: {fields: jobid guest sid error cause target said_by count closed_by recovered succeeded_at failed_again}
     replica: {fields: jobid guest target unchanged, shown_by: replication_cfg}
     unfinished: {fields: jobid guest sid last died}
 

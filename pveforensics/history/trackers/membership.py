@@ -13,6 +13,7 @@ from pveforensics.history.rings import RingMembership, losses_by_ring, orderly_l
 from pveforensics.history.sorted_times import SortedSpans, SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import runs_by_uptime
+from pveforensics.history.trackers.pmxcfs_departures import pmxcfs_departures
 from pveforensics.history.trackers.quorum import GAINED, LOST, windows_without_quorum
 from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
@@ -112,9 +113,9 @@ def _proof_of_split(dump: Snapshot, other: Snapshot) -> tuple[Evidence, ...]:
 def _missed_in_dumps(view: TimelineIndex) -> Iterable[Interval]:
     """Return each node that command output shows as missing, from the first output that does.
 
-    This is the only trace of a lost node if no log covers the loss.
+    This is the only trace of a lost node if no log covers the loss. A logged departure of pmxcfs takes precedence.
     """
-    found: dict[str, Interval] = {}
+    found = pmxcfs_departures(view)
     for dump in view.dumps("cluster_status", "members", "node_list", "quorum_status", "ha_status"):
         if dump.fields.get("quorate") == "no":
             continue  # A node without quorum misses all of its peers, wherever the fault is.
@@ -138,7 +139,7 @@ def _missed_node(view: TimelineIndex, dump: Snapshot, node: str, lines: tuple[Ev
     if not (is_flag_of_pmxcfs and is_one_collection and statuses and all(own_rows)):
         return Interval(f"node:{node}", "missed", dump.at, None, {}, lines)
     as_member = lines_of_rows(statuses[0], *own_rows[0])
-    return Interval(f"node:{node}", "without_pmxcfs", statuses[0].at, None, {}, (*lines, *as_member))
+    return Interval(f"node:{node}", "without_pmxcfs", statuses[0].at, None, {"logged": "no"}, (*lines, *as_member))
 
 
 def _missing_nodes(view: TimelineIndex, dump: Snapshot) -> Iterator[tuple[str, tuple[Evidence, ...]]]:

@@ -27,6 +27,7 @@ find:
       any:
         - {state: [service.blocked, service.stopped], where: {closed_by: ""}, on: same, between: [dead.start - 1m, dead.start + 1m]}
         - {state: service.hung, on: same}
+        - {state: node.without_pmxcfs, where: {logged: "yes"}, on: same, between: [dead.start - 1m, dead.start + 1m]}
     coverage: best_effort
 causes:
   - name: storage-stall

@@ -1,7 +1,7 @@
 id: pmxcfs-offline-by-status
 class: service_failure
 title: "pmxcfs (/etc/pve)[[ on {node}]] is not connected to the cluster"
-summary: "Corosync lists {node} as a member, but pmxcfs on the other nodes lists it as offline. The node is running, and its pve-cluster service is stopped or has lost its cluster connection."
+summary: "Corosync lists {node} as a member, but pmxcfs on the other nodes does not. The node is running, and its pve-cluster service is stopped, cannot write its database or has lost its cluster connection."
 check: "Corosync members whose pmxcfs is offline"
 component: cluster
 course: outage
@@ -19,13 +19,16 @@ confidence: 0.85
 per: node
 find:
   - {as: seen, state: node.without_pmxcfs, on: same}
-  - as: unexplained  # The node's own files give the reason. A node that has just rejoined connects some seconds later.
+  - as: unexplained  # The node's own files give the reason.
     absence:
       any:
         - {state: [service.stopped, service.hung], on: same, between: [seen.start - 5m, seen.start + 5m]}
         - {state: [service.down, service.blocked], where: {unit: pve-cluster}, on: same, between: [seen.start - 5m, seen.start + 5m]}
-        - {state: node.unreachable, on: same, between: [seen.start - 1m, seen.start + 1m]}
     coverage: best_effort
+  - as: settled  # A node that has just rejoined connects some seconds later, unless its pmxcfs left again.
+    any:
+      - {state: node.without_pmxcfs, where: {logged: "yes"}, on: same}
+      - {absence: {state: node.unreachable, on: same, between: [seen.start - 1m, seen.start + 1m]}, coverage: best_effort}
 look:
   - text: "On the console of {node}, check the state of pve-cluster and the free space for its database"
     on: "{node}"
@@ -66,6 +69,60 @@ examples:
         ----------------------
             Nodeid      Votes Name
                  1          1 alpha (local)
+    expect: {fires: false}
+  - name: a member has left the database group
+    files:
+      alpha/collect/manifest.tsv: "# pveforensics collect 0.1.0 on alpha\n# began 2026-03-14T02:20:00+0000\noutcome\twhat\twhy\n"
+      alpha/var/log/syslog: |
+        2026-03-14T02:05:00+00:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
+        2026-03-14T02:06:00+00:00 alpha kernel: vmbr0: port 2(tap100i0) entered forwarding state
+        2026-03-14T02:07:00+00:00 alpha CRON[950]: pam_unix(cron:session): session closed for user root
+        2026-03-14T02:10:00+00:00 alpha pmxcfs[900]: [dcdb] notice: members: 1/900, 2/800, 3/700
+        2026-03-14T02:18:00+00:00 alpha pmxcfs[900]: [dcdb] notice: members: 1/900, 3/700
+        2026-03-14T02:19:55+00:00 alpha pmxcfs[900]: [dcdb] notice: data verification successful
+      alpha/etc/pve/.members: '{"nodename": "alpha", "version": 5, "cluster": {"name": "lab", "version": 2, "nodes": 3, "quorate": 1}, "nodelist": {"alpha": {"id": 1, "online": 1}, "beta": {"id": 2, "online": 1}, "gamma": {"id": 3, "online": 1}}}'
+      alpha/pvecm-status.txt: |
+        Quorum information
+        ------------------
+        Date:             Sat Mar 14 02:20:00 2026
+        Quorum provider:  corosync_votequorum
+        Nodes:            3
+        Node ID:          0x00000001
+        Quorate:          Yes
+
+        Membership information
+        ----------------------
+            Nodeid      Votes Name
+        0x00000001          1 alpha (local)
+        0x00000002          1 beta
+        0x00000003          1 gamma
+    expect: {fires: {nodes: [beta]}}
+  - name: the member has returned to the database group
+    files:
+      alpha/collect/manifest.tsv: "# pveforensics collect 0.1.0 on alpha\n# began 2026-03-14T02:20:00+0000\noutcome\twhat\twhy\n"
+      alpha/var/log/syslog: |
+        2026-03-14T02:05:00+00:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
+        2026-03-14T02:06:00+00:00 alpha kernel: vmbr0: port 2(tap100i0) entered forwarding state
+        2026-03-14T02:07:00+00:00 alpha CRON[950]: pam_unix(cron:session): session closed for user root
+        2026-03-14T02:10:00+00:00 alpha pmxcfs[900]: [dcdb] notice: members: 1/900, 2/800, 3/700
+        2026-03-14T02:18:00+00:00 alpha pmxcfs[900]: [dcdb] notice: members: 1/900, 3/700
+        2026-03-14T02:19:55+00:00 alpha pmxcfs[900]: [dcdb] notice: members: 1/900, 2/850, 3/700
+      alpha/etc/pve/.members: '{"nodename": "alpha", "version": 5, "cluster": {"name": "lab", "version": 2, "nodes": 3, "quorate": 1}, "nodelist": {"alpha": {"id": 1, "online": 1}, "beta": {"id": 2, "online": 1}, "gamma": {"id": 3, "online": 1}}}'
+      alpha/pvecm-status.txt: |
+        Quorum information
+        ------------------
+        Date:             Sat Mar 14 02:20:00 2026
+        Quorum provider:  corosync_votequorum
+        Nodes:            3
+        Node ID:          0x00000001
+        Quorate:          Yes
+
+        Membership information
+        ----------------------
+            Nodeid      Votes Name
+        0x00000001          1 alpha (local)
+        0x00000002          1 beta
+        0x00000003          1 gamma
     expect: {fires: false}
   - name: only a log
     lines:
