@@ -3,7 +3,7 @@ class: network_failure
 component: cluster
 check: "Nodes with a different corosync key"
 title: "{node} could not join the cluster with its corosync key"
-summary: "The corosync packets between {node} and {key.fields.peer_names} could not be decrypted.[[ The problem was detected at {key.start}.]] The authkey or the encryption settings of {node} differ from those of its peers. {key.fields.closed_by}"
+summary: "The corosync packets that {node} exchanged with {key.fields.peer_names} could not be decrypted.[[ The problem was detected at {key.start}.]] The authkey or the encryption settings of {node} differ from those of its peers. {key.fields.closed_by}"
 phrases:
   key.fields.closed_by:
     joined: "{node} joined the cluster at {key.end}."

@@ -2,8 +2,8 @@ id: one-end-unknown
 class: network_failure
 check: "Lost corosync connections between pairs of nodes"
 component: cluster
-title: "The corosync connection between {trouble.node} and {trouble.fields.peer_names} failed"
-summary: "The corosync connection between {trouble.node} and {trouble.fields.peer_names} failed[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] The corosync messages do not identify the side at fault. {trouble.fields.closed_by}"
+title: "The corosync connection of {trouble.node} to {trouble.fields.peer_names} failed"
+summary: "The corosync connection of {trouble.node} to {trouble.fields.peer_names} failed[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] The corosync messages do not identify the side at fault. {trouble.fields.closed_by}"
 phrases:
   trouble.fields.own_log: {"yes": "lost contact with", "no": "was unreachable from", "": "lost contact with"}
   trouble.fields.peer_names: {"": "its peers"}
@@ -21,7 +21,7 @@ headline:
   now: "is out of contact with {trouble.fields.peer_names}"
   recovered: "had a corosync connection again"
   consequence: "[[{trouble.fields.rejoined} later rejoined the cluster. ]]The corosync messages do not identify the side at fault."
-  reason: "the corosync connection between {trouble.node} and {trouble.fields.peer_names} failed"
+  reason: "the corosync connection of {trouble.node} to {trouble.fields.peer_names} failed"
 criticality: high
 severity_reason: "nodes that cannot reach each other cannot stay in one membership"
 criticality_when:

@@ -55,7 +55,10 @@ hold:
   - text: "Do not unlock a guest whose backup is hanging, because the task continues when the storage responds again"
 press:
   - text: "Restore the server of the mount or the network path to it. The waiting processes then continue"
-    where: {layer: [fuse, nfs, cifs, cephfs]}
+    where: {layer: [nfs, cifs, cephfs]}
+    follows_check: true
+  - text: "If the FUSE process of the mount is stopped (state T), find out why and resume it with `kill -CONT`. Otherwise, restore its server or the network path to it"
+    where: {layer: fuse}
     follows_check: true
   - text: "Reconnect the disks or the storage that the processes are waiting for"
     where: {layer: [zfs, disk, ""]}

@@ -1,9 +1,10 @@
 """Running, recovered and ongoing are claims that need evidence. Without it the answer is unknown."""
 
 import pytest
+from msgspec.structs import replace
 from small_cases import NIC_HANG, account, at, downtime, fact, finding, interval, line, meant, node, rebooted, reset
 
-from pveforensics.model import Boot, Change, Course, Criticality, Ending, Event, GuestEffect, Headline, Interval
+from pveforensics.model import Benign, Boot, Change, Course, Criticality, Ending, Event, GuestEffect, Headline, Interval
 from pveforensics.timebase import Meaning
 
 FULL = Headline(subject="Ceph", about="thing", says="blocked writes", now="is blocking writes")
@@ -283,3 +284,10 @@ def test_a_shortage_that_recurs_on_its_node_is_not_left_in_doubt(second_node, is
 def test_a_node_whose_pmxcfs_is_offline_is_not_called_online():
     offline = finding(end=None, rule="pmxcfs-offline-by-status", class_="service_failure")
     assert account(offline).at_end.detail == "beta and gamma are online."
+
+
+@pytest.mark.parametrize(("lines", "is_explained"), [(3, True), (500, False)])
+def test_the_benign_messages_of_a_short_excerpt_are_explained(lines, is_explained):
+    source = replace(account().sources[0], lines=lines)
+    case = account(sources=(source,), benign=(Benign("A request was repeated", "The retry is harmless."),))
+    assert ("The retry is harmless." in fact(case, "confidence")) is is_explained
