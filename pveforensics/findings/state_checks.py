@@ -22,11 +22,16 @@ def write_state_checks(
     if not any(step.remedy.restores == "node" for step in steps):
         yield from _node_check(leading, at_end)
     unknown = [guest.guest for guest in at_end.guests if guest.state is GuestState.UNKNOWN]
-    with_listing = {key for step in steps if step.remedy.command == _LIST_GUESTS for key in step.findings}
-    already_checked = {guest for finding in leading if finding.id in with_listing for guest in finding.guests}
+    already_checked = _guests_with_check(steps, leading)
     if guests := sort_names(guest for guest in unknown if guest in not_restarted and guest not in already_checked):
         naming = [finding for finding in leading if not set(finding.guests).isdisjoint(guests)] or leading[:1]
         yield AdvisedStep(_guest_check(guests), "off", tuple(finding.id for finding in naming))
+
+
+def _guests_with_check(steps: Sequence[AdvisedStep], leading: Sequence[Finding]) -> set[str]:
+    """Return the guests for which a step already lists the state of all guests."""
+    with_listing = {key for step in steps if step.remedy.command == _LIST_GUESTS for key in step.findings}
+    return {guest for finding in leading if finding.id in with_listing for guest in finding.guests}
 
 
 def _node_check(leading: Sequence[Finding], at_end: AtEnd) -> Iterator[AdvisedStep]:

@@ -243,7 +243,9 @@ def _seconds_unseen(view: TimelineIndex, node: str, lost: Instant, restarted: In
     """Return how long a node may have kept running, and its guests writing, after the last record of it."""
     if lost.meaning is not Meaning.LAST_LINE:
         return 0.0
-    missed = [loss.at for loss in nodes_missed_by_crm(view) if loss.node == node and loss.at.us >= lost.us]
+    # A node that the CRM had just missed had only seconds left before its watchdog reset.
+    since_us = lost.us - MINUTE
+    missed = [loss.at for loss in nodes_missed_by_crm(view) if loss.node == node and loss.at.us >= since_us]
     latest = min(filter(None, (*missed, view.starts_of_boots(node).after(lost.us), restarted)), default=lost)
     return max(0.0, latest.seconds_since(lost))
 
