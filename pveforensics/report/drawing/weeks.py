@@ -44,11 +44,13 @@ def draw_weeks(report: ReportContent) -> tuple[Canvas, Canvas] | None:
 
 
 def _mark_of(report: ReportContent, incident: schema.IncidentSummary) -> PeriodMark | None:
-    """Return the mark of a dated incident. That of an ongoing one reaches the end of the logs."""
+    """Return the mark of a dated incident. It reaches the end of the logs if the main failure or a downtime does."""
     start = time_us(incident.start or incident.end)
     if start is None:
         return None
-    end = report.end_of_logs if incident.status == "ongoing" else time_us(incident.end)
+    has_guest_down = any(row.ongoing and row.effect != "data_lost" for row in report.impacts[incident.incident])
+    is_lasting = incident.head in report.doc.at_end.ongoing or has_guest_down
+    end = report.end_of_logs if is_lasting else time_us(incident.end)
     return PeriodMark(incident.incident, start, max(start, end or start), incident.chart_label)
 
 

@@ -13,6 +13,7 @@ from pveforensics.case.document import document_json, load_document, make_docume
 from pveforensics.model import FindingRole, Link, Phrase
 from pveforensics.report import details, incidents
 from pveforensics.report.content import ReportContent
+from pveforensics.report.drawing import weeks
 from pveforensics.report.drawing.lanes import find_lanes
 from pveforensics.report.html import report_html
 from pveforensics.report.impact_table import impact_cells
@@ -271,3 +272,13 @@ def test_a_narrative_that_spans_days_dates_every_time(fenced):
     changed = with_summary(fenced, narrative=[schema.NarrativeSentence(role="trigger", text=text)])
     for output in outputs(changed):
         assert "On 11 Mar at 03:00:00, it began. On 14 Mar at 03:00:05, it ended." in output
+
+
+def test_a_lasting_side_effect_does_not_extend_the_mark_of_a_node_that_is_back(fenced):
+    def end_of_mark(ongoing):
+        report = ReportContent(replace(fenced, at_end=replace(fenced.at_end, ongoing=ongoing)))
+        return weeks._mark_of(report, replace(report.lead, status="ongoing")).end, report.end_of_logs
+
+    end, end_of_logs = end_of_mark(["f-side-effect"])
+    assert end < end_of_logs
+    assert end_of_mark([ReportContent(fenced).lead.head]) == (end_of_logs, end_of_logs)
