@@ -23,6 +23,7 @@ _STANDARD_INTERFACE = re.compile(
 )
 _VOLUME = re.compile(r"(?:vm|base|subvol)-\d+-.*|__.*")
 _SYSTEM_FOLDERS = re.compile(r"(?:^|/)(?:etc|var|proc|sys|run|usr|lib)/.*|UPID.*")
+_KERNEL_FOLDERS = ("/dev/", "/proc/", "/sys/")
 _SECOND_LEVELS = frozenset({"co", "com", "org", "net", "ac", "gov", "or", "gv"})
 _LISTS_WITH_BLANKS = ("monhost", "mailto")
 _LONGEST_LINE = 8192
@@ -48,6 +49,7 @@ class Collector:
             "user": self._add_user,
             "pool": lambda path: self._add_path("pool", path),
             "share": lambda path: self._add_path("share", path),
+            "path": self._add_host_path,
             "net": self._add_interface,
             "text": self._add_text,
             "person": self._add_person,
@@ -248,6 +250,21 @@ class Collector:
             is_private = not is_word and part not in words.EVERYBODY and not _VOLUME.fullmatch(part)
             if is_private and _NAME.fullmatch(part) and not part.isdecimal():
                 self.found[kind][part] = None
+
+    def _add_host_path(self, path: str) -> None:
+        """Remember the host path of a mount point as a whole, and its parts, which also occur alone.
+
+        A path that consists of ordinary words, such as `/mnt/data`, identifies nobody.
+        """
+        if path.startswith(_KERNEL_FOLDERS):
+            return
+        self._add_path("share", path)
+        parts = path.strip("/").split("/")
+        is_private = not all(words.is_ordinary(part) or part in words.EVERYBODY for part in parts)
+        # A single name may be that of a pool, and keeps the pseudonym that it has elsewhere.
+        is_single_name = _NAME.fullmatch(path.strip("/")) is not None
+        if is_private and not is_single_name:
+            self.found["path"][path.rstrip("/")] = None
 
     def _add_interface(self, value: str) -> None:
         if _NAME.fullmatch(value) and not _STANDARD_INTERFACE.fullmatch(value):
