@@ -22,6 +22,10 @@ class LeakError(UsageError):
     """A redacted output still contains an original or a secret, so that nothing may be written."""
 
 
+class NewerFormatError(UsageError):
+    """A stored file has a later version of its format than this program can read."""
+
+
 class MissingLibraryError(UsageError, ImportError):
     """A table was requested, but pandas or pyarrow is not installed."""
 

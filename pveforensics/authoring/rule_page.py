@@ -23,6 +23,7 @@ from pveforensics.rulepack.clauses import (
     Where,
     all_clauses,
 )
+from pveforensics.rulepack.yamlfile import read_rule_text
 from pveforensics.timebase import duration_words
 
 _WEIGHTS = """\
@@ -93,7 +94,7 @@ def _entry_page(entry: Rule | Question | clauses.BenignRule, pack: RulePack) -> 
 
 def _source_text(path: Path, line: int) -> str:
     """Return the list entry that begins at a line, or the whole file if it is not a list."""
-    lines = path.read_text(encoding="utf-8").splitlines()
+    lines = read_rule_text(path).splitlines()
     if not lines[line - 1].startswith("- "):
         return "\n".join(lines).rstrip()
     end = next((index for index, text in enumerate(lines[line:], line) if text.startswith(("- ", "#"))), len(lines))

@@ -24,7 +24,9 @@ from pveforensics.findings.subjects import subject_from_lists
 from pveforensics.known_secrets import secrets_near
 from pveforensics.masking import collect_secrets, mask_lines, mask_secrets, mask_texts
 from pveforensics.model import content_id
+from pveforensics.stored_formats import require_known_format
 from pveforensics.timebase import Instant, Meaning
+from pveforensics.user_text import parse_json
 
 
 def mask_evidence(line: model.Evidence) -> schema.Evidence:
@@ -222,24 +224,24 @@ def read_document(path: str, how_to_analyze: str) -> schema.Document:
 
 def load_document(data: bytes, name: str = "The JSON report") -> schema.Document:
     """Return the validated report that `document_json` wrote. Raises UsageError if the data is anything else."""
-    try:
-        if data.startswith(b"\x1f\x8b\x08"):
-            data = gzip.GzipFile(fileobj=io.BytesIO(data)).read(MOST_BYTES)
-        document = json.loads(data.decode("utf-8-sig"), parse_constant=_no_constant)
-    except (EOFError, OSError, zlib.error) as error:
-        raise UsageError(f"{name} is damaged: {_one_line(error)}") from error
-    except (ValueError, RecursionError) as error:
-        raise UsageError(f"{name} cannot be parsed as JSON: {_one_line(error)}") from error
+    document = parse_json(unpack_report(data, name), name)
     if not isinstance(document, dict) or not str(document.get("schema", "")).startswith("pveforensics.case/"):
         raise UsageError(
             f"{name} is not a JSON report with the schema {schema.SCHEMA}. "
             "To create one, run: pveforensics analyze BUNDLE --json FILE"
         )
-    if document["schema"] != schema.SCHEMA:
-        raise UsageError(
-            f"{name} has the schema {str(document['schema'])[:60]!r}, but this version requires {schema.SCHEMA}."
-        )
+    require_known_format(document["schema"], schema.SCHEMA, name)
     return mask_document(parse_document(document, name))
+
+
+def unpack_report(data: bytes, name: str) -> bytes:
+    """Return the content of a report's file, which may be compressed with gzip. Raises UsageError if that is damaged."""
+    if not data.startswith(b"\x1f\x8b\x08"):
+        return data
+    try:
+        return gzip.GzipFile(fileobj=io.BytesIO(data)).read(MOST_BYTES)
+    except (EOFError, OSError, zlib.error) as error:
+        raise UsageError(f"{name} is damaged: {_one_line(error)}") from error
 
 
 def parse_document(document: Mapping[str, Any] | schema.Document, name: str = "The JSON report") -> schema.Document:
@@ -253,11 +255,6 @@ def parse_document(document: Mapping[str, Any] | schema.Document, name: str = "T
         problem = re.sub(r"`str` matching regex .* - at", "a time - at", str(error))
         raise UsageError(f"{name} is damaged: {_one_line(problem)}") from error
     return add_missing_keys(parsed, has_kinds=all("kind" in finding for finding in document.get("findings", ())))
-
-
-def _no_constant(word: str) -> None:
-    """Reject `NaN` and `Infinity`, which Python's parser accepts although they are not JSON."""
-    raise ValueError(f"{word} is not a valid JSON number")
 
 
 def _one_line(error: Exception | str) -> str:

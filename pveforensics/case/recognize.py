@@ -1,29 +1,44 @@
-"""Recognizes a saved JSON report by its beginning, without loading it."""
+"""Recognizes a saved JSON report without loading it."""
 
 import gzip
 import re
 import zlib
 from pathlib import Path
 
+from pveforensics.case.schema import Document
+from pveforensics.text_encodings import CODE_PAGE, decode_pieces, encoding_of
+from pveforensics.user_text import plain_spacing
+
 _GZIP_MAGIC = b"\x1f\x8b"
 _HEAD_BYTES = 1024
-_BEGINNING = re.compile(rb'(?:\xef\xbb\xbf)?\s*\{\s*"schema":\s*"pveforensics\.case/')
+_SEARCHED_BYTES = 1 << 26
+_FIRST_KEY = re.compile(r'\s*\{\s*"(\w+)"\s*:')
+_SCHEMA = re.compile(r'"schema"\s*:\s*"pveforensics\.case\\?/')
 
 
 def is_json_report(path: Path) -> bool:
-    """Return whether a file is a JSON report, which may be compressed with gzip."""
+    """Return whether a file is a JSON report. It may be compressed with gzip, or saved again in another encoding."""
     try:
         # Reading from a pipe would take the data away from the analysis.
-        return path.is_file() and _BEGINNING.match(_read_head(path)) is not None
+        if not path.is_file():
+            return False
+        head = plain_spacing(_read_text(path, _HEAD_BYTES))
+        first_key = _FIRST_KEY.match(head)
+        if first_key is None or first_key[1] not in Document.__struct_fields__:
+            return False
+        # The schema comes first, unless a program such as `jq -S` has sorted the keys.
+        text = head if first_key[1] == "schema" else _read_text(path, _SEARCHED_BYTES)
     except (OSError, EOFError, zlib.error):
         return False
+    return _SCHEMA.search(text) is not None
 
 
-def _read_head(path: Path) -> bytes:
-    """Return the first bytes of a file, decompressed if necessary."""
+def _read_text(path: Path, size: int) -> str:
+    """Return the text in the first bytes of a file, decompressed if necessary."""
     with path.open("rb") as file:
-        head = file.read(_HEAD_BYTES)
-    if not head.startswith(_GZIP_MAGIC):
-        return head
-    with gzip.open(path) as compressed:
-        return compressed.read(_HEAD_BYTES)
+        data = file.read(size)
+    if data.startswith(_GZIP_MAGIC):
+        with gzip.open(path) as compressed:
+            data = compressed.read(size)
+    encoding = encoding_of(data[:_HEAD_BYTES])
+    return "".join(decode_pieces([data], "utf-8" if encoding in ("", "binary", CODE_PAGE) else encoding))

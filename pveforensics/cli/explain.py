@@ -1,7 +1,8 @@
 """The `explain` command."""
 
-import io
+import itertools
 import os
+import re
 import shlex
 import shutil
 import sys
@@ -18,6 +19,9 @@ EXIT_ALL_UNKNOWN = 3
 
 _LONGEST_LINE = 65_536
 """Only this many characters of a line are read, so that input without line breaks cannot exhaust the memory."""
+
+_LINE_END = re.compile(r"[\r\n]")
+_UNDECODED = re.compile(r"[\udc80-\udcff]")
 
 
 def explain(
@@ -46,7 +50,7 @@ def explain(
     json = outputs.home_of(json)
     lines = _given_lines(line_parts or [])
     check_outputs([json], [])
-    answers = LineExplainer(rules or ()).explain(filter(None, map(str.strip, lines)))
+    answers = LineExplainer(rules or ()).explain(filter(None, map(_as_logged, lines)))
     if not answers:
         raise UsageError('No log line was given. Run `pveforensics explain "LINE"`, or pipe lines into the command.')
     if json:
@@ -70,16 +74,36 @@ def _given_lines(line_parts: list[str]) -> Iterable[str]:
     return " ".join(line_parts).split("\n")
 
 
+def _as_logged(line: str) -> str:
+    """Return a line without what a web page, a chat or a terminal did to it, such as no-break spaces."""
+    from pveforensics.sources.saved_text.typography import find_change
+
+    change = find_change([line])
+    return "".join(change([line]) if change else line).strip()
+
+
 def _read_standard_input() -> Iterator[str]:
     """Yield the lines on standard input, without the NUL bytes that an unclean shutdown leaves in a log."""
+    from pveforensics.sources.saved_text.encodings import log_encoding
+    from pveforensics.text_encodings import decode_pieces
+
     if sys.stdin is None:
         return
     if sys.stdin.isatty():
         outputs.print_notices(["Paste the log lines, then press Ctrl-D on an empty line."])
-    stream = io.TextIOWrapper(sys.stdin.buffer, encoding="utf-8-sig", errors="replace")
-    is_start_of_line = True
-    while piece := stream.readline(_LONGEST_LINE):
-        text = piece.replace("\0", "")
-        if is_start_of_line:
-            yield text
-        is_start_of_line = piece.endswith("\n") or (is_start_of_line and not text)
+    pieces = _read_pieces()
+    head = next(pieces)
+    encoding = log_encoding(head)
+    unfinished = ""
+    for text in decode_pieces(itertools.chain([head], pieces), "utf-8" if encoding in ("", "binary") else encoding):
+        readable = _UNDECODED.sub("\ufffd", text.replace("\0", ""))
+        *lines, unfinished = (line[:_LONGEST_LINE] for line in _LINE_END.split(unfinished + readable))
+        yield from lines
+    yield unfinished
+
+
+def _read_pieces() -> Iterator[bytes]:
+    """Yield standard input in pieces. A short piece is the last one, so that one Ctrl-D ends the input."""
+    while len(piece := sys.stdin.buffer.read(_LONGEST_LINE)) == _LONGEST_LINE:
+        yield piece
+    yield piece

@@ -14,7 +14,10 @@ from pveforensics.findings.accepted import AcceptEntry
 from pveforensics.model import Acceptance, Options
 from pveforensics.rulepack import RulePack, fields
 from pveforensics.rulepack.fields import Required, YamlPlace
-from pveforensics.rulepack.yamlfile import YamlList, parse_yaml
+from pveforensics.rulepack.yamlfile import YamlList, decode_yaml, parse_yaml
+from pveforensics.user_text import plain_spacing
+
+ACCEPT_SCHEMA = "pveforensics.accept/1"
 
 _MOST_BYTES = 1 << 20
 
@@ -53,7 +56,7 @@ def _read_file(path: str) -> bytes:
 
 def _parse_entries(data: bytes, path: str, rules: frozenset[str]) -> list[AcceptEntry]:
     """Return the entries of a file, which may have none."""
-    items = parse_yaml(data, path)
+    items = parse_yaml(decode_yaml(data, f"--accept {path}: The file", ACCEPT_SCHEMA), path)
     if items is None:
         return []
     if not isinstance(items, YamlList):
@@ -98,9 +101,14 @@ def _is_text(value: Any) -> bool:
     return type(value) in (str, int) and bool(str(value).strip())
 
 
+def _as_name(value: Any) -> str:
+    """Return a subject without the spaces and marks of pasted text, with which it would never match."""
+    return plain_spacing(str(value)).strip()
+
+
 _KEYS: fields.Table = {
     "rule": Required(fields.parse_text),
-    "subject": fields.parse_one_or_more(fields.accept("a guest, node, storage or job", _is_text, str)),
+    "subject": fields.parse_one_or_more(fields.accept("a guest, node, storage or job", _is_text, _as_name)),
     "reason": Required(fields.accept("a text that says why the finding is accepted", _is_text, str)),
     "expires": fields.accept("a date such as 2027-03-31", _is_date),
 }

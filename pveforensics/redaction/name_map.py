@@ -9,6 +9,8 @@ from pathlib import Path
 import msgspec
 
 from pveforensics.errors import UsageError
+from pveforensics.stored_formats import require_known_format
+from pveforensics.user_text import parse_json
 
 SCHEMA = "pveforensics.redact-map/1"
 
@@ -41,11 +43,16 @@ def read_map(path: str | None) -> NameMap:
     if not data:
         return NameMap(SCHEMA, secrets.token_hex(32), {})
     problem = f"{path} is not a redaction map with the schema {SCHEMA}. Specify another file with --redact-map."
+    content = parse_json(data, f"The redaction map {path}")
+    stated = content.get("schema") if isinstance(content, dict) else None
+    if not str(stated).startswith("pveforensics.redact-map/"):
+        raise UsageError(problem)
+    require_known_format(stated, SCHEMA, f"The redaction map {path}")
     try:
-        found = msgspec.json.decode(data, type=NameMap)
-    except (ValueError, RecursionError) as error:
+        found = msgspec.convert(content, NameMap)
+    except msgspec.ValidationError as error:
         raise UsageError(problem) from error
-    if found.schema != SCHEMA or not found.key:
+    if not found.key:
         raise UsageError(problem)
     return found
 

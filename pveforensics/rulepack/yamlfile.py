@@ -11,7 +11,14 @@ from typing import Any
 
 import yaml
 
-from pveforensics.errors import RulePackError
+from pveforensics.errors import RulePackError, UsageError
+from pveforensics.stored_formats import require_known_format, stated_schema
+from pveforensics.user_text import decode_text, plain_spacing
+
+RULES_SCHEMA = "pveforensics.rules/1"
+
+_PASTED_SYNTAX = re.compile(r"^[ -]*(?:[\w.-]+: *)?[\u00a0\u2000-\u200f\u202f\ufeff]", re.MULTILINE)
+"""This matches a no-break space or an invisible mark where YAML needs a space: in an indentation or after a key."""
 
 
 class YamlMapping(dict[str, Any]):
@@ -49,11 +56,26 @@ for _tag, _pattern, _first in (
 
 def load_yaml(path: Path) -> Any:
     """Return the data of a YAML file. Raises RulePackError if it cannot be read or is not strict YAML."""
+    return parse_yaml(read_rule_text(path), str(path))
+
+
+def read_rule_text(path: Path) -> str:
+    """Return the text of a rule file. Raises RulePackError if it cannot be read or is from a newer version."""
     try:
-        data = path.read_bytes()
+        return decode_yaml(path.read_bytes(), f"{path}:1: the file", RULES_SCHEMA)
+    except UsageError as error:
+        raise RulePackError(str(error)) from error
     except OSError as error:
         raise RulePackError(f"{path}:1: cannot read the file: {error.strerror or error}") from error
-    return parse_yaml(data, str(path))
+
+
+def decode_yaml(data: bytes, name: str, schema: str) -> str:
+    """Return the text of a YAML file that has this schema or states none. Raises UsageError."""
+    text = decode_text(data, name)
+    if not text.isascii() and _PASTED_SYNTAX.search(text):
+        text = plain_spacing(text)
+    require_known_format(stated_schema(text), schema, name)
+    return text
 
 
 def parse_yaml(text: str | bytes, name: str = "<text>") -> Any:

@@ -13,11 +13,11 @@ from pathlib import Path
 
 import msgspec
 
-from pveforensics.errors import UsageError
 from pveforensics.serve import disk
 from pveforensics.serve.record import SCHEMA, AnalysisResult, CaseRecord, CaseState, UploadedFile, utc_now
 from pveforensics.serve.refusal import no_such_case
 from pveforensics.serve.settings import ServerSettings
+from pveforensics.stored_formats import require_known_format
 
 _STATE = "state.json"
 _MOST_TRIES = 3
@@ -159,10 +159,7 @@ def _load_record(directory: Path) -> CaseRecord | None:
     try:
         data = (directory / _STATE).read_bytes()
         schema = msgspec.json.decode(data, type=_SchemaOnly).schema
-        if schema != SCHEMA:
-            raise UsageError(
-                f"{directory} has the format {schema}, but this version reads only {SCHEMA}. Upgrade pveforensics."
-            )
+        require_known_format(schema, SCHEMA, str(directory))
         record = msgspec.json.decode(data, type=CaseRecord)
     except (OSError, msgspec.DecodeError) as error:
         _log.warning("%s was skipped because its %s cannot be read: %s", directory, _STATE, error)

@@ -31,7 +31,7 @@ from pveforensics.sources.documents.page import LONGEST_DOCUMENT, exceeds_parser
 from pveforensics.sources.documents.reference_files import is_known_log
 from pveforensics.sources.documents.terminal_session import heed_words_above
 from pveforensics.sources.etc_pve_copies import EtcPveCopies, key_of_copy
-from pveforensics.sources.logs.formats.recognize import FileKind, is_binary, is_binary_journal, recognize
+from pveforensics.sources.logs.formats.recognize import FileKind, is_binary_journal, recognize
 from pveforensics.sources.logs.formats.stamps import parse_date_and_time
 from pveforensics.sources.logs.scan import make_deferred_matcher, make_matcher, scan_log
 from pveforensics.sources.logs.scan.by_line import tell_lines
@@ -43,6 +43,7 @@ from pveforensics.sources.readings import Document, ScannedLog, WrittenStamp
 from pveforensics.sources.saved_text.member import RestoredMember, convert_log_format, restore_member
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.sources.saved_text.unreadable import is_unread_log, reason_not_read
+from pveforensics.text_encodings import is_binary
 from pveforensics.timebase import MINUTE
 
 LONGEST_EXCERPT = 256 << 10

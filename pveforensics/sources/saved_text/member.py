@@ -32,7 +32,7 @@ from pveforensics.sources.saved_text import (
     typography,
     wrapped_lines,
 )
-from pveforensics.sources.saved_text.encodings import decode_pieces, encode_text, encoding_of
+from pveforensics.sources.saved_text.encodings import encode_text, log_encoding
 from pveforensics.sources.saved_text.journal_entries import JournalEntries
 from pveforensics.sources.saved_text.line_changes import (
     FindChange,
@@ -43,6 +43,7 @@ from pveforensics.sources.saved_text.line_changes import (
 )
 from pveforensics.sources.saved_text.numeric_dates import NumericDates
 from pveforensics.sources.saved_text.whole_lines import WHOLE_LINE
+from pveforensics.text_encodings import decode_pieces
 
 _MAX_REPEATS: dict[FindChange, int] = {markings.find_change: 4, wrapped_lines.find_change: 2}
 """These changes can be nested: a quoted text may have line numbers, and a mail may wrap an already wrapped page."""
@@ -148,7 +149,7 @@ def restore_member(member: TextMember) -> TextMember | RestoredMember:
     head = member.head(HEAD)
     if not head or is_binary_journal(head):
         return member
-    encoding = encoding_of(head)
+    encoding = log_encoding(head)
     if encoding == "binary":
         return member
     text = "".join(decode_pieces([head], encoding or "utf-8"))

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from urllib.parse import unquote
 
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each
+from pveforensics.text_encodings import PLAIN_SPACING
 
 _COLOR = re.compile(
     r"(?:\x1b|\u241b|\^\[)(?:\[[0-9;:?<=>]*[ -/]*[@-~]|\][^\x07\x1b]{0,200}(?:\x07|\x1b\\)|[()][A-Z0-9]|[=>78M])|\[(?:(?:\d{1,3};)+\d{1,3}|[01]|[349]\d)m(?!\]|in\b)"
@@ -13,10 +14,6 @@ _COLOR = re.compile(
 """This matches a terminal escape sequence, including a color code that has lost its escape character."""
 _ESCAPES = re.compile(r"&(?:lt|gt|amp|quot|apos|nbsp|#\d{2,5}|#x[0-9a-fA-F]{2,4});")
 
-_INVISIBLE = "\u00ad\u034f\u061c\u180e\u200b\u200c\u200d\u200e\u200f\u202a\u202b\u202c\u202d\u202e\u2060\u2061\u2062\u2063\u2064\u2066\u2067\u2068\u2069\ufeff"
-_BLANKS = "\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000"
-_LINE_ENDS = "\u0085\u2028\u2029"
-_PLAIN = {**dict.fromkeys(map(ord, _INVISIBLE)), **dict.fromkeys(map(ord, _BLANKS + _LINE_ENDS), " ")}
 _CURLED = {
     **dict.fromkeys(map(ord, "\u2018\u2019\u201a\u201b\u2032\u02bc"), "'"),
     **dict.fromkeys(map(ord, "\u201c\u201d\u201e\u201f\u2033\u00ab\u00bb"), '"'),
@@ -26,7 +23,7 @@ _CURLED = {
     ord("\u21d2"): "=>",
     ord("\u2192"): "->",
 }
-_ODD = re.compile("[" + re.escape("".join(map(chr, _PLAIN))) + "]")
+_ODD = re.compile("[" + re.escape("".join(map(chr, PLAIN_SPACING))) + "]")
 _TYPESET = re.compile("[\u2018\u2019\u201a\u201c\u201d\u201e\u2010-\u2014\u2212\u21d2]")
 
 
@@ -53,5 +50,5 @@ def find_change(lines: list[str]) -> LineChange | None:
 def _choose_translation(text: str) -> Mapping[int, str | None]:
     """Return the character replacements that the text needs, which are none for plain text."""
     if _TYPESET.search(text):
-        return _PLAIN | _CURLED
-    return _PLAIN if _ODD.search(text) else {}
+        return PLAIN_SPACING | _CURLED
+    return PLAIN_SPACING if _ODD.search(text) else {}

@@ -5,6 +5,7 @@ from collections import Counter
 from typing import NamedTuple
 
 from pveforensics.sources.logs.formats.line_reader import LineReader
+from pveforensics.text_encodings import is_binary
 
 HEAD = 65_536
 """The number of bytes at the beginning of a file that are used to recognize it."""
@@ -12,7 +13,6 @@ HEAD = 65_536
 _LINES = 400
 _JOURNAL_MAGIC = b"LPKSHHRH"
 _BY_NAME = ("kern.log", "auth.log", "daemon.log", "messages", "user.log", "cron.log", "mail.log", "debug")
-_ODD = bytes(code for code in range(32) if code not in (9, 10, 12, 13, 27))
 _MARKS = re.compile(r"^-- (?:Boot [0-9a-f]{32}|Reboot|(?:Logs|Journal) begins? at )", re.MULTILINE)
 _STATUS = re.compile(r"^\s*(?:Active: \w+ .*|Loaded: \w+ \(.*)$", re.MULTILINE)
 
@@ -26,18 +26,6 @@ class FileKind(NamedTuple):
 
 
 NOTHING = FileKind((), 0.0, "unknown")
-
-
-def is_binary(head: bytes) -> bool:
-    """Return whether the bytes are not text. NUL bytes are ignored, because an unclean shutdown leaves them in logs.
-
-    The bytes are binary if nothing else remains, or if more than 5% are control characters that text does not use.
-    """
-    if head[:2] in (b"\xff\xfe", b"\xfe\xff"):
-        return False
-    text = head.replace(b"\0", b"")
-    control_bytes = len(text) - len(text.translate(None, _ODD))
-    return not text or control_bytes * 20 > len(text)
 
 
 def is_binary_journal(head: bytes) -> bool:
