@@ -203,6 +203,8 @@ class _StepRanking:
             return False
         if name in self._leading or (step.remedy.restores and step.haste == "off"):
             return True
+        if self._leading and step.purpose != Purpose.NOW:  # It would read as the cause or the fix of the leading one.
+            return False
         if name in self._ongoing:
             return self.urgency(step) <= _URGENCY["unprotected"] or not self._leading
         finding = self._findings.get(name)

@@ -87,7 +87,7 @@ def add_gaps(index: CaseIndex, narrative: Sequence[NarrativeSentence]) -> tuple[
     gaps = describe_gaps(index)
     names_an_unknown = any(sentence.role is NarrativeRole.UNKNOWN for sentence in narrative)
     if not names_an_unknown and lacks_logs(index):
-        gaps.insert(0, "What the missing logs would add.")
+        gaps.insert(0, "Whether anything else failed at that time.")
     return (*narrative, *(NarrativeSentence(NarrativeRole.UNKNOWN, gap) for gap in gaps))
 
 
@@ -129,8 +129,12 @@ class _Narrator:
         consequences = self._find_consequences(impact)
         recoveries = self._find_recoveries()
         late = []
+        failed = self._previous_time
         for group in consequences:
             at = self._time_of(group)
+            # A side effect that began well before the main failure would interrupt the order of time.
+            if at is not None and failed is not None and failed.us - at.us > MINUTE:
+                continue
             if at is not None and recoveries and at > recoveries[0][0]:
                 late.append(group)
             else:

@@ -133,7 +133,7 @@ def _title(index: CaseIndex, incident: IncidentAssessment) -> str:
     failure = state or describe(view.group, size)
     if losses := find_node_loss(view):
         failure = f"{describe(losses, size)}, and {in_mid_sentence(failure, index.nodes)}"
-    if remaining := _remaining_failure(index, incident):
+    elif remaining := _remaining_failure(index, incident):
         failure = f"{failure}, and {in_mid_sentence(remaining, index.nodes)}"
     return doubt_about(view.head) + failure
 

@@ -49,7 +49,8 @@ def _cited_failures(case: Case, leading: Sequence[Finding]) -> list[Finding]:
 
     The latest failure of each such kind is included, because it shows whether that cause persists.
     """
-    lines = {(line.path, line.line) for finding in leading for line in finding.evidence if line.line}
+    # Unrelated failures share undated lines, such as that of a configuration file.
+    lines = {(line.path, line.line) for finding in leading for line in finding.evidence if line.line and line.at}
     ids = {finding.id for finding in leading}
     others = [finding for finding in case.counted_findings if is_failure(finding) and finding.id not in ids]
     cited = [finding for finding in others if any((line.path, line.line) in lines for line in finding.evidence)]

@@ -105,7 +105,7 @@ def test_messages_that_merely_stop_are_no_recovery():
 
 def test_a_missing_log_is_among_the_unknowns():
     case = account(finding(), nodes=[node("gamma", log_end=None)])
-    assert told(case, "unknown") == ["What the missing logs would add.", "The bundle has no logs from gamma."]
+    assert told(case, "unknown") == ["Whether anything else failed at that time.", "The bundle has no logs from gamma."]
 
 
 def test_a_risk_explains_an_outage_but_not_a_fault_without_one():
