@@ -876,12 +876,15 @@ class Finding(Struct, frozen=True, dict=True):
     recovered_by: Instant | None = None
     """The time of the output that shows this, if no recovery is logged. The failure ended at or before that time."""
     recovery_proof: tuple[Evidence, ...] = ()
+    published_rule: str = ""
+    """The id of the rule in the finished case, if a user's rule and a built-in one share an id."""
 
     @functools.cached_property
     def id(self) -> str:
         """`f-` and a hash of rule, nodes, subjects and start, or of the end where that alone is known."""
         subjects = (*self.nodes[:1], *self.guests, *self.storages, *self.jobs, *self.devices)
-        return content_id("f", self.rule, *subjects, moment.us if (moment := self.start or self.end) else "")
+        rule = self.published_rule or self.rule
+        return content_id("f", rule, *subjects, moment.us if (moment := self.start or self.end) else "")
 
     def __repr__(self) -> str:
         return describe_finding(self.rule, self.criticality, self.title)

@@ -31,6 +31,7 @@ from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.fence_timing import add_fence_timing
 from pveforensics.findings.idle_rules import report_unknown_names
 from pveforensics.findings.incidents import order_incidents
+from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.findings.unexplained import account_for_errors, drop_lines_of_successful_tasks
 from pveforensics.history import Reconstruction, reconstruct_boots, reconstruct_with_state
 from pveforensics.history.tracker_runs import attempt
@@ -119,8 +120,9 @@ def make_case(
     sources: Sources, pack: RulePack, options: Options = Options(), entries: Sequence[AcceptEntry] = ()
 ) -> Case:
     """Run the stages after reading: node names, times, states, findings, incidents and the summary."""
+    ids = SharedIds(pack)
     with using_errors(pack.added_errors):
-        return _run_stages(sources, pack, options, entries)
+        return ids.publish(_run_stages(sources, ids.prepare_pack(pack), options, ids.prepare_entries(entries)))
 
 
 def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Sequence[AcceptEntry]) -> Case:
@@ -133,7 +135,7 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Seq
     history = reconstruction.history
     facts = facts_of(names, timeline, history)
     verdicts = report_unknown_names(apply_rules(pack.rules, pack.questions, facts, pack.benign), pack)
-    verdicts = replace(verdicts, findings=add_fence_timing(verdicts.findings, facts))
+    verdicts = replace(verdicts, findings=add_fence_timing(SharedIds(pack).mark_findings(verdicts.findings), facts))
     alarms = drop_lines_of_successful_tasks(
         date_alarming_lines(sources.logs, names, dated, options), timeline.snapshots
     )

@@ -14,6 +14,7 @@ from pveforensics.rulepack.alarms import TROUBLE
 from pveforensics.rulepack.clauses import BenignRule, Where, tests_of_kind
 from pveforensics.rulepack.load import load_routine_signatures
 from pveforensics.rulepack.signatures import Signature
+from pveforensics.rulepack.taken_names import SIGNATURE, TakenNames, find_taken_ids
 from pveforensics.rulepack.verdicts import LineVerdict, VerdictEntry, load_verdicts
 
 _RANK = {verdict: rank for rank, verdict in enumerate(LineVerdict)}
@@ -49,8 +50,11 @@ class LineExplainer:
         self._pack = load_pack(extra, examples=False)
         folders = rule_folders(extra)
         routine = load_routine_signatures(folders)
+        if extra:
+            shared = find_taken_ids(folders[0], SIGNATURE, (*self._pack.signatures, *routine))
+            routine = TakenNames(str(folders[0]), tuple(shared)).separate(routine)
         routine_verdict = VerdictEntry(LineVerdict.HARMLESS, signatures=tuple(each.id for each in routine))
-        self._entries = (*load_verdicts(folders), routine_verdict)
+        self._entries = (*load_verdicts(folders, self._pack.taken), routine_verdict)
         self._recognizer = LineRecognizer(self._pack.signatures)
         self._routine_recognizer = LineRecognizer(routine)
         self._parts: dict[str, _SignatureRules] = {}

@@ -11,12 +11,13 @@ from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems,
 from pveforensics.authoring.verdict_lint import find_errors_without_rule, look_problems, verdict_problems
 from pveforensics.errors import RulePackError
 from pveforensics.rulepack import clauses, rule_folders
-from pveforensics.rulepack.clauses import BenignRule, Clause, Question, Rule, all_clauses
+from pveforensics.rulepack.clauses import BenignRule, Clause, KnownFault, Question, Rule, all_clauses
 from pveforensics.rulepack.load import (
     PARSERS,
     file_entries,
     load_error_meanings,
     load_folder,
+    load_routine_signatures,
     load_signatures,
     rule_files,
 )
@@ -27,8 +28,10 @@ from pveforensics.rulepack.single_files import (
     load_bases,
     load_consequences,
     load_known_faults,
+    read_bases,
     unknown_base,
 )
+from pveforensics.rulepack.taken_names import BUILTIN, TakenName, find_taken_ids, find_taken_names
 from pveforensics.rulepack.unknown_names import (
     SYNTHETIC,
     Entry,
@@ -69,6 +72,9 @@ class LintedPack(Struct, frozen=True):
     """Each event kind with the fields that its signatures give."""
     verdicts: tuple[VerdictEntry, ...] = ()
     looks: tuple[LookEntry, ...] = ()
+    taken: tuple[TakenName, ...] = ()
+    """The names that the pack shares with the built-in one."""
+    builtin: Path = Path()
 
     @property
     def rules(self) -> list[Rule]:
@@ -92,7 +98,7 @@ Check = Callable[[LintedPack], Iterator[LintProblem]]
 def lint_pack(only: Sequence[str] = (), more: Sequence[str] = ()) -> list[LintProblem]:
     """Return the problems of the shipped pack and of `more` packs, or `only` of some packs, by file and line.
 
-    A pack may use the signatures and questions of the shipped one, but its own ids must be new. Raises UsageError
+    A pack may use the signatures and questions of the shipped one, and may repeat its names. Raises UsageError
     for a path that is not a directory or contains no rules.
     """
     every = rule_folders((*more, *only))
@@ -111,15 +117,29 @@ def _load_linted_pack(entries: Sequence[Entry], own: Sequence[Path], every: Sequ
     beside = [folder for folder in every if folder.resolve() not in own_resolved]
     signatures = load_signatures(every)
     other_entries = tuple(each for name in PARSERS for each in load_folder(beside, name))
-    faults = load_known_faults(own)
+    taken = find_taken_names(every[0], signatures, (*other_entries, *entries), read_bases(every))
+    signatures, other_entries, entries = (
+        taken.separate(signatures),
+        taken.separate(other_entries),
+        taken.separate(entries),
+    )
+    every_fault = load_known_faults(every)
+    looks = load_looks(every)
     bases = load_bases(every)
-    # These two are loaded only to report their errors.
-    load_consequences(own)
-    load_error_meanings(every)
-    rules = add_known_faults([each for each in entries if isinstance(each, Rule)], faults)
+    load_consequences(own)  # This only reports their errors.
+    shared = (
+        *taken.names,
+        *find_taken_ids(every[0], "known fault", every_fault),
+        *find_taken_ids(every[0], "check", looks),
+        *find_taken_ids(every[0], "error text", load_error_meanings(every)),
+        *find_taken_ids(every[0], "routine message", load_routine_signatures(every)),
+    )
 
-    def is_own(entry: Signature | VerdictEntry | LookEntry) -> bool:
+    def is_own(entry: Signature | VerdictEntry | LookEntry | KnownFault | TakenName) -> bool:
         return any(map(Path(entry.path).is_relative_to, own))
+
+    faults = taken.separate(filter(is_own, every_fault))
+    rules = add_known_faults([each for each in entries if isinstance(each, Rule)], faults)
 
     return LintedPack(
         entries=(*rules, *(each for each in entries if not isinstance(each, Rule))),
@@ -128,8 +148,10 @@ def _load_linted_pack(entries: Sequence[Entry], own: Sequence[Path], every: Sequ
         own_signatures=tuple(filter(is_own, signatures)),
         bases=bases,
         kinds={**SYNTHETIC, **kinds_of(signatures)},
-        verdicts=tuple(filter(is_own, load_verdicts(every))),
-        looks=tuple(filter(is_own, load_looks(every).values())),
+        verdicts=tuple(filter(is_own, load_verdicts(every, taken))),
+        looks=tuple(filter(is_own, looks)),
+        taken=tuple(filter(is_own, shared)),
+        builtin=every[0],
     )
 
 
@@ -166,12 +188,15 @@ def _problem_of_error(error: RulePackError) -> LintProblem:
 def _check_ids(pack: LintedPack) -> Iterator[LintProblem]:
     """Check that each id is unique and equals its file name, and that a rule is in the directory of its class."""
     seen = {each.id: each for each in pack.beside}
-    for each in pack.entries:
+    for each in sorted(pack.entries, key=lambda entry: not Path(entry.path).is_relative_to(pack.builtin)):
         path = Path(each.path)
-        if each.id in seen:
-            yield LintProblem(each.path, each.line, f"id: '{each.id}' is already used in {seen[each.id].path}")
+        if other := seen.get(each.id):
+            # A later release may have given the id to another type of entry, which does no harm.
+            is_taken = path.is_relative_to(pack.builtin) != Path(other.path).is_relative_to(pack.builtin)
+            message = f"id: '{each.id}' is already used in {other.path}"
+            yield LintProblem(each.path, each.line, message, advice=is_taken)
         seen.setdefault(each.id, each)
-        if not isinstance(each, BenignRule) and path.stem != each.id:
+        if not isinstance(each, BenignRule) and path.stem != each.id.removeprefix(BUILTIN):
             yield LintProblem(each.path, each.line, f"id: expected the file name '{path.stem}'; got '{each.id}'")
         if isinstance(each, Rule) and path.parent.name != each.class_:
             yield LintProblem(
@@ -179,6 +204,12 @@ def _check_ids(pack: LintedPack) -> Iterator[LintProblem]:
                 each.line,
                 f"class: the rule is stored in {path.parent.name}/, but its class is '{each.class_}'",
             )
+
+
+def _check_taken_names(pack: LintedPack) -> Iterator[LintProblem]:
+    """Warn about each name that the built-in pack has too."""
+    for taken in pack.taken:
+        yield LintProblem(taken.path, taken.line, str(taken), advice=True)
 
 
 def _check_examples(pack: LintedPack) -> Iterator[LintProblem]:
@@ -401,6 +432,7 @@ def _check_verdicts(pack: LintedPack) -> Iterator[LintProblem]:
 
 CHECKS: tuple[Check, ...] = (
     _check_ids,
+    _check_taken_names,
     _check_examples,
     _check_bases,
     _check_clauses,

@@ -19,6 +19,7 @@ from pveforensics.rulepack.clauses import BenignRule, CausalPath, ErrorMeaning, 
 from pveforensics.rulepack.errors import ERRORS_FILE
 from pveforensics.rulepack.older_fields import accept_split_values
 from pveforensics.rulepack.signatures import Signature
+from pveforensics.rulepack.taken_names import TakenNames, find_taken_names
 from pveforensics.version import __version__
 
 FOLDERS = ("events", "findings", "questions", "benign")
@@ -51,6 +52,8 @@ class RulePack(NamedTuple):
     added_errors: tuple[ErrorMeaning, ...] = ()
     """The entries that other packs add to the shipped table of errors."""
     unknown_names: tuple[UnknownName, ...] = ()
+    taken: TakenNames = TakenNames()
+    """The names that other packs share with the shipped one. The definitions above are already renamed."""
 
     @property
     def entries(self) -> tuple[Rule | Question | BenignRule, ...]:
@@ -101,18 +104,25 @@ def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
     from pveforensics.rulepack import load, single_files, verdicts  # noqa: PLC0415 - Only a cache miss needs YAML.
 
     signatures = load.load_signatures(folders)
-    findings = load.load_folder(folders, "findings")
+    findings, questions, benign = (load.load_folder(folders, name) for name in ("findings", "questions", "benign"))
+    taken = TakenNames()
+    if folders[1:]:
+        entries = (*findings, *questions, *benign)
+        taken = find_taken_names(folders[0], signatures, entries, single_files.read_bases(folders))
+    findings = taken.separate(findings)
     shipped_rules = [rule for rule in findings if Path(rule.path).is_relative_to(folders[0])]
+    added_paths = map(taken.separate_path, single_files.load_consequences(folders[1:]))
     pack = RulePack(
-        verdicts.add_verdicts(signatures, verdicts.load_verdicts(folders[:1]), shipped_rules),
-        single_files.add_known_faults(findings, single_files.load_known_faults(folders)),
-        load.load_folder(folders, "questions"),
-        load.load_folder(folders, "benign"),
+        verdicts.add_verdicts(taken.separate(signatures), verdicts.load_verdicts(folders[:1], taken), shipped_rules),
+        single_files.add_known_faults(findings, taken.separate(single_files.load_known_faults(folders))),
+        taken.separate(questions),
+        taken.separate(benign),
         single_files.load_bases(folders),
         sha256,
         single_files.load_alarm_words(folders),
-        single_files.load_consequences(folders),
+        (*single_files.load_consequences(folders[:1]), *added_paths),
         load.load_added_errors(folders),
+        taken=taken,
     )
     # The first directory is the shipped pack. Only the entries of other packs need the remaining steps.
     added = [each for each in pack.entries if not Path(each.path).is_relative_to(folders[0])]

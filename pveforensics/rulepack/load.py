@@ -27,7 +27,6 @@ from pveforensics.rulepack.clauses import (
     ErrorSource,
     Example,
     Hypothesis,
-    KnownFault,
     MergeRule,
     Question,
     ReasonedClause,
@@ -43,6 +42,7 @@ from pveforensics.rulepack.fields import Parser, Required, Table, YamlPlace
 from pveforensics.rulepack.required_literals import NoLiteralError, required_literals
 from pveforensics.rulepack.short_forms import find_short_forms
 from pveforensics.rulepack.signatures import LONGEST_ENDING, SampleLine, Signature
+from pveforensics.rulepack.taken_names import CUSTOM, Definition
 from pveforensics.rulepack.vocabulary import COMPONENTS, HASTES, vocabulary
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping
 
@@ -54,13 +54,13 @@ def load_signatures(folders: Sequence[Path]) -> tuple[Signature, ...]:
     name and position. Raises RulePackError for an unknown, missing or invalid key, a duplicate id, or an expression
     that does not compile or has no required literal.
     """
-    signatures = load_entries(folders, "events/**/*.yaml", _parse_signature).values()
+    signatures = load_entries(folders, "events/**/*.yaml", _parse_signature)
     return tuple(sorted(signatures, key=lambda signature: (not signature.quoting, signature.general)))
 
 
 def load_routine_signatures(folders: Sequence[Path]) -> tuple[Signature, ...]:
     """Return the signatures of the harmless messages that only `explain` knows. Raises RulePackError."""
-    return tuple(load_entries(folders, "routine.yaml", _parse_signature).values())
+    return load_entries(folders, "routine.yaml", _parse_signature)
 
 
 def _parse_signature(data: Any, origin: YamlPlace) -> Signature:
@@ -131,13 +131,13 @@ _SIGNATURE: Table = {
     "severity": fields.parse_text,
     "everyday": _parse_routine_suffix,
     "unused_because": fields.parse_text,
-    **dict.fromkeys(("quoting", "general", "storm", "timeline", "guard", "tagged"), fields.parse_flag),
+    **dict.fromkeys(("quoting", "general", "storm", "timeline", "guard", "tagged", "extends"), fields.parse_flag),
     **dict.fromkeys(("since", "until", "versions"), fields.parse_scalar),
 }
 """The keys of a signature."""
 
 
-Loaded = TypeVar("Loaded", bound=Rule | Question | BenignRule | KnownFault | Signature | ErrorMeaning)
+Loaded = TypeVar("Loaded", bound=Definition)
 
 
 def rule_files(folders: Iterable[Path], pattern: str) -> list[Path]:
@@ -155,15 +155,24 @@ def file_entries(path: Path) -> list[tuple[Any, YamlPlace]]:
     return [(data, YamlPlace(str(path), data.line if isinstance(data, YamlMapping) else 1))]
 
 
-def load_entries(folders: Iterable[Path], pattern: str, parse: Callable[[Any, YamlPlace], Loaded]) -> dict[str, Loaded]:
-    """Return the parsed entries of the files by id, in order. Raises RulePackError, also for a duplicate id."""
+def load_entries(
+    folders: Sequence[Path], pattern: str, parse: Callable[[Any, YamlPlace], Loaded]
+) -> tuple[Loaded, ...]:
+    """Return the parsed entries of the files in order. Raises RulePackError, also for a duplicate id.
+
+    The first directory is the built-in pack. The others may repeat its ids, which `TakenNames` then keeps apart.
+    """
+    return (*_load_unique(folders[:1], pattern, parse), *_load_unique(folders[1:], pattern, parse))
+
+
+def _load_unique(folders: Sequence[Path], pattern: str, parse: Callable[[Any, YamlPlace], Loaded]) -> list[Loaded]:
     loaded: dict[str, Loaded] = {}
     for data, origin in (entry for path in rule_files(folders, pattern) for entry in file_entries(path)):
-        each = parse(data, origin)
-        if taken := loaded.get(each.id):
-            raise origin.error(f"id: '{each.id}' is already used in {taken.path}:{taken.line}")
-        loaded[each.id] = each
-    return loaded
+        definition = parse(data, origin)
+        if taken := loaded.get(definition.id):
+            raise origin.error(f"id: '{definition.id}' is already used in {taken.path}:{taken.line}")
+        loaded[definition.id] = definition
+    return list(loaded.values())
 
 
 def _criticality(value: Any, origin: YamlPlace) -> Criticality:
@@ -263,13 +272,19 @@ def load_error_meanings(folders: Sequence[Path]) -> tuple[ErrorMeaning, ...]:
             raise replace(origin, line=data.lines["sample"], key="sample").error("the expression does not match it")
         return ErrorMeaning(path=origin.path, line=origin.line, **values)
 
-    return tuple(load_entries(folders, ERRORS_FILE, parse).values())
+    return load_entries(folders, ERRORS_FILE, parse)
 
 
 def load_added_errors(folders: Sequence[Path]) -> tuple[ErrorMeaning, ...]:
-    """Return the entries that the packs after the shipped one add. Raises RulePackError, also for an id that is taken."""
-    shipped = folders[0] / ERRORS_FILE
-    return tuple(each for each in load_error_meanings(folders) if Path(each.path) != shipped)
+    """Return the entries that the packs after the shipped one add. Raises RulePackError.
+
+    Checks know some built-in errors by their ids, so an entry with such an id gets a suffix.
+    """
+    meanings = load_error_meanings(folders)
+    shipped = [meaning for meaning in meanings if Path(meaning.path) == folders[0] / ERRORS_FILE]
+    shipped_ids = {meaning.id for meaning in shipped}
+    added = meanings[len(shipped) :]
+    return tuple(replace(entry, id=entry.id + CUSTOM) if entry.id in shipped_ids else entry for entry in added)
 
 
 def _error_source(value: Any, origin: YamlPlace) -> ErrorSource:
@@ -523,4 +538,4 @@ PARSERS: dict[str, Callable[[Any, YamlPlace], Rule | Question | BenignRule]] = {
 
 def load_folder(folders: Sequence[Path], name: str) -> tuple[Any, ...]:
     """Return the entries in this directory of all packs, sorted by id. Raises RulePackError with file, line and key."""
-    return tuple(sorted(load_entries(folders, f"{name}/**/*.yaml", PARSERS[name]).values(), key=lambda each: each.id))
+    return tuple(sorted(load_entries(folders, f"{name}/**/*.yaml", PARSERS[name]), key=lambda each: each.id))

@@ -81,6 +81,8 @@ class Signature(Struct, frozen=True):
     """True if any of its verdicts is `trouble` or `depends`."""
     rules: tuple[str, ...] = ()
     """For an error or other trouble, the finding rules that its verdict names. Their checks cannot pass next to it."""
+    extends: bool = False
+    """True if a user's signature states that its kind is the built-in kind of that name."""
 
     @property
     def pattern(self) -> re.Pattern[str]:

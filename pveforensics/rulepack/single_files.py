@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.rulepack import fields
@@ -13,6 +14,7 @@ from pveforensics.rulepack.clauses import CausalPath, KnownFault, Rule
 from pveforensics.rulepack.fields import Parser, Required, Table, YamlPlace
 from pveforensics.rulepack.load import file_entries, load_entries, rule_files
 from pveforensics.rulepack.package_versions import compare, is_version
+from pveforensics.rulepack.taken_names import BUILTIN
 from pveforensics.rulepack.vocabulary import vocabulary
 
 KNOWN_FAULTS = "known-faults.yaml"
@@ -20,7 +22,7 @@ KNOWN_FAULTS = "known-faults.yaml"
 
 def load_known_faults(folders: Sequence[Path]) -> tuple[KnownFault, ...]:
     """Return the known bugs of all packs in file order. Raises RulePackError with file, line and key."""
-    return tuple(load_entries(folders, KNOWN_FAULTS, _parse_fault).values())
+    return load_entries(folders, KNOWN_FAULTS, _parse_fault)
 
 
 def add_known_faults(rules: Sequence[Rule], faults: Sequence[KnownFault]) -> tuple[Rule, ...]:
@@ -114,22 +116,45 @@ _BASE: Table = {
 }
 
 
-def load_bases(folders: Sequence[Path]) -> dict[str, Mapping[str, str]]:
-    """Return the named sets of files that rule examples can build on, as `{name: {path: text}}`.
+class ExampleBase(Struct, frozen=True):
+    """A named set of files that rule examples can build on, including the files of the set that it extends."""
 
-    A set may extend an earlier one, which it names under `base`. Raises RulePackError.
+    id: str
+    files: Mapping[str, str]
+    path: str
+    line: int
+
+
+def read_bases(folders: Sequence[Path]) -> list[ExampleBase]:
+    """Return the bases of all packs in order. A base may extend an earlier one. Raises RulePackError.
+
+    The first directory is the built-in pack, whose names the others may repeat.
     """
+    bases: list[ExampleBase] = []
+    visible: dict[str, ExampleBase] = {}
+    for packs in (folders[:1], folders[1:]):
+        defined = set()
+        for data, origin in (entry for path in rule_files(packs, "bases.yaml") for entry in file_entries(path)):
+            values = fields.parse_mapping(_BASE, data, origin)
+            name, parent = values["name"], values.get("base", "")
+            if name in defined:
+                raise origin.error(f"name: the base '{name}' already exists")
+            if parent and parent not in visible:
+                raise origin.error(f"base: {unknown_base(parent, visible)}")
+            inherited = visible[parent].files if parent else {}
+            visible[name] = ExampleBase(name, {**inherited, **values["files"]}, origin.path, origin.line)
+            defined.add(name)
+            bases.append(visible[name])
+    return bases
+
+
+def load_bases(folders: Sequence[Path]) -> dict[str, Mapping[str, str]]:
+    """Return the files of each base as `{name: {path: text}}`. Raises RulePackError."""
     bases: dict[str, Mapping[str, str]] = {}
-    entries = (entry for path in rule_files(folders, "bases.yaml") for entry in file_entries(path))
-    for data, origin in entries:
-        values = fields.parse_mapping(_BASE, data, origin)
-        name = values["name"]
-        base = values.get("base", "")
-        if name in bases:
-            raise origin.error(f"name: the base '{name}' already exists")
-        if base and base not in bases:
-            raise origin.error(f"base: {unknown_base(base, bases)}")
-        bases[name] = {**bases.get(base, {}), **values["files"]}
+    for base in read_bases(folders):
+        if base.id in bases:
+            bases[BUILTIN + base.id] = bases[base.id]
+        bases[base.id] = base.files
     return bases
 
 

@@ -16,8 +16,9 @@ from pveforensics.rulepack import fields
 from pveforensics.rulepack.clause_reader import parse_field_tests
 from pveforensics.rulepack.clauses import Rule, Where, tests_of_kind
 from pveforensics.rulepack.fields import Required, Table, YamlPlace
-from pveforensics.rulepack.load import file_entries, rule_files
+from pveforensics.rulepack.load import file_entries, load_entries, rule_files
 from pveforensics.rulepack.signatures import Signature
+from pveforensics.rulepack.taken_names import KIND, RULE, SIGNATURE, TakenNames
 
 VERDICTS_FILE = "verdicts.yaml"
 LOOKS_FILE = "looks.yaml"
@@ -67,25 +68,40 @@ class VerdictEntry(Struct, frozen=True):
         return signature.id in self.signatures or signature.kind in self.kinds
 
 
-def load_looks(folders: Sequence[Path]) -> dict[str, LookEntry]:
-    """Return the checks of all packs by id. Raises RulePackError, also for a duplicate id."""
-    looks: dict[str, LookEntry] = {}
-    for data, origin in (entry for path in rule_files(folders, LOOKS_FILE) for entry in file_entries(path)):
-        look = LookEntry(path=origin.path, line=origin.line, **fields.parse_mapping(_LOOK, data, origin))
-        if taken := looks.get(look.id):
-            raise origin.error(f"id: '{look.id}' is already used in {taken.path}:{taken.line}")
-        looks[look.id] = look
-    return looks
+def load_looks(folders: Sequence[Path]) -> tuple[LookEntry, ...]:
+    """Return the checks of all packs in order. Raises RulePackError, also for a duplicate id."""
+    return load_entries(folders, LOOKS_FILE, _parse_look)
 
 
-def load_verdicts(folders: Sequence[Path]) -> tuple[VerdictEntry, ...]:
+def _parse_look(data: Any, origin: YamlPlace) -> LookEntry:
+    return LookEntry(path=origin.path, line=origin.line, **fields.parse_mapping(_LOOK, data, origin))
+
+
+def load_verdicts(folders: Sequence[Path], taken: TakenNames = TakenNames()) -> tuple[VerdictEntry, ...]:
     """Return the entries in the order in which they are tried, with those of added packs before the shipped ones.
 
     Raises RulePackError with file, line and key.
     """
-    looks = load_looks(folders)
-    paths = rule_files([*folders[1:], folders[0]], VERDICTS_FILE)
-    return tuple(_parse_verdict(data, origin, looks) for path in paths for data, origin in file_entries(path))
+    every_look = load_looks(folders)
+    shipped_looks = [look for look in every_look if Path(look.path).is_relative_to(folders[0])]
+    entries = (*_read_verdicts(folders[1:], every_look), *_read_verdicts(folders[:1], shipped_looks))
+    return tuple(_rename_references(entry, taken) for entry in entries) if taken.names else entries
+
+
+def _read_verdicts(folders: Sequence[Path], looks: Sequence[LookEntry]) -> list[VerdictEntry]:
+    """Return the entries of some packs. Of two checks with the same id, they get the later one."""
+    by_id = {look.id: look for look in looks}
+    paths = rule_files(folders, VERDICTS_FILE)
+    return [_parse_verdict(data, origin, by_id) for path in paths for data, origin in file_entries(path)]
+
+
+def _rename_references(entry: VerdictEntry, taken: TakenNames) -> VerdictEntry:
+    return replace(
+        entry,
+        kinds=taken.rename_all(KIND, entry.kinds, entry.path),
+        signatures=taken.rename_all(SIGNATURE, entry.signatures, entry.path),
+        rules=taken.rename_all(RULE, entry.rules, entry.path),
+    )
 
 
 def add_verdicts(

@@ -96,7 +96,7 @@ def test_a_rule_pack_adds_errors_for_its_own_analysis_only(tmp_path):
 
 @pytest.mark.parametrize(
     ("old", "new", "message"),
-    [("san-license", "no-quorum", "is already used"), ("san1 has", "san1 had", "does not match")],
+    [("san-license", "San License", "expected a name"), ("san1 has", "san1 had", "does not match")],
 )
 def test_a_wrong_entry_of_a_rule_pack_is_reported_with_its_line(tmp_path, old, new, message):
     (tmp_path / "errors.yaml").write_text(ADDED.replace(old, new))

@@ -135,7 +135,7 @@ def test_the_shipped_pack_loads_and_ids_are_unique(tmp_path):
     other.mkdir(parents=True)
     (other / "again.yaml").write_text(Path(rules[0].path).read_text())
     with pytest.raises(RulePackError, match=f"id: '{rules[0].id}' is already used in"):
-        load_folder([folder, tmp_path], "findings")
+        load_folder([folder, tmp_path, tmp_path], "findings")
 
 
 _YAML = st.recursive(
