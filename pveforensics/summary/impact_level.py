@@ -53,7 +53,7 @@ def outage_rows(rows: Iterable[ImpactRow]) -> list[ImpactRow]:
 
 
 def _is_one_of(finding: Finding, names: Collection[str]) -> bool:
-    return finding.rule in names or finding.class_ in names
+    return finding.rule in names or finding.class_ in names or finding.subject.partition("@")[0] in names
 
 
 def _count_guests(rows: Iterable[ImpactRow], singular: str, plural: str) -> str:

@@ -57,3 +57,9 @@ def test_a_report_without_a_failure_shows_a_serious_risk():
     text = " ".join(terminal_summary(make_document(account(risk))).split())
     assert "Impact: none." in text
     assert "Risk: high, because one failure stops the cluster." in text
+
+
+@pytest.mark.parametrize(("unit", "level"), [("pve-cluster", "major"), ("spiceproxy", "unknown")])
+def test_a_general_service_failure_is_rated_by_its_unit(unit, level):
+    failed = finding(end=None, class_="service_failure", subject=f"service:{unit}@alpha")
+    assert rating(account(failed))[0] == level
