@@ -1,15 +1,15 @@
-"""The work of a child process: what `analyze` and `render --redact` do, written to a scratch directory."""
+"""The work of a child process: what `analyze` and `analyze --redact` do, written to a scratch directory."""
 
 import os
 from collections.abc import Callable
 from pathlib import Path
 
-from pveforensics.case.document import document_pieces, load_document, make_document
+from pveforensics.case.document import document_pieces, make_document
 from pveforensics.case.schema import Document
 from pveforensics.errors import InputError, PveForensicsError
 from pveforensics.masking import mask_secrets
 from pveforensics.model import Options, Summary
-from pveforensics.pipeline import analyze
+from pveforensics.pipeline import analyze, finish_case
 from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
@@ -25,10 +25,9 @@ from pveforensics.wording import count_words, local_time
 def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> AnalysisResult:
     """Analyze the files of a case, and write the HTML report, the ticket summary and the JSON report."""
     pack = load_pack((), examples=False)
-    options = Options(now=utc_now().strftime("%Y-%m-%dT%H:%M:%S.000Z"))
     os.chdir(order.directory)  # With relative paths, no message can reveal where the server stores its data.
     try:
-        case = analyze(order.inputs, pack, options, progress=lambda path: progress(_one_line(path, 300)))
+        case = analyze(order.inputs, pack, _make_options(), progress=lambda path: progress(_one_line(path, 300)))
     except PveForensicsError as error:
         return AnalysisResult(
             exit=3 if isinstance(error, InputError) else 2,
@@ -47,19 +46,31 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
 
 
 def write_redacted_report(order: ChildOrder) -> AnalysisResult:
-    """Write the report with pseudonyms. Their map is not kept."""
-    from pveforensics.redaction import name_map, redactor  # noqa: PLC0415 - an analysis does not wait for it to load
+    """Write the report of `analyze --redact`. Its map is not kept.
 
-    names = redactor.Redactor(name_map.read_map(None))
+    The files are analyzed again, because the stored report lacks the configuration that identifies many names.
+    """
+    from pveforensics.redaction.name_map import read_map  # noqa: PLC0415 - An analysis does not need it.
+    from pveforensics.redaction.redactor import Redactor  # noqa: PLC0415 - An analysis does not need it.
+
+    pack = load_pack((), examples=False)
+    redactor = Redactor(read_map(None))
+    os.chdir(order.directory)
     try:
-        document = load_document(Path(order.directory, DOCUMENT).read_bytes(), DOCUMENT)
-        page = _encode(report_html(ReportContent(names.redact_document(document))))
-        names.check("the redacted report", page)
+        with redactor.learning_secrets():
+            case = analyze(order.inputs, pack, _make_options(), redactor=redactor)
+        _, document = finish_case(case, redactor)
+        page = _encode(report_html(ReportContent(document)))
+        redactor.check("the redacted report", page)
     except PveForensicsError as error:
         return failure(_one_line(str(error)))
     Path(order.scratch, OUTSIDE).write_bytes(page)
     sync_tree(Path(order.scratch))
     return AnalysisResult(exit=0)
+
+
+def _make_options() -> Options:
+    return Options(now=utc_now().strftime("%Y-%m-%dT%H:%M:%S.000Z"))
 
 
 def _summarize(document: Document, summary: Summary) -> AnalysisResult:

@@ -8,7 +8,9 @@ from pathlib import Path
 from msgspec import Struct
 
 SCHEMA = "pveforensics.serve/1"
-REPORT, TICKET, DOCUMENT, OUTSIDE = "report.html", "ticket.md", "case.json", "outside.html"
+REPORT, TICKET, DOCUMENT = "report.html", "ticket.md", "case.json"
+OUTSIDE = "redacted.html"
+"""The report of the external link. The `outside.html` of earlier releases may show names, so it is never served."""
 
 
 def utc_now() -> datetime.datetime:

@@ -68,7 +68,7 @@ class CaseRoutes:
         return PlainTextResponse(collect_script(), headers={"Content-Disposition": 'attachment; filename="collect.sh"'})
 
     async def _send_redacted_report(self, request: Request) -> Response:
-        return file_answer(self._links.resolve(request.path_params["token"]))
+        return file_answer(await self._links.resolve(request.path_params["token"]))
 
     async def _send_output(self, request: Request) -> Response:
         record, name = self._case_of(request), request.path_params["output"]

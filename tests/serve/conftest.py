@@ -18,7 +18,7 @@ order = json.loads(sys.stdin.readline())
 if order["inputs"][0].endswith("hang"):
     print(json.dumps({"reading": str(os.getpid())}), flush=True)
     sys.stdin.read()
-for name in ("case.json", "report.html", "ticket.md", "outside.html"):
+for name in ("case.json", "report.html", "ticket.md", "redacted.html"):
     with open(os.path.join(order["scratch"], name), "w") as file:
         file.write(name)
 print(json.dumps({"result": {"exit": 0, "sentence": "alpha was fenced.", "status": "resolved", "severity": "high"}}))

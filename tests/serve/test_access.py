@@ -1,5 +1,7 @@
 """Nothing is shown without the key, and other sites cannot use a signed-in browser."""
 
+import sys
+
 import pytest
 from uploads import BROWSER, eventually
 
@@ -60,7 +62,7 @@ def test_every_answer_has_strict_headers(client):
     assert headers["Content-Security-Policy"].startswith("sandbox ")
 
 
-@pytest.mark.parametrize("name", ["state.json", "outside.html", "bundles", "%2E%2E"])
+@pytest.mark.parametrize("name", ["state.json", "redacted.html", "bundles", "%2E%2E"])
 def test_only_the_outputs_of_a_case_are_served(client, name):
     page = client.put("/a", content=b"x").json()["page"]
     assert client.get(f"{page}/{name}").status_code == 404
@@ -75,7 +77,7 @@ def test_an_outside_link_replaces_the_last_one_and_ends_with_its_time_or_its_cas
     first, second = new_link("7d"), new_link("999d")
     assert second["until"] == case["until"]
     assert client.get(first["address"]).status_code == 404
-    assert client.get(second["address"], headers={"Authorization": ""}).text == "outside.html"
+    assert client.get(second["address"], headers={"Authorization": ""}).text == "redacted.html"
     assert new_link("0") is None
     assert client.get(second["address"]).status_code == 404
     new_link("1s")
@@ -83,3 +85,17 @@ def test_an_outside_link_replaces_the_last_one_and_ends_with_its_time_or_its_cas
     last = new_link("7d")
     client.delete(case["page"])
     assert client.get(last["address"]).status_code == 404
+
+
+@pytest.mark.parametrize("can_redact", [True, False])
+def test_a_link_of_an_earlier_release_never_shows_its_stored_page(client, data, monkeypatch, can_redact):
+    page = client.put("/a", content=b"x").json()["page"]
+    address = client.post(page, data={"do": "link"}).json()["link"]["address"]
+    [report] = data.glob("cases/*/redacted.html")
+    report.rename(report.with_name("outside.html")).write_text("real names")
+    if not can_redact:
+        program = 'print(\'{"result": {"exit": 2, "reason": "real names"}}\'); input()'
+        monkeypatch.setattr("pveforensics.serve.supervisor.CHILD_COMMAND", (sys.executable, "-c", program))
+    answer = client.get(address, headers={"Authorization": ""})
+    assert (answer.status_code, "real names" in answer.text) == (200 if can_redact else 404, False)
+    assert (client.get(page).json()["link"] is not None) == can_redact

@@ -1,5 +1,6 @@
 """The real child process: its results, its limits, and the advice for uploads that it cannot read."""
 
+import datetime
 import gzip
 import io
 import os
@@ -10,9 +11,12 @@ import zipfile
 
 import msgspec
 import pytest
+from cluster_story import tarball
+from fleet_bundles import Fault, Visit, bundle_files
 from uploads import BROWSER, start_hanging_case
 
 from pveforensics.case.document import load_document
+from pveforensics.cli import main
 from pveforensics.report.html import report_html
 from pveforensics.resources import demo_bundle
 from pveforensics.serve import analysis, supervisor
@@ -75,6 +79,25 @@ def test_a_bundle_gets_its_reports_and_a_redacted_link(start):
     outside = client.get(client.post(page, data={"do": "link"}).json()["link"]["address"]).text
     assert "gamma/var/log" in report_html(document)
     assert [node.name for node in document.nodes if node.name in outside.lower()] == []
+
+
+def test_the_external_report_is_that_of_analyze_with_redact(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(analysis, "utc_now", lambda: datetime.datetime(2026, 7, 1, tzinfo=datetime.UTC))
+    monkeypatch.setattr("secrets.token_hex", lambda length: "5a" * length)  # Both runs get the same key for their IDs.
+    files = bundle_files(Visit(hours=3, faults=(Fault("nas-not-responding", subject="tresorhost"),)))
+    files = {path: data.replace(b"still trying", b"still trying for lohnakten") for path, data in files.items()}
+    # Only this file, which the JSON report does not contain, shows that the word is a name.
+    files["alpha/etc/hosts"] = b"198.51.100.77 lohnakten\n"
+    (tmp_path / "upload.tgz").write_bytes(tarball(files, 0))
+    assert analysis.write_redacted_report(order_for(tmp_path, ["upload.tgz"])).has_report
+    command = "pveforensics analyze upload.tgz --redact -q -o expected.html --now 2026-07-01T00:00:00.000Z"
+    monkeypatch.setattr(sys, "argv", command.split())
+    with pytest.raises(SystemExit):
+        main()
+    page = (tmp_path / "redacted.html").read_text()
+    assert ("still trying for" in page, "lohnakten" in page) == (True, False)
+    assert page == (tmp_path / "expected.html").read_text()
 
 
 @pytest.mark.parametrize(
