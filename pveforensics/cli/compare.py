@@ -8,12 +8,15 @@ import typer
 from pveforensics.cli import arguments, notices, outputs, reports
 from pveforensics.cli.analyze import EXIT_FOUND
 from pveforensics.cli.progress import show_progress
+from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.errors import UsageError
-from pveforensics.outputs import STDOUT, OutputSet, check_outputs, write_outputs
+from pveforensics.outputs import STDOUT, OutputSet, check_outputs
 
 if TYPE_CHECKING:
+    from pveforensics.compare.reports import ComparedReport
     from pveforensics.compare.schema import Comparison
     from pveforensics.model import Options
+    from pveforensics.rulepack import RulePack
 
 _INPUT_HELP = "The {} bundle (an archive, a directory or a single file), or its JSON report."
 
@@ -43,6 +46,8 @@ def compare(
         bool, typer.Option("--anyway", help="Compare the inputs even if they are not identified as the same cluster.")
     ] = False,
     accept: arguments.Accept = None,
+    redact: Redact = False,
+    redact_map: RedactMap = None,
     timezone: arguments.Timezone = None,
     rules: arguments.RuleFolders = None,
     jobs: arguments.Jobs = None,
@@ -67,34 +72,49 @@ def compare(
     output, json, markdown = map(outputs.home_of, (output, json, markdown))
     reports.reject_json_name(output)
     protected = [*inputs, *filter(None, [accept])]
-    check_outputs([output, json, markdown], protected)
+    redaction = Redaction(inputs, redact_map, output or json or markdown, redact=redact, verbose=verbose)
+    check_outputs([output, json, markdown, redaction.map_path], protected)
     options = Options(timezone=timezone, rules=tuple(rules or ()), now=now, jobs=jobs or cores(), accept=accept)
-    comparison = _compare_inputs(inputs, options, anyway=anyway, quiet=quiet)
-    with write_outputs(protected) as files:
+    comparison = _compare_inputs(inputs, options, redaction, anyway=anyway, quiet=quiet)
+    with redaction.writing() as files:
         _write_files(files, comparison, page=output, json=json, markdown=markdown)
-    if not quiet and STDOUT not in (output, json, markdown):
-        _print_summary(comparison, output, verbose=verbose)
-    elif not quiet and comparison.swapped:
-        notices.warn(f"The inputs were swapped, because {comparison.old.name} is the earlier one.")
+    if not quiet:
+        _print_summary(
+            comparison, output, redaction, is_stdout_taken=STDOUT in (output, json, markdown), verbose=verbose
+        )
+        redaction.announce_map()
     if any(arguments.reaches_level(row.criticality, fail_on) for row in regressions(comparison.rows)):
         raise typer.Exit(EXIT_FOUND)
     raise typer.Exit(0 if comparison.old.complete and comparison.new.complete else outputs.EXIT_PARTIAL)
 
 
-def _compare_inputs(inputs: list[str], options: "Options", *, anyway: bool, quiet: bool) -> "Comparison":
+def _compare_inputs(
+    inputs: list[str], options: "Options", redaction: Redaction, *, anyway: bool, quiet: bool
+) -> "Comparison":
     from pveforensics.compare.document import make_comparison
-    from pveforensics.compare.reports import ComparedReport
-    from pveforensics.pipeline import load_or_analyze
     from pveforensics.rulepack import load_pack
 
     pack = load_pack(options.rules, examples=False)
     notices.warn_about_unknown_names(pack)
+    if redaction.redactor:
+        from pveforensics.cli.compare_redaction import read_redacted_pair
+
+        compared = read_redacted_pair(inputs, pack, options, redaction, quiet=quiet)
+    else:
+        compared = _read_pair(inputs, pack, options, quiet=quiet)
+    return make_comparison(*compared, anyway=anyway, now=options.now)
+
+
+def _read_pair(inputs: list[str], pack: "RulePack", options: "Options", *, quiet: bool) -> list["ComparedReport"]:
+    from pveforensics.compare.reports import ComparedReport
+    from pveforensics.pipeline import load_or_analyze
+
     compared = []
     for path, name in zip(inputs, _short_names(inputs), strict=True):
         with show_progress(quiet=quiet, shows_paths=True) as progress:
             document = load_or_analyze(path, pack, options, progress.show_path, progress.show_bytes)
         compared.append(ComparedReport(document, name))
-    return make_comparison(*compared, anyway=anyway, now=options.now)
+    return compared
 
 
 def _short_names(inputs: list[str]) -> list[str]:
@@ -123,13 +143,20 @@ def _write_files(
         files.write(markdown, compare_markdown(comparison).encode("utf-8", "backslashreplace"))
 
 
-def _print_summary(comparison: "Comparison", page: str | None, *, verbose: bool) -> None:
+def _print_summary(
+    comparison: "Comparison", page: str | None, redaction: Redaction, *, is_stdout_taken: bool, verbose: bool
+) -> None:
     import shutil
 
     from pveforensics.report.compare.terminal import compare_terminal
     from pveforensics.report.safe_text import show_whole_name
 
+    if is_stdout_taken:
+        if comparison.swapped:
+            notices.warn(f"The inputs were swapped, because {comparison.old.name} is the earlier one.")
+        return
     width = shutil.get_terminal_size().columns
-    outputs.print_text(compare_terminal(comparison, width, verbose=verbose, colour=outputs.wants_colour()))
+    summary = compare_terminal(comparison, width, verbose=verbose, colour=outputs.wants_colour())
+    outputs.print_text(redaction.checked(summary))
     if page:
         outputs.print_text(f"report: {show_whole_name(page)}")

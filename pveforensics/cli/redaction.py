@@ -68,6 +68,8 @@ class Redaction:
         self._inputs = inputs
         self._given_nodes: Sequence[str] = ()
         self._held_warnings: list[warnings.WarningMessage] = []
+        self._earlier_redactors: list[Redactor] = []
+        self._verbose = verbose
         self.map_path: str | None = None
         self.redactor: Redactor | None = None
         if not redact and map_path is None:
@@ -79,6 +81,18 @@ class Redaction:
             raise UsageError("The redaction map cannot be written to standard output. Specify a file name.")
         self.redactor = redactor.Redactor(name_map.read_map(self.map_path), shows_leaks=verbose)
         _RUNNING.append(self)
+
+    def begin_input(self) -> "Redactor":
+        """Return a new redactor with the same map, for an input that is analyzed separately.
+
+        The outputs are still checked for the secrets that the earlier redactors have found.
+        """
+        from pveforensics.redaction.redactor import Redactor
+
+        assert self.redactor
+        self._earlier_redactors.append(self.redactor)
+        self.redactor = Redactor(self.redactor.name_map, shows_leaks=self._verbose)
+        return self.redactor
 
     def learning_secrets(self) -> AbstractContextManager[None]:
         """Return a block whose masked secrets the outputs are checked for."""
@@ -113,8 +127,9 @@ class Redaction:
         if not self.redactor:
             yield
             return
-        with warnings.catch_warnings(record=True) as self._held_warnings:
+        with warnings.catch_warnings(record=True) as caught:
             yield
+        self._held_warnings.extend(caught)
 
     @contextmanager
     def writing(self, table: str | None = None) -> Iterator[OutputSet]:
@@ -126,7 +141,7 @@ class Redaction:
         def inspect(staged: Sequence[StagedOutput]) -> None:
             for output in staged:
                 if self.redactor and output.path not in (self.map_path, table):
-                    self.redactor.check(output.path, output.file.read())
+                    self._check(output.path, output.file.read())
 
         with write_outputs(self._inputs, inspect) as files:
             yield files
@@ -142,9 +157,12 @@ class Redaction:
 
     def checked(self, text: str) -> str:
         """Return a text for the terminal. Raises UsageError if it contains an original."""
-        if self.redactor:
-            self.redactor.check("the terminal output", text)
+        self._check("the terminal output", text)
         return text
+
+    def _check(self, output: str, text: str | bytes) -> None:
+        for redactor in filter(None, (self.redactor, *self._earlier_redactors)):
+            redactor.check(output, text)
 
 
 def _default_map(output: str | None) -> str:

@@ -26,9 +26,10 @@ def seconds_in(spans: Spans, after: Instant | None = None) -> float:
 
 
 class ComparedReport:
-    """A report with the file name that the user gave for it."""
+    """A report with the file name that the user gave for it. `has_map_of_run` is True if this run redacted it."""
 
-    def __init__(self, document: schema.Document, name: str) -> None:
+    def __init__(self, document: schema.Document, name: str, *, has_map_of_run: bool = False) -> None:
+        self.has_map_of_run = has_map_of_run
         self.document = document
         self.name = name
         self.nodes = {node.name: node for node in document.nodes}

@@ -6,7 +6,8 @@ import sys
 from pathlib import Path
 
 import pytest
-from fleet_bundles import Fault, Visit, write_bundle
+from cluster_story import tarball
+from fleet_bundles import Fault, Visit, bundle_files, write_bundle
 
 from pveforensics.cli import main
 from pveforensics.sources.saved_text.own_outputs import is_own_output
@@ -73,3 +74,35 @@ def test_unusable_and_damaged_inputs(run):
     Path("cut.tgz").write_bytes(Path("new.tgz").read_bytes()[:-400])
     assert run("compare old.tgz cut.tgz -q")[0] == 4
     assert run("compare old.tgz new.tgz --json old.tgz")[0] == 2
+
+
+def test_redacted_findings_pair_like_plain_ones(run):
+    old = Visit(name="quarzwerk", hours=3, nodes=("feldspat", "glimmer"), faults=(Fault("disk-errors", "glimmer"),))
+    # Only the new bundle shows that this word of the old one is a node.
+    files = {path: data.replace(b"flags 0x0", b"flags 0x0 near obsidian") for path, data in bundle_files(old).items()}
+    Path("brauhof-old.tgz").write_bytes(tarball(files, 0))
+    write_bundle(Path("brauhof-new.tgz"), old._replace(day="2026-06-01", nodes=(*old.nodes, "obsidian"), links=2))
+    plain = run("compare brauhof-old.tgz brauhof-new.tgz --json -")[1]
+    code, out, errors = run(
+        "compare brauhof-old.tgz brauhof-new.tgz --redact -v -o c.html --json c.json --markdown c.md"
+    )
+    redacted = Path("c.json").read_text()
+    assert (code, statuses(redacted)) == (0, statuses(plain))
+    shown = (out + errors + redacted + Path("c.html").read_text() + Path("c.md").read_text()).lower()
+    private = ("quarzwerk", "feldspat", "glimmer", "obsidian", "brauhof", "192.0.")
+    assert [name for name in private if name in plain and name not in shown] == list(private)
+    assert "pseudonyms match only if" not in shown
+    assert "c.PRIVATE-map.json" in errors
+    assert json.loads(Path("c.PRIVATE-map.json").read_text())["names"]["host"]["glimmer"] == "node2"
+
+
+def test_a_redacted_report_pairs_with_a_bundle_through_its_map(run):
+    run("analyze old.tgz -q --json old.json --redact-map names.json")
+    code, out, _ = run("compare old.json new.tgz --redact-map names.json --json -")
+    assert (code, statuses(out)["one-corosync-link"], "beta" in out) == (0, "repaired", False)
+
+
+def test_a_name_that_the_redaction_missed_stops_all_outputs(run, monkeypatch):
+    monkeypatch.setattr("pveforensics.report.compare.markdown.compare_markdown", lambda _: "The disk of gamma failed.")
+    code, out, errors = run("compare old.tgz new.tgz --redact -o c.html --markdown c.md")
+    assert (code, out, "gamma" in errors, list(Path().glob("c.*"))) == (2, "", False, [])
