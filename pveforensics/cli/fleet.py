@@ -10,6 +10,7 @@ import typer
 
 from pveforensics.cli import arguments, notices, outputs
 from pveforensics.cli.analyze import EXIT_FOUND
+from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.errors import InputError, UsageError
 from pveforensics.interrupts import cleaning_up
 
@@ -74,6 +75,8 @@ def fleet(
             metavar="N", min=1, max=256, help="Number of bundles to analyze at once (default: the number of CPU cores)."
         ),
     ] = None,
+    redact: Redact = False,
+    redact_map: RedactMap = None,
     since: arguments.Since = None,
     until: arguments.Until = None,
     timezone: arguments.Timezone = None,
@@ -105,12 +108,15 @@ def fleet(
 
     folders = tuple(os.path.abspath(folder) for folder in rules or ())  # noqa: PTH100 - The report shows the typed name.
     options = _make_options(output, Options(since, until, timezone, rules=folders, now=now), timeout)
+    if redact or redact_map is not None:
+        options = _add_redaction(options, redact_map, request, scheduler)
+        jobs = 1  # Each analysis extends the map that the next one reads.
     engine = LocalEngine(jobs or cores()) if scheduler is None else make_dask_engine(scheduler, warn_during_progress)
     with cleaning_up(engine.close), show_run_progress(quiet=quiet) as show:
         result = run_fleet(request, options, engine, show)
     if not quiet:
         _print_summary(result, output)
-        outputs.print_notices(f"pveforensics: {line}" for line in _list_notices(result, request))
+        outputs.print_notices(f"pveforensics: {line}" for line in _list_notices(result, request, options))
     if verbose:
         document = result.document
         files = (*document.unread, *document.partial, *document.duplicates)
@@ -162,6 +168,21 @@ def _make_options(output: str, analysis: "Options", timeout: str) -> "RunOptions
     return RunOptions(normalize_location(outputs.home_of(output) or output), analysis, pack.sha256, timeout_s)
 
 
+def _add_redaction(
+    options: "RunOptions", map_path: str | None, request: "RunRequest", scheduler: str | None
+) -> "RunOptions":
+    """Return the options with the map. From here on, error messages do not show the paths of the bundles."""
+    from msgspec.structs import replace
+
+    from pveforensics.fleet.redacted_directories import default_map
+
+    if scheduler is not None:
+        raise UsageError("--redact cannot be used with --scheduler, because the workers cannot share one map.")
+    inputs = [root.location for root in request.roots]
+    redaction = Redaction(inputs, map_path or default_map(options.output), None, redact=True)
+    return replace(options, redact_map=os.path.abspath(redaction.map_path or ""))  # noqa: PTH100 - Sources keep links too.
+
+
 def _parse_timeout(text: str) -> float:
     from pveforensics.clocks.manual import parse_clock_offset
 
@@ -186,15 +207,17 @@ def _print_summary(result: "RunResult", output: str) -> None:
     outputs.print_text(f"\nOverview: {show_whole_name(output.rstrip('/'))}/{OVERVIEW}")
 
 
-def _list_notices(result: "RunResult", request: "RunRequest") -> Iterator[str]:
+def _list_notices(result: "RunResult", request: "RunRequest", options: "RunOptions") -> Iterator[str]:
     """Yield what this run did that the summary of the fleet does not show."""
+    from pveforensics.fleet.redacted_directories import private_directory
     from pveforensics.wording import count_words
 
     if request.roots:
         yield f"This run examined {result.examined:,} of {count_words(result.document.totals.files, 'case')}."
-    for glob, count in result.forgotten.items():
+    for number, (glob, count) in enumerate(result.forgotten.items(), 1):
+        pattern = f"pattern {number}" if options.redact_map else glob
         removed = f"removed {count_words(count, 'case')}. Delete the bundles too, or a later run adds them again."
-        yield f"--forget {glob} {removed if count else 'matched no case.'}"
+        yield f"--forget {pattern} {removed if count else 'matched no case.'}"
     if result.vanished:
         cases = count_words(result.vanished, "case")
         yield f"The results include {cases} whose files are no longer available. Use --forget to remove cases."
@@ -203,6 +226,8 @@ def _list_notices(result: "RunResult", request: "RunRequest") -> Iterator[str]:
         yield f"The analysis of {cases} did not finish. Use -v for the reasons, and --retry to try again."
     for report, reason in result.missing_reports.items():
         yield f"{report} could not be written: {reason}"
+    if options.redact_map:
+        yield f"Do not share {options.redact_map} or {private_directory(options.output)}. They contain the real names."
 
 
 def _exit_code(result: "RunResult", request: "RunRequest", fail_on: str | None) -> int:

@@ -74,7 +74,7 @@ def examine(source: BundleSource, options: RunOptions) -> Examination:
             name = name_document(_hash_values(case_id, settings_key(options), names))
             if earlier := store.find_result(name):
                 return earlier
-            case, document = finish_case(analyze(paths, pack, replace(options.analysis, jobs=1, logs=False)), None)
+            case, document = _analyze_bundle(paths, pack, options, source.customer)
         rows = rows_of_document(document)
     except Exception as error:  # noqa: BLE001 - Whatever goes wrong with one bundle, the others are still analyzed.
         problem, reason = _explain_failure(error)
@@ -86,6 +86,17 @@ def examine(source: BundleSource, options: RunOptions) -> Examination:
         result = replace(result, status="partial", problem="damaged", reason=_describe_damage(document))
     store.save_case(result, document, rows)
     return result
+
+
+def _analyze_bundle(
+    paths: Sequence[str], pack: RulePack, options: RunOptions, customer: str | None
+) -> tuple[Case, Document]:
+    analysis = replace(options.analysis, jobs=1, logs=False)
+    if options.redact_map is None:
+        return finish_case(analyze(paths, pack, analysis), None)
+    from pveforensics.fleet.redacted_case import analyze_redacted  # noqa: PLC0415 - A plain run does not need it.
+
+    return analyze_redacted(paths, pack, analysis, options.redact_map, customer)
 
 
 def render_report(order: ReportOrder, options: RunOptions) -> str | None:

@@ -1,15 +1,19 @@
 """Runs the steps of `pveforensics fleet` in order."""
 
 from collections.abc import Mapping
+from contextlib import AbstractContextManager, nullcontext
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.errors import InputError
 from pveforensics.fleet.engine import Engine
 from pveforensics.fleet.file_rows import make_file_rows
-from pveforensics.fleet.ledger import Ledger
+from pveforensics.fleet.ledger import Ledger, LedgerEntry
 from pveforensics.fleet.progress import ShowProgress
 from pveforensics.fleet.publish import publish
+from pveforensics.fleet.redacted_directories import check_directories, private_directory
+from pveforensics.fleet.redacted_output import RedactedOutput, open_redacted_output
 from pveforensics.fleet.sources import CaseUnit, SearchRoot, find_sources
 from pveforensics.fleet.store import STATE, OutputStore, open_store
 from pveforensics.fleet.tasks import RunOptions
@@ -51,17 +55,24 @@ def run_fleet(
 
     Raises InputError if there are neither files nor earlier cases, and UsageError if the output cannot be written.
     """
-    sources = find_sources(request.roots, request.unit, options.output)
-    if not sources and not OutputStore(options.output).list_names(STATE):
+    check_directories(options)
+    state = private_directory(options.output) if options.redact_map else options.output
+    sources = find_sources(request.roots, request.unit, state)
+    sources = [source for source in sources if source.location != options.redact_map]
+    if not sources and not OutputStore(state).list_names(STATE):
         raise InputError(f"No file was found to analyze, and {options.output} has no cases from an earlier run.")
-    with open_store(options.output) as store:
-        workplace = Workplace(store, engine, options, show_progress)
+    with open_store(state) as store, _open_redacted(options, store) as redacted:
+        workplace = Workplace(store, engine, replace(options, output=state), show_progress)
         ledger = Ledger(store)
         update = CaseUpdate(workplace, ledger, sources)
         forgotten = {glob: update.forget(glob) for glob in dict.fromkeys(request.forget)}
         update.analyze(request.roots, retry=request.retry)
-        document, missing_reports = publish(workplace, make_file_rows(ledger.entries.values()))
-    results = [entry.result for entry in ledger.entries.values()]
+        entries = list(ledger.entries.values())
+        if redacted:
+            entries = _share_cases(redacted, update, ledger)
+            workplace = Workplace(redacted.checked_store(), engine, options, show_progress)
+        document, missing_reports = publish(workplace, make_file_rows(entries))
+    results = [entry.result for entry in entries]
     return RunResult(
         document=document,
         with_report=sum(result.document is not None for result in results),
@@ -73,3 +84,15 @@ def run_fleet(
         forgotten=forgotten,
         missing_reports=missing_reports,
     )
+
+
+def _open_redacted(options: RunOptions, private: OutputStore) -> AbstractContextManager[RedactedOutput | None]:
+    return open_redacted_output(options.output, private, options.redact_map) if options.redact_map else nullcontext()
+
+
+def _share_cases(redacted: RedactedOutput, update: CaseUpdate, ledger: Ledger) -> list[LedgerEntry]:
+    """Return the entries with pseudonyms. A case that shows a name which a later case identified is analyzed again."""
+    outdated = [entry.source.location for entry in redacted.find_outdated(ledger.entries.values())]
+    update.repeat(outdated)
+    withheld = redacted.find_outdated(ledger.entries[location] for location in outdated)
+    return redacted.copy_cases(ledger.entries.values(), withheld)

@@ -42,6 +42,8 @@ class RunOptions(Struct, frozen=True):
     analysis: Options
     rules_sha256: str
     timeout_s: float = 900.0
+    redact_map: str | None = None
+    """With --redact, the file of the map that all cases share."""
 
 
 class Examination(Struct, frozen=True):

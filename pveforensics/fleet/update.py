@@ -75,6 +75,19 @@ class CaseUpdate:
         self._ledger.rewrite()
         self._workplace.store.remove_cases_except({each.result.document or "" for each in self._entries.values()})
 
+    def repeat(self, locations: Sequence[str]) -> None:
+        """Analyze cases again after `analyze`. Those that this run was not given keep their JSON reports."""
+        sources = [self._given[location] for location in locations if location in self._given]
+        if not sources:
+            return
+        for source in sources:
+            if document := self._entries[source.location].result.document:
+                self._workplace.store.delete(document)
+        examined = self.examined
+        self._examine(sources)
+        self.examined = max(examined, len(sources))
+        self._ledger.rewrite()
+
     def _entry_of(self, source: BundleSource) -> LedgerEntry | None:
         return self._entries.get(source.location)
 

@@ -22,6 +22,8 @@ class NameMap(msgspec.Struct, dict=True):
     key: str
     names: dict[str, dict[str, str]]
     networks: dict[str, str] = {}
+    labels: dict[str, dict[str, str]] = {}
+    """The paths, customers and tickets of a fleet. They are replaced as whole values and not searched for in texts."""
 
     def digest(self, text: str) -> str:
         """Return a hash that nobody can recompute without the map."""

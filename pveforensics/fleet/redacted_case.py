@@ -1,0 +1,41 @@
+"""Analyzes one case of `fleet --redact` in a worker process, and adds its names to the map of the fleet."""
+
+from collections.abc import Sequence
+
+from pveforensics.case.document import document_json
+from pveforensics.case.schema import Document
+from pveforensics.errors import UsageError
+from pveforensics.fleet.storage import LocalStorage
+from pveforensics.model import Case, Options
+from pveforensics.pipeline import analyze, finish_case
+from pveforensics.redaction.name_map import NameMap, read_map
+from pveforensics.redaction.redactor import Redactor
+from pveforensics.report.html import report_html
+from pveforensics.rulepack import RulePack
+
+
+def analyze_redacted(
+    paths: Sequence[str], pack: RulePack, options: Options, map_path: str, customer: str | None
+) -> tuple[Case, Document]:
+    """Return a case as `analyze --redact` makes it. Raises LeakError if its report would contain an original.
+
+    Only one process may do this at a time, because each one reads and replaces the map.
+    """
+    redactor = Redactor(read_map(map_path))
+    redactor.collector.add("person", customer or "")
+    with redactor.learning_secrets():
+        analyzed = analyze(paths, pack, options, redactor=redactor)
+    case, document = finish_case(analyzed, redactor)
+    # Only this process knows the secrets of the bundle, so the check cannot wait until the report is written.
+    redactor.check("the JSON report", document_json(document))
+    redactor.check("the report", report_html(document))
+    save_map(redactor.name_map, map_path)
+    return case, document
+
+
+def save_map(name_map: NameMap, path: str) -> None:
+    """Replace the file of the map. Raises UsageError if it cannot be written."""
+    try:
+        LocalStorage().write(path, name_map.to_json())
+    except OSError as error:
+        raise UsageError(f"Cannot write the redaction map {path}: {error.strerror or error}") from error
