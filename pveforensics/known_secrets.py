@@ -19,7 +19,21 @@ _ORDINARY = re.compile(
     r"\W*(?:[A-Z]?[a-z]{1,15}|[A-Z]{1,15})\W*|[\W\d]{1,9}|[\d.:TZ+-]*[.:-][\d.:TZ+-]*|/[a-z]+/\S*|\W+"
 )
 """Words, short numbers, times, addresses and paths. Removing them everywhere would tear holes into ordinary lines."""
-_SECRET_HINTS = ("pass", "pw", "secret", "token", "key", "auth", "//", " -p", " -u", " -w", "user=", "cak", "identified")
+_SECRET_HINTS = (
+    "pass",
+    "pw",
+    "secret",
+    "token",
+    "key",
+    "auth",
+    "//",
+    " -p",
+    " -u",
+    " -w",
+    "user=",
+    "cak",
+    "identified",
+)
 _OWN_FIELDS = frozenset({"schema", "id", "kind", "rule", "class_", "cause", "docs", "severity", "basis"})
 """Fields whose values are this program's vocabulary, which a password may happen to equal."""
 
