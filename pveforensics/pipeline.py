@@ -40,6 +40,7 @@ from pveforensics.masking import collect_secrets, mask_texts
 from pveforensics.model import Case, Facts, History, Options, Timeline, Verdicts
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors
+from pveforensics.rulepack.shadowing import add_shadowed_events
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources, read_sources
@@ -133,7 +134,7 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Seq
     timeline = dated.common
     reconstruction = reconstruct_with_state(timeline, names)
     history = reconstruction.history
-    facts = facts_of(names, timeline, history)
+    facts = facts_of(names, timeline, history, pack.signatures)
     verdicts = report_unknown_names(apply_rules(pack.rules, pack.questions, facts, pack.benign), pack)
     verdicts = replace(verdicts, findings=add_fence_timing(SharedIds(pack).mark_findings(verdicts.findings), facts))
     alarms = drop_lines_of_successful_tasks(
@@ -238,10 +239,10 @@ def load_or_analyze(
     return replace(document, findings=[replace(each, accepted=accepted[each.id]) for each in document.findings])
 
 
-def facts_of(names: NodeNames, timeline: Timeline, history: History) -> Facts:
+def facts_of(names: NodeNames, timeline: Timeline, history: History, signatures: Sequence[Signature] = ()) -> Facts:
     """Return everything that rules can examine."""
     return Facts(
-        events=timeline.events,
+        events=add_shadowed_events(timeline.events, signatures),
         history=history,
         coverage=timeline.coverage,
         snapshots=timeline.snapshots,

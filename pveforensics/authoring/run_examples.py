@@ -63,13 +63,24 @@ def run_examples(pack: RulePack, mine: RulePack | None = None) -> list[ExampleRe
     chosen = mine or pack
     results: list[ExampleResult] = []
     if chosen.signatures:
-        index = SignatureIndex(pack.signatures)
-        matcher = make_matcher(index)
-        results += [result for signature in chosen.signatures for result in _test_samples(signature, index, matcher)]
+        # A user's signature also gets the lines that a built-in one takes, so it is tested without that one.
+        shadowed = [signature for signature in chosen.signatures if signature.shadowed_by]
+        shadowing = {name for signature in shadowed for name in signature.shadowed_by}
+        results += _test_signatures([entry for entry in chosen.signatures if not entry.shadowed_by], pack.signatures)
+        results += _test_signatures(shadowed, [entry for entry in pack.signatures if entry.id not in shadowing])
     rules: tuple[Rule | BenignRule, ...] = (*chosen.rules, *chosen.benign)
     plain = _with_plain_outcomes(pack)
     results += [_run_example(rule, example, plain) for rule in rules for example in rule.examples]
     return results
+
+
+def _test_signatures(tested: Sequence[Signature], signatures: Sequence[Signature]) -> list[ExampleResult]:
+    """Return the results of the samples of some signatures, which compete with the other `signatures`."""
+    if not tested:
+        return []
+    index = SignatureIndex(signatures)
+    matcher = make_matcher(index)
+    return [result for signature in tested for result in _test_samples(signature, index, matcher)]
 
 
 def _with_plain_outcomes(pack: RulePack) -> RulePack:

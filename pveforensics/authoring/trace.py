@@ -73,7 +73,7 @@ def _find_facts(bundle: ReadableBundle, pack: RulePack, options: Options) -> Fac
         sources = read_sources(bundle, pack.signatures)
         names = name_nodes(sources.logs, sources.documents)
         timeline = date_events(sources, names, options).common
-        return facts_of(names, timeline, reconstruct(timeline, names))
+        return facts_of(names, timeline, reconstruct(timeline, names), pack.signatures)
 
 
 def _examples(rule: Explained, pack: RulePack, name: str) -> tuple[clauses.Example, ...]:

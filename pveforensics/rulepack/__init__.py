@@ -18,6 +18,7 @@ from pveforensics.rulepack.alarms import AlarmWords
 from pveforensics.rulepack.clauses import BenignRule, CausalPath, ErrorMeaning, EventClause, Question, Rule, all_clauses
 from pveforensics.rulepack.errors import ERRORS_FILE
 from pveforensics.rulepack.older_fields import accept_split_values
+from pveforensics.rulepack.shadowing import mark_shadowed
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.rulepack.taken_names import TakenNames, find_taken_names
 from pveforensics.version import __version__
@@ -126,6 +127,8 @@ def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
     )
     # The first directory is the shipped pack. Only the entries of other packs need the remaining steps.
     added = [each for each in pack.entries if not Path(each.path).is_relative_to(folders[0])]
+    if folders[1:]:
+        pack = pack._replace(signatures=mark_shadowed(pack.signatures, folders[0]))
     if not added:
         return pack
     rules = tuple(

@@ -83,6 +83,8 @@ class Signature(Struct, frozen=True):
     """For an error or other trouble, the finding rules that its verdict names. Their checks cannot pass next to it."""
     extends: bool = False
     """True if a user's signature states that its kind is the built-in kind of that name."""
+    shadowed_by: tuple[str, ...] = ()
+    """For a user's signature, the built-in signatures that are tried earlier and match one of its samples."""
 
     @property
     def pattern(self) -> re.Pattern[str]:

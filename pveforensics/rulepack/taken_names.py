@@ -5,7 +5,6 @@ becomes `builtin:NAME`. Trackers read event kinds by name, so there the user's k
 references in each pack are renamed with their definitions.
 """
 
-import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Protocol, TypeVar
@@ -34,7 +33,6 @@ CUSTOM = ":custom"
 
 RULE, QUESTION, BENIGN, SIGNATURE, KIND, BASE = "rule", "question", "benign message", "signature", "event kind", "base"
 _CATEGORIES: Mapping[type, str] = {Rule: RULE, Question: QUESTION, BenignRule: BENIGN, Signature: SIGNATURE}
-_LOG_HEADER = re.compile(r"^.*?: (?:\[ *\d+\.\d+\] )?")
 
 Part = TypeVar("Part")
 
@@ -186,15 +184,9 @@ def _find_taken_kinds(
     shipped = [signature for signature in signatures if Path(signature.path).is_relative_to(builtin)]
     first_kinds = read_table(__file__, "first_kinds.toml")["kinds"].split()
     later_kinds = {signature.kind for signature in shipped}.difference(first_kinds)
-    extended = {signature.kind for signature in added if signature.extends or _is_known_message(signature, shipped)}
+    extended = {signature.kind for signature in added if signature.extends}
     return [
         TakenName(KIND, signature.kind, signature.path, signature.line)
         for signature in added
         if signature.kind in later_kinds - extended and (signature.kind in read or signature.timeline)
     ]
-
-
-def _is_known_message(signature: Signature, shipped: Sequence[Signature]) -> bool:
-    """Return whether a built-in signature gives the same kind to a sample, so that both mean the same by it."""
-    messages = [_LOG_HEADER.sub("", sample.line) for sample in signature.samples]
-    return any(other.search(message) for other in shipped if other.kind == signature.kind for message in messages)

@@ -112,3 +112,17 @@ def test_lint_warns_about_each_shared_name(folder):
 def test_two_packs_of_users_must_not_share_an_id(folder, tmp_path):
     with pytest.raises(RulePackError, match="'boot-end' is already used in"):
         load_folder([tmp_path, folder, folder], "questions")
+
+
+def test_a_signature_keeps_the_lines_that_a_builtin_one_matches_too(tmp_path):
+    files = {name: FILES[name] for name in ("events/door.yaml", "findings/hardware_error/self-fence.yaml")}
+    for name, template in files.items():
+        text = template.replace("doord[7]: door of rack7 is open", "pmxcfs[7]: [status] notice: node lost quorum")
+        text = text.replace("program: doord", "program: pmxcfs").replace("^door of", "notice:")
+        text = text.replace("is open'", "lost quorum'").replace("causes: boot-end\n", "")
+        (tmp_path / name).parent.mkdir(parents=True)
+        (tmp_path / name).write_text(text.replace(", cause: power_loss", "").replace("KIND", "own_quorum"))
+    pack = load_pack([str(tmp_path)])
+    own = pack.only_from([str(tmp_path)])
+    assert own.signatures[0].shadowed_by
+    assert [result for result in run_examples(pack, own) if not result.ok] == []
