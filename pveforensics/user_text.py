@@ -23,14 +23,10 @@ _FINAL_SIGNS = "\u00ae\u2122"
 _ACCENT_RUN = re.compile(r"[^A-Za-z]{4}")
 
 
-class EncodingError(UsageError):
-    """A file is not text, or its encoding cannot be determined."""
-
-
 def decode_text(data: bytes, name: str) -> str:
     """Return the text of a file without a byte order mark and with Unix line ends.
 
-    Raises EncodingError with one line that begins with `name`.
+    Raises UsageError with one line that begins with `name`.
     """
     encoding = encoding_of(data[:_HEAD_BYTES])
     try:
@@ -38,7 +34,7 @@ def decode_text(data: bytes, name: str) -> str:
     except UnicodeDecodeError as error:
         text = _decode_code_page(error, name)
     if encoding == "binary" or "\0" in text:
-        raise EncodingError(f"{name} is not a text file, or it is damaged. Save it as plain text in UTF-8.")
+        raise UsageError(f"{name} is not a text file, or it is damaged. Save it as plain text in UTF-8.")
     # A file that was converted from one encoding to another can have two marks.
     return text.lstrip("\ufeff").replace("\r\n", "\n").replace("\r", "\n")
 
@@ -71,14 +67,14 @@ def _decode_code_page(error: UnicodeDecodeError, name: str) -> str:
     line = data[: error.start].decode(error.encoding, "replace").count("\n") + 1
     is_unicode = error.encoding != "utf-8" or not data.decode("utf-8", "ignore").isascii()
     if is_unicode:
-        raise EncodingError(
+        raise UsageError(
             f"{name} is damaged or mixes encodings, because line {line} is not valid {error.encoding.upper()}. "
             "Correct that line, and save the file as UTF-8."
         )
     readings = {data.decode(page, "replace") for page in _CODE_PAGES}
     plausible = [text for text in readings if _has_plausible_words(text)]
     if len(plausible) != 1:
-        raise EncodingError(
+        raise UsageError(
             f"{name} is not UTF-8 in line {line}, and its encoding cannot be determined. Save the file as UTF-8."
         )
     return plausible[0]

@@ -46,11 +46,12 @@ def explain(
     from pveforensics.authoring.line_answers import LineExplainer
     from pveforensics.authoring.message_page import answers_document, answers_page
     from pveforensics.case.document import document_json
+    from pveforensics.sources.saved_text.typography import plain_characters
 
     json = outputs.home_of(json)
     lines = _given_lines(line_parts or [])
     check_outputs([json], [])
-    answers = LineExplainer(rules or ()).explain(filter(None, map(_as_logged, lines)))
+    answers = LineExplainer(rules or ()).explain(filter(None, (plain_characters(line).strip() for line in lines)))
     if not answers:
         raise UsageError('No log line was given. Run `pveforensics explain "LINE"`, or pipe lines into the command.')
     if json:
@@ -72,14 +73,6 @@ def _given_lines(line_parts: list[str]) -> Iterable[str]:
             f"For a full report, run `pveforensics analyze {name}`."
         )
     return " ".join(line_parts).split("\n")
-
-
-def _as_logged(line: str) -> str:
-    """Return a line without what a web page, a chat or a terminal did to it, such as no-break spaces."""
-    from pveforensics.sources.saved_text.typography import find_change
-
-    change = find_change([line])
-    return "".join(change([line]) if change else line).strip()
 
 
 def _read_standard_input() -> Iterator[str]:

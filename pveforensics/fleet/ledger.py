@@ -8,12 +8,18 @@ import json
 import re
 import time
 from collections.abc import Iterable
+from contextlib import suppress
 
 import msgspec
 
 from pveforensics.errors import UsageError
-from pveforensics.fleet.store import STATE, OutputStore
+from pveforensics.fleet.store import STATE, SUMMARY, OutputStore
 from pveforensics.fleet.tasks import BundleSource, Examination
+from pveforensics.fleet_schema import FLEET_SCHEMA
+from pveforensics.stored_formats import require_known_format
+
+LEDGER_SCHEMA = "pveforensics.fleet-ledger/1"
+"""Every entry states it, because earlier releases skip an unknown key but not an unknown line."""
 
 _SEGMENT = re.compile(rf"(?:(?P<output>.*)/)?{STATE}/ledger-(?P<number>\d{{8}})\.json")
 
@@ -28,16 +34,20 @@ class LedgerEntry(msgspec.Struct, frozen=True):
     result: Examination
     settings: str
     rules: str
+    schema: str = LEDGER_SCHEMA
+    checked: str = ""
+    """The size and time that the stored JSON report had when it was last found intact."""
 
 
 class Ledger:
-    """The entries of an output directory by location. Raises UsageError if they are damaged."""
+    """The entries of an output directory by location. Raises UsageError if they are damaged or too new."""
 
     def __init__(self, store: OutputStore) -> None:
         self.entries: dict[str, LedgerEntry] = {}
         self._store = store
         self._unsaved: list[LedgerEntry] = []
         self._saved_at = time.monotonic()
+        _require_known_summary(store)
         segments = filter(None, map(_SEGMENT.fullmatch, store.list_names(STATE)))
         self._numbers = sorted(int(segment["number"]) for segment in segments)
         for number in self._numbers:
@@ -70,12 +80,26 @@ class Ledger:
     def _load(self, number: int) -> list[LedgerEntry]:
         name = _name_segment(number)
         try:
-            return [msgspec.convert(json.loads(line), LedgerEntry) for line in self._store.read(name).splitlines()]
+            return [_parse_entry(line, self._store.locate(name)) for line in self._store.read(name).splitlines()]
         except (ValueError, msgspec.ValidationError) as error:
             raise UsageError(
                 f"{self._store.locate(name)} is damaged. Delete it, and run the command again with all bundles. "
                 "Cases whose bundles no longer exist are then lost."
             ) from error
+
+
+def _parse_entry(line: bytes, location: str) -> LedgerEntry:
+    """Return an entry. Its version is checked first, so that an entry of a newer version is not taken for damage."""
+    entry = json.loads(line)
+    require_known_format(entry.get("schema") if isinstance(entry, dict) else None, LEDGER_SCHEMA, location)
+    return msgspec.convert(entry, LedgerEntry)
+
+
+def _require_known_summary(store: OutputStore) -> None:
+    """Raise UsageError if a run would replace results of a newer version. Damaged results are simply written again."""
+    with suppress(OSError, ValueError, AttributeError):
+        stated = json.loads(store.read(SUMMARY)).get("schema")
+        require_known_format(stated, FLEET_SCHEMA, store.locate(SUMMARY))
 
 
 def output_directory_of(location: str) -> str | None:

@@ -1,7 +1,5 @@
 """Finds the bundles of a run in directories and lists. No bundle is opened."""
 
-import csv
-import io
 import posixpath
 from collections.abc import Sequence
 from typing import Literal
@@ -9,6 +7,7 @@ from typing import Literal
 from msgspec import Struct
 
 from pveforensics.errors import InputError, UsageError
+from pveforensics.fleet.bundle_list import read_list
 from pveforensics.fleet.ledger import output_directory_of
 from pveforensics.fleet.locations import normalize_location, storage_for
 from pveforensics.fleet.storage import StoredFile
@@ -28,41 +27,11 @@ class SearchRoot(Struct, frozen=True):
 
 
 def parse_list(data: bytes, name: str) -> list[SearchRoot]:
-    """Return the rows of a CSV file with the columns path, customer and ticket. Without a header, they have this order.
-
-    Raises UsageError if the data is no such list.
-    """
-    columns = ["path", "customer", "ticket"]
-    rows = _read_csv(data, name)
-    header = [cell.lower() for cell in rows[0]] if rows else []
-    if "path" in header:
-        columns, rows = header, rows[1:]
-    elif set(header) & set(columns):
-        raise UsageError(f"--from {name}: The list has no column named path. Its columns are {', '.join(header)}.")
-    records = [dict(zip(columns, row, strict=False)) for row in rows]
-    for row, record in zip(rows, records, strict=True):
-        if not record.get("path"):
-            raise UsageError(f"--from {name}: The row '{','.join(row)}' has no path.")
+    """Return the rows of a CSV file with the columns path, customer and ticket. Raises UsageError."""
     return [
-        SearchRoot(normalize_location(each["path"]), each.get("customer"), each.get("ticket"), is_listed=True)
-        for each in records
+        SearchRoot(normalize_location(row["path"]), row.get("customer"), row.get("ticket"), is_listed=True)
+        for row in read_list(data, f"--from {name}")
     ]
-
-
-def _read_csv(data: bytes, name: str) -> list[list[str]]:
-    """Return the rows that are not empty. Spreadsheets write semicolons in some countries, and UTF-16 on request."""
-    is_utf16 = data.startswith((b"\xff\xfe", b"\xfe\xff"))
-    text = data.decode("utf-16", "replace") if is_utf16 else data.decode("utf-8-sig", "surrogateescape")
-    if "\0" in text:
-        raise UsageError(f"--from {name}: The file is not a CSV list with the columns path, customer and ticket.")
-    delimiter = max(",;\t", key=text.partition("\n")[0].count)
-    try:
-        rows = [
-            [cell.strip() for cell in row] for row in csv.reader(io.StringIO(text, newline=""), delimiter=delimiter)
-        ]
-    except csv.Error as error:
-        raise UsageError(f"--from {name}: The file is not valid CSV ({error}).") from error
-    return [row for row in rows if any(row)]
 
 
 def find_sources(roots: Sequence[SearchRoot], unit: CaseUnit, output: str) -> list[BundleSource]:

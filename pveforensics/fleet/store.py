@@ -16,8 +16,8 @@ from pathlib import Path
 import msgspec
 
 from pveforensics.bundle.limits import size_words
-from pveforensics.case.document import document_json, load_document
-from pveforensics.case.schema import Document
+from pveforensics.case.document import document_json, load_document, unpack_report
+from pveforensics.case.schema import SCHEMA, Document
 from pveforensics.errors import UsageError
 from pveforensics.fleet.locations import is_remote, storage_for
 from pveforensics.fleet.rows import CaseRows, rows_of_document
@@ -38,6 +38,8 @@ _OWN_NAMES = frozenset({CASES, LAKE, REPORTS, OVERVIEW, SUMMARY})
 _DOCUMENT_SUFFIX = ".json.gz"
 _OWN_CASE_FILE = re.compile(rf"{CASES}/[0-9a-f]{{2}}/\.?[0-9a-f]{{32}}\.[^/]+")
 """Matches the files of cases and their temporary names. Other files in that directory are never deleted."""
+_INTACT_START = re.compile(rb'\{\s*"schema": "%s"' % re.escape(SCHEMA.encode()))
+_ROW_ERRORS = (OSError, UnicodeDecodeError, msgspec.DecodeError)
 
 
 class _StoredCase(msgspec.Struct, frozen=True):
@@ -58,11 +60,15 @@ class OutputStore:
 
     def list_names(self, directory: str) -> set[str]:
         """Return the names of all files below a directory, which may be missing."""
+        return set(self.list_stamps(directory))
+
+    def list_stamps(self, directory: str) -> dict[str, str]:
+        """Return the size and modification time of all files below a directory, as one text for each name."""
         try:
             files = self._storage.list_files(self.locate(directory))
-            return {file.location.removeprefix(self.locate("")) for file in files}
+            return {file.location.removeprefix(self.locate("")): f"{file.size} {file.modified_us}" for file in files}
         except FileNotFoundError:
-            return set()
+            return {}
 
     def read(self, name: str) -> bytes:
         """Return the content of a file. Raises OSError."""
@@ -94,12 +100,42 @@ class OutputStore:
         self.write(_name_rows(name), msgspec.msgpack.encode(_StoredCase(result, rows)))
 
     def find_result(self, document: str) -> Examination | None:
-        """Return the result that was saved with a JSON report, or None if either is missing."""
-        with suppress(OSError, msgspec.DecodeError):
+        """Return the result that was saved with a JSON report, or None if either is missing or damaged."""
+        with suppress(*_ROW_ERRORS):
             result = self._read_case(document).result
-            if self.list_names(document):
+            if self.find_damage(document, is_unchanged=False) is None:
                 return result
         return None
+
+    def find_damage(self, document: str, *, is_unchanged: bool) -> str | None:
+        """Return why a stored case cannot be used, or None if it can.
+
+        A report that `is_unchanged` since the last check is not opened, unless its rows have to be computed again.
+        """
+        try:
+            if not self._has_rows(document):
+                self.read_document(document)
+            elif not is_unchanged:
+                self._check_document(document)
+        except OSError as error:
+            return f"{document} cannot be read: {error.strerror or error}"
+        except UsageError as error:
+            return str(error).removeprefix(self.locate(""))
+        return None
+
+    def _has_rows(self, document: str) -> bool:
+        with suppress(*_ROW_ERRORS):
+            self._read_case(document)
+            return True
+        return False
+
+    def _check_document(self, name: str) -> None:
+        """Raise UsageError if a report is damaged. The checksum of gzip spares most reports from being parsed."""
+        data = self.read(name)
+        content = unpack_report(data, self.locate(name))
+        was_compressed = content is not data
+        if not (was_compressed and _INTACT_START.match(content) and content.endswith(b"\n}\n")):
+            load_document(content, self.locate(name))
 
     def read_document(self, name: str) -> Document:
         """Return a JSON report. Raises OSError, or UsageError if it is damaged."""
@@ -109,7 +145,7 @@ class OutputStore:
         """Return the rows of a JSON report. They are computed again if their file is missing or has another format."""
         try:
             return self._read_case(document).rows
-        except (OSError, msgspec.DecodeError):
+        except _ROW_ERRORS:
             return rows_of_document(self.read_document(document))
 
     def remove_cases_except(self, documents: Collection[str]) -> None:

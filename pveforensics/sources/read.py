@@ -30,6 +30,7 @@ from pveforensics.sources.documents.containers import (
     kind_of_container,
 )
 from pveforensics.sources.documents.cut_lists import mark_cut, mark_partial_etc_pve
+from pveforensics.sources.documents.dumps.collect_manifest import require_known_manifests
 from pveforensics.sources.documents.known_paths import find_known_path
 from pveforensics.sources.documents.page import LARGEST_JSON, LONGEST_DOCUMENT
 from pveforensics.sources.documents.parts_of_nodes import parts_of_nodes
@@ -203,6 +204,7 @@ def _collect_sources(
     readings = [_mark_damaged(reading, damaged) for reading in readings]
     scans = tuple(reading.scan for reading in readings if reading.scan is not None)
     documents = tuple(document for reading in readings for document in reading.all_documents())
+    require_known_manifests(documents)
     skipped = _list_problems(readings, (*scans, *documents))
     not_read = (*incomplete, *skipped)
     if not scans and not documents:

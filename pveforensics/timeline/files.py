@@ -30,6 +30,10 @@ def writer_for(path: str) -> Callable[[BinaryIO, pa.Schema, Batches], None]:
     return WRITERS[suffix]
 
 
+SCHEMA_VERSION = b"1"
+"""The version of the columns. Only Parquet has room for it, because a row of CSV or JSON Lines would count as data."""
+
+
 def write_parquet(file: BinaryIO, schema: pa.Schema, batches: Batches) -> None:
     """Write Parquet with zstd compression and one row group per batch.
 
@@ -41,7 +45,7 @@ def write_parquet(file: BinaryIO, schema: pa.Schema, batches: Batches) -> None:
     # Higher zstd levels hardly compress logs any better.
     with parquet.ParquetWriter(
         file,
-        schema,
+        schema.with_metadata({**(schema.metadata or {}), b"schema_version": SCHEMA_VERSION}),
         compression="zstd",
         compression_level=1,
         use_dictionary=[*coded, "error_s"],

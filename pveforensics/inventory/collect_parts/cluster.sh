@@ -253,7 +253,7 @@ join_parts() {
     first=$(nodes_with collected | head -n 1)
     manifest=$(head -n 1 "$work/nodes/$first/listing" | tr -cd 'A-Za-z0-9-')/collect/cluster.tsv
     mkdir -p "$work/archive/${manifest%/*}"
-    printf '# pveforensics collect @VERSION@ --cluster\noutcome\twhat\twhy\n' | cat - "$work/rows" >"$work/archive/$manifest" || return
+    printf '# pveforensics collect @VERSION@ --cluster\noutcome\twhat\twhy\n# schema: pveforensics.collect/1\n' | cat - "$work/rows" >"$work/archive/$manifest" || return
     tar -c -b 1 -I "$COMPRESS_PART" --owner=0 --group=0 --numeric-owner -C "$work/archive" -- "$manifest" || return
     for member in $(nodes_with collected); do
         cat "$work/nodes/$member/part" || return

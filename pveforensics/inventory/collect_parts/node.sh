@@ -502,7 +502,7 @@ collect_node() {
     cd "$root" || fail 1 "Cannot change to the directory $root."
     {
         printf '# pveforensics collect @VERSION@ on %s\n# began %s\n' "$node" "$(stamp)"
-        printf 'outcome\twhat\twhy\n'
+        printf 'outcome\twhat\twhy\n# schema: pveforensics.collect/1\n'
     } >"$base/collect/manifest.tsv"
     say "Collecting evidence from $node. The commands take up to $total seconds."
     files

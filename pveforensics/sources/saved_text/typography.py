@@ -47,6 +47,11 @@ def find_change(lines: list[str]) -> LineChange | None:
     return change_each(clean)
 
 
+def plain_characters(line: str) -> str:
+    """Return a line without the special spaces, invisible marks, quotes and dashes of a web page or a chat."""
+    return line.translate(_choose_translation(line))
+
+
 def _choose_translation(text: str) -> Mapping[int, str | None]:
     """Return the character replacements that the text needs, which are none for plain text."""
     if _TYPESET.search(text):

@@ -182,6 +182,12 @@ def test_secrets_are_masked_and_control_characters_escaped(run, tmp_path):
     assert "Hunter2xyz" not in out + (tmp_path / "a.json").read_text()
 
 
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16", "utf-32-be"])
+def test_pasted_and_saved_lines_are_explained_like_plain_ones(run, encoding):
+    pasted = "\u200b" + EXPIRED.replace(" ", "\u00a0") + "\r\n"
+    assert run(stdin=pasted.encode(encoding)) == run(EXPIRED)
+
+
 def test_arguments_are_joined(run):
     code, out, _ = run(*EXPIRED.split(), "--json", "-")
     assert code == 0

@@ -1,18 +1,21 @@
 """Reads the manifest of `pveforensics collect`, and the heading and trailer that it writes around each output."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.bundle.names import printable
 from pveforensics.sources.documents.cut_lists import mark_cut
 from pveforensics.sources.documents.dumps.command_output import prompt_command
 from pveforensics.sources.documents.dumps.dates import WrittenDate, find_date
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
-from pveforensics.sources.readings import DocumentReading, TimeHint, UndatedSnapshot
+from pveforensics.sources.readings import Document, DocumentReading, TimeHint, UndatedSnapshot
+from pveforensics.stored_formats import require_known_format, stated_schema
 
 KIND = "collect_manifest"
+MANIFEST_SCHEMA = "pveforensics.collect/1"
 FAILED_COMMAND, OTHER_COMMAND = "failed_command", "command_output"
 """The kinds of collected output that no reader recognizes.
 
@@ -29,13 +32,14 @@ _COLUMNS = "outcome\twhat\twhy"
 
 
 def read(page: DocumentPage) -> DocumentReading:
-    """Return one snapshot with `collector`, `node`, `began` and `ended`, and rows of `outcome`, `what` and `why`.
+    """Return one snapshot with `collector`, `schema`, `node`, `began`, `ended`, and rows of `outcome`, `what` and `why`.
 
     `ended` is empty if the script was stopped.
     """
     title = _TITLE.match(page.lines[0])
     fields = {
         "collector": title["version"] if title else "",
+        "schema": _schema_of(page),
         "node": (title["node"] or "") if title else "",
         "began": "",
         "ended": "",
@@ -76,8 +80,21 @@ def _manifest_row(outcome: str, what: str, why: str) -> dict[str, str]:
 
 
 def is_original(page: DocumentPage) -> bool:
-    """Return whether a page begins with the title and the column names that the script writes."""
-    return any(map(_TITLE.match, page.lines[:1])) and _COLUMNS in page.lines[1:4]
+    """Return whether a page begins with the title of the script, and its column names or a schema that has others."""
+    has_title = any(map(_TITLE.match, page.lines[:1]))
+    return has_title and (_COLUMNS in page.lines[1:4] or bool(_schema_of(page)))
+
+
+def _schema_of(page: DocumentPage) -> str:
+    return stated_schema("\n".join(page.lines[:10])) or ""
+
+
+def require_known_manifests(documents: Iterable[Document]) -> None:
+    """Raise UsageError if a newer script collected the files, because their meaning may have changed."""
+    for document in documents:
+        for dump in document.snapshots:
+            if dump.kind == KIND:
+                require_known_format(dump.fields.get("schema"), MANIFEST_SCHEMA, printable(document.path))
 
 
 READER = DocumentReader(KIND, lambda page: 0.95 if is_original(page) else 0.0, read)
