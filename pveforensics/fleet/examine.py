@@ -14,10 +14,12 @@ import msgspec
 from msgspec.structs import replace
 
 from pveforensics.bundle.limits import Limits
+from pveforensics.case.restore import restore_case
 from pveforensics.case.schema import Document
 from pveforensics.errors import PveForensicsError, UsageError
 from pveforensics.fleet.locations import storage_for
 from pveforensics.fleet.rows import rows_of_document
+from pveforensics.fleet.saved_reports import UnusableReportError, are_json_reports, read_saved_report
 from pveforensics.fleet.store import OutputStore, name_document
 from pveforensics.fleet.tasks import BundleSource, CaseProblem, Examination, RunOptions
 from pveforensics.masking import mask_secrets
@@ -74,7 +76,11 @@ def examine(source: BundleSource, options: RunOptions) -> Examination:
             name = name_document(_hash_values(case_id, settings_key(options), names))
             if earlier := store.find_result(name):
                 return earlier
-            case, document = _analyze_bundle(paths, pack, options, source.customer)
+            is_report = are_json_reports(paths)
+            if is_report:
+                case, document = _take_report(paths, options, source.customer)
+            else:
+                case, document = _analyze_bundle(paths, pack, options, source.customer)
         rows = rows_of_document(document)
     except Exception as error:  # noqa: BLE001 - Whatever goes wrong with one bundle, the others are still analyzed.
         problem, reason = _explain_failure(error)
@@ -82,6 +88,8 @@ def examine(source: BundleSource, options: RunOptions) -> Examination:
     result = Examination(
         case_id, "analyzed", document=name, seconds=time.monotonic() - started, severity=_highest_severity(case)
     )
+    if is_report:
+        result = replace(result, rules=document.generator.rules_sha256)
     if not document.complete:
         result = replace(result, status="partial", problem="damaged", reason=_describe_damage(document))
     store.save_case(result, document, rows)
@@ -97,6 +105,21 @@ def _analyze_bundle(
     from pveforensics.fleet.redacted_case import analyze_redacted  # noqa: PLC0415 - A plain run does not need it.
 
     return analyze_redacted(paths, pack, analysis, options.redact_map, customer)
+
+
+def _take_report(paths: Sequence[str], options: RunOptions, customer: str | None) -> tuple[Case, Document]:
+    document = read_saved_report(paths)
+    if options.redact_map is not None:
+        from pveforensics.fleet.redacted_case import redact_saved_report  # noqa: PLC0415 - As above.
+
+        document = redact_saved_report(document, options.redact_map, customer)
+    return restore_case(document), document
+
+
+def result_of_damaged_case(result: Examination, damage: str) -> Examination:
+    """Return what is listed for a stored case that is damaged and cannot be analyzed again."""
+    advice = "Restore that file, give the bundle again, or remove the case with --forget."
+    return Examination(result.case_id, "not_analyzed", "damaged", _as_reason(f"{damage.rstrip('.')}. {advice}"))
 
 
 def render_report(order: ReportOrder, options: RunOptions) -> str | None:
@@ -155,6 +178,8 @@ def _explain_failure(error: Exception) -> tuple[CaseProblem, str]:
     match error:
         case NothingRecognizedError():
             return _explain_unrecognized(error)
+        case UnusableReportError():
+            return error.problem, str(error)
         case PveForensicsError():
             return "error", str(error)
         case OSError():
@@ -176,7 +201,10 @@ def _explain_unrecognized(error: NothingRecognizedError) -> tuple[CaseProblem, s
 
 
 def _describe_damage(document: Document) -> str:
-    first, *others = (entry for entry in document.not_read if entry.damage)
+    damaged = [entry for entry in document.not_read if entry.damage]
+    if not damaged:
+        return "the JSON report states that its bundle was not read completely"
+    first, *others = damaged
     more = f" (and {count_words(len(others), 'more problem')})" if others else ""
     return _as_reason(f"{first.path}: {first.reason}{more}")
 

@@ -26,11 +26,24 @@ def analyze_redacted(
     with redactor.learning_secrets():
         analyzed = analyze(paths, pack, options, redactor=redactor)
     case, document = finish_case(analyzed, redactor)
+    _check_and_save(redactor, document, map_path)
+    return case, document
+
+
+def redact_saved_report(document: Document, map_path: str, customer: str | None) -> Document:
+    """Return a JSON report as `render --redact` makes it. Raises LeakError if it would contain an original."""
+    redactor = Redactor(read_map(map_path))
+    redactor.collector.add("person", customer or "")
+    redacted = redactor.redact_document(document)
+    _check_and_save(redactor, redacted, map_path)
+    return redacted
+
+
+def _check_and_save(redactor: Redactor, document: Document, map_path: str) -> None:
     # Only this process knows the secrets of the bundle, so the check cannot wait until the report is written.
     redactor.check("the JSON report", document_json(document))
     redactor.check("the report", report_html(document))
     save_map(redactor.name_map, map_path)
-    return case, document
 
 
 def save_map(name_map: NameMap, path: str) -> None:

@@ -67,9 +67,9 @@ def run_fleet(
         update = CaseUpdate(workplace, ledger, sources)
         forgotten = {glob: update.forget(glob) for glob in dict.fromkeys(request.forget)}
         update.analyze(request.roots, retry=request.retry)
-        entries = list(ledger.entries.values())
+        entries = update.listed_entries()
         if redacted:
-            entries = _share_cases(redacted, update, ledger)
+            entries = _share_cases(redacted, update)
             workplace = Workplace(redacted.checked_store(), engine, options, show_progress)
         document, missing_reports = publish(workplace, make_file_rows(entries))
     results = [entry.result for entry in entries]
@@ -90,9 +90,9 @@ def _open_redacted(options: RunOptions, private: OutputStore) -> AbstractContext
     return open_redacted_output(options.output, private, options.redact_map) if options.redact_map else nullcontext()
 
 
-def _share_cases(redacted: RedactedOutput, update: CaseUpdate, ledger: Ledger) -> list[LedgerEntry]:
+def _share_cases(redacted: RedactedOutput, update: CaseUpdate) -> list[LedgerEntry]:
     """Return the entries with pseudonyms. A case that shows a name which a later case identified is analyzed again."""
-    outdated = [entry.source.location for entry in redacted.find_outdated(ledger.entries.values())]
+    outdated = [entry.source.location for entry in redacted.find_outdated(update.listed_entries())]
     update.repeat(outdated)
-    withheld = redacted.find_outdated(ledger.entries[location] for location in outdated)
-    return redacted.copy_cases(ledger.entries.values(), withheld)
+    withheld = redacted.find_outdated(entry for entry in update.listed_entries() if entry.source.location in outdated)
+    return redacted.copy_cases(update.listed_entries(), withheld)

@@ -61,3 +61,5 @@ class Examination(Struct, frozen=True):
     seconds: float = 0.0
     severity: str | None = None
     """The highest severity of the findings that count for `--fail-on`, if there are any."""
+    rules: str = ""
+    """The hash of the rules that a JSON report was made with, if the case is that report and not a bundle."""

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.fleet import plan
 from pveforensics.fleet.engine import Engine, LostTask
-from pveforensics.fleet.examine import examine, identify, settings_key
+from pveforensics.fleet.examine import examine, identify, result_of_damaged_case, settings_key
 from pveforensics.fleet.ledger import Ledger, LedgerEntry
 from pveforensics.fleet.progress import ProgressMeter, ShowProgress
 from pveforensics.fleet.sources import SearchRoot
@@ -40,7 +40,9 @@ class CaseUpdate:
         self._entries = ledger.entries
         self._given = {source.location: source for source in sources}
         self._settings = settings_key(workplace.options)
-        self._stored = workplace.store.list_names(CASES)
+        self._stored = workplace.store.list_stamps(CASES)
+        self._damage: dict[str, str] = {}
+        """The reason by name for each stored JSON report that cannot be used."""
         self._case_ids: dict[str, str] = {}
 
     def forget(self, glob: str) -> int:
@@ -59,6 +61,7 @@ class CaseUpdate:
         self._find_vanished(roots)
         self._identify()
         self._drop_vanished()
+        self._check_stored_cases()
         earlier = {location: entry.source for location, entry in self._entries.items()}
         sources = (earlier | self._given).values()
         duplicates = plan.find_duplicates(sources, self._case_ids)
@@ -88,6 +91,30 @@ class CaseUpdate:
         self.examined = max(examined, len(sources))
         self._ledger.rewrite()
 
+    def listed_entries(self) -> list[LedgerEntry]:
+        """Return the entries for the tables, in which a case whose stored report is damaged counts as not analyzed.
+
+        The ledger still refers to that report, so that it is not deleted and counts again once it is restored.
+        """
+        entries = []
+        for entry in self._entries.values():
+            damage = self._damage.get(entry.result.document or "")
+            entries.append(replace(entry, result=result_of_damaged_case(entry.result, damage)) if damage else entry)
+        return entries
+
+    def _check_stored_cases(self) -> None:
+        """Find the damaged cases. A JSON report is opened only if its size or time has changed since its last check."""
+        for location, entry in self._entries.items():
+            document = entry.result.document
+            if document is None:
+                continue
+            stamp = self._stored.get(document, "")
+            is_unchanged = bool(stamp) and stamp == entry.checked
+            if damage := self._workplace.store.find_damage(document, is_unchanged=is_unchanged):
+                self._damage[document] = damage
+            else:
+                self._entries[location] = replace(entry, checked=stamp)
+
     def _entry_of(self, source: BundleSource) -> LedgerEntry | None:
         return self._entries.get(source.location)
 
@@ -95,7 +122,7 @@ class CaseUpdate:
         """Note the cases whose files are gone. A listed file that is missing counts as gone if it has a report."""
         for location, entry in self._entries.items():
             source = self._given.get(location)
-            if source and source.files[0].error and entry.result.document in self._stored:
+            if source and source.files[0].error and entry.result.document:
                 del self._given[location]
         for location in plan.find_regrouped(self._entries, self._given):
             del self._entries[location]
@@ -114,11 +141,11 @@ class CaseUpdate:
             meter.advance(source.size)
 
     def _drop_vanished(self) -> None:
-        """Keep a case without files only if it has a report and has not been moved elsewhere."""
+        """Keep a case without files only if it was analyzed and has not been moved elsewhere."""
         present = {case_id for location, case_id in self._case_ids.items() if location not in self.vanished}
         for location in sorted(self.vanished):
             result = self._entries[location].result
-            if result.document not in self._stored or result.case_id in present:
+            if result.document is None or result.case_id in present:
                 del self._entries[location]
                 self.vanished.remove(location)
 
@@ -126,10 +153,10 @@ class CaseUpdate:
         entry = self._entry_of(source)
         if entry is None or entry.result.status == "duplicate":
             return True
-        if entry.result.document and entry.result.document not in self._stored:
-            return True
         if source.location not in self._given:
             return False
+        if entry.result.document in self._damage:
+            return True
         is_current = plan.is_unchanged(source, entry) and entry.settings == self._settings
         return not is_current or (retry and entry.result.problem in RETRIED_PROBLEMS)
 
@@ -157,7 +184,9 @@ class CaseUpdate:
         return Examination(self._case_ids.get(source.location, ""), "not_analyzed", loss.problem, reason)
 
     def _record(self, source: BundleSource, result: Examination) -> None:
-        self._ledger.add(LedgerEntry(source, result, self._settings, self._workplace.options.rules_sha256))
+        self._damage.pop(result.document or "", None)
+        rules = result.rules or self._workplace.options.rules_sha256
+        self._ledger.add(LedgerEntry(source, result, self._settings, rules))
 
 
 def describe_lost_task(loss: LostTask, options: RunOptions) -> str:

@@ -1,6 +1,8 @@
 """A fleet run: what it finds, what it analyzes again, and what survives a failure."""
 
 import contextlib
+import gzip
+import json
 import os
 import shutil
 import stat
@@ -12,7 +14,7 @@ from fleet_bundles import Fault, Visit, write_bundle
 from fleet_faults import FailingEngine
 from msgspec.structs import replace
 
-from pveforensics.case.document import document_json, make_document
+from pveforensics.case.document import document_json, load_document, make_document
 from pveforensics.cli.fleet_progress import describe_progress
 from pveforensics.errors import InputError, UsageError
 from pveforensics.fleet import examine
@@ -257,6 +259,66 @@ def test_output_directories_are_never_searched(desk):
     (desk.bundles / "next/overview.html").touch()
     sources = find_sources([SearchRoot(str(desk.bundles.parent))], "file", str(desk.bundles / "next"))
     assert sorted(short(source.location) for source in sources) == sorted(desk.cases())
+
+
+def flip_a_byte(data):
+    return data[:200] + bytes([data[200] ^ 1]) + data[201:]
+
+
+@pytest.mark.parametrize("damage", [lambda _: b"", flip_a_byte])
+def test_a_damaged_stored_case_is_analyzed_again(desk, damage):
+    expected = desk.tables()
+    document = desk.output / desk.cases()["acme/march.tgz"]["document"]
+    document.write_bytes(damage(document.read_bytes()))
+    assert desk.run().is_complete
+    assert desk.engine.examined() == ["acme/march.tgz"]
+    assert desk.tables() == expected
+    assert load_document(document.read_bytes()).findings
+
+
+def test_a_damaged_case_without_its_bundle_is_listed_until_it_is_restored(desk):
+    document = desk.output / desk.cases()["birch/june.tgz"]["document"]
+    intact = document.read_bytes()
+    for path in document.parent.glob(document.name.replace(".json.gz", ".*")):
+        path.write_bytes(path.read_bytes()[:100])
+    (desk.bundles / "birch/june.tgz").unlink()
+    assert not desk.run().is_complete
+    cases = desk.cases()
+    assert (cases["birch/june.tgz"]["status"], cases["acme/june.tgz"]["status"]) == ("not_analyzed", "analyzed")
+    assert f"{document.name} is damaged" in cases["birch/june.tgz"]["reason"]
+    document.write_bytes(intact)
+    assert desk.run().is_complete
+    assert desk.cases()["birch/june.tgz"]["status"] == "analyzed"
+
+
+def test_a_json_report_stands_in_for_its_bundle(desk):
+    before = desk.tables()
+    report = json.loads(gzip.decompress((desk.output / desk.cases()["birch/june.tgz"]["document"]).read_bytes()))
+    del report["summary"]
+    report["generator"]["rules_sha256"] = "0" * 64
+    (desk.bundles / "birch/june.tgz").unlink()
+    desk.run(roots=(), forget=("birch",))
+    (desk.bundles / "birch/june.json").write_text(json.dumps(report), "utf-16")
+    (desk.bundles / "birch/cut.json").write_text(json.dumps(report)[:2000])
+    (desk.bundles / "birch/next.json").write_text('{"schema": "pveforensics.case/2"}')
+    desk.run()
+    cases = desk.cases()
+    assert cases["birch/june.json"]["status"] == "analyzed"
+    assert set(cases["birch/june.json"]["rules"]) == {"0"}
+    assert "cannot be parsed as JSON" in cases["birch/cut.json"]["reason"]
+    assert "Upgrade pveforensics" in cases["birch/next.json"]["reason"]
+    assert len(desk.tables()["findings"]) == len(before["findings"])
+
+
+def test_a_ledger_without_a_version_opens_and_a_newer_one_is_refused(desk):
+    (ledger,) = desk.output.glob("state/ledger-*")
+    text = ledger.read_text()
+    ledger.write_text(text.replace("fleet-ledger/1", "fleet-ledger/2"))
+    with pytest.raises(UsageError, match="Upgrade pveforensics"):
+        desk.run()
+    ledger.write_text(text.replace(', "schema": "pveforensics.fleet-ledger/1"', ""))
+    desk.run()
+    assert desk.engine.calls == []
 
 
 def test_a_folder_can_be_one_case(desk):
