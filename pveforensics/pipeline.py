@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import replace
 
@@ -37,7 +38,7 @@ from pveforensics.history import Reconstruction, reconstruct_boots, reconstruct_
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.known_secrets import KnownSecrets
 from pveforensics.masking import collect_secrets, mask_texts
-from pveforensics.model import Case, Facts, History, Options, Timeline, Verdicts
+from pveforensics.model import Case, Event, Facts, History, Options, Timeline, Verdicts
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors
 from pveforensics.rulepack.shadowing import add_shadowed_events
@@ -51,10 +52,27 @@ from pveforensics.summary.one_guest.restrict import restrict_to_guest
 
 if TYPE_CHECKING:
     from pveforensics.inventory.stock import Inventory
+    from pveforensics.redaction.placeholders import Marker
     from pveforensics.redaction.redactor import Redactor
     from pveforensics.whatif.schema import WhatIfDocument
 
 Progress = Callable[[str], None]
+
+
+class _DatedInput(NamedTuple):
+    """What was read, with node names and times. `alarms` are the lines that look like errors."""
+
+    sources: Sources
+    names: NodeNames
+    timeline: Timeline
+    alarms: Sequence[Event] = ()
+    cut_paths: frozenset[str] = frozenset()
+
+    def with_placeholders(self, marker: Marker) -> _DatedInput:
+        """Return the input with placeholders for the names that are ordinary words."""
+        sources = self.sources._replace(not_read=marker.value(self.sources.not_read))
+        names, timeline, alarms = marker.value((self.names, self.timeline, self.alarms))
+        return _DatedInput(sources, names, timeline, alarms, marker.value(self.cut_paths, key="path"))
 
 
 def analyze(
@@ -73,7 +91,7 @@ def analyze(
     """
     entries = _load_accepted(options, pack)  # A mistake in the file must not wait for a long analysis.
     sources = _read_bundles(paths, pack, options, limits, progress, redactor, show_bytes)
-    return make_case(sources, pack, options, entries)
+    return make_case(sources, pack, options, entries, redactor)
 
 
 def _read_bundles(
@@ -118,30 +136,55 @@ def finish_case(case: Case, redactor: Redactor | None) -> tuple[Case, Document]:
 
 
 def make_case(
-    sources: Sources, pack: RulePack, options: Options = Options(), entries: Sequence[AcceptEntry] = ()
+    sources: Sources,
+    pack: RulePack,
+    options: Options = Options(),
+    entries: Sequence[AcceptEntry] = (),
+    redactor: Redactor | None = None,
 ) -> Case:
     """Run the stages after reading: node names, times, states, findings, incidents and the summary."""
     ids = SharedIds(pack)
     with using_errors(pack.added_errors):
-        return ids.publish(_run_stages(sources, ids.prepare_pack(pack), options, ids.prepare_entries(entries)))
+        case = _run_stages(sources, ids.prepare_pack(pack), options, ids.prepare_entries(entries), redactor)
+        return ids.publish(case)
 
 
-def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Sequence[AcceptEntry]) -> Case:
+def _run_stages(
+    sources: Sources, pack: RulePack, options: Options, entries: Sequence[AcceptEntry], redactor: Redactor | None
+) -> Case:
     """Return the finished case. Each stage works on the results of the earlier ones."""
     names = name_nodes(sources.logs, sources.documents)
     options = resolve_clock_options(options, names)
     dated = date_events(sources, names, options)
-    timeline = dated.common
+    alarms = date_alarming_lines(sources.logs, names, dated, options)
+    cut_paths = frozenset(log.path for log in sources.logs if log.is_cut)
+    given = _DatedInput(sources, names, dated.common, alarms, cut_paths)
+    case = _draw_conclusions(given, pack, options, entries)
+    if redactor:
+        redactor.learn_sentences(partial(_conclude_with_placeholders, given, pack, case.options, entries))
+    return _add_excerpts(case, sources, names, dated, pack)
+
+
+def _conclude_with_placeholders(
+    given: _DatedInput, pack: RulePack, options: Options, entries: Sequence[AcceptEntry], marker: Marker
+) -> tuple[Case, Document]:
+    """Return the case and its JSON report with placeholders, which show where their sentences have names."""
+    options, entries = marker.value((options, entries))
+    with using_errors(pack.added_errors):
+        case = _draw_conclusions(given.with_placeholders(marker), pack, options, entries)
+    return replace(case, events=()), make_document(case)
+
+
+def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entries: Sequence[AcceptEntry]) -> Case:
+    """Run the stages after dating, which write the sentences of the case."""
+    sources, names, timeline, alarms, cut_paths = given
     reconstruction = reconstruct_with_state(timeline, names)
     history = reconstruction.history
     facts = facts_of(names, timeline, history, pack.signatures)
     verdicts = report_unknown_names(apply_rules(pack.rules, pack.questions, facts, pack.benign), pack)
     verdicts = replace(verdicts, findings=add_fence_timing(SharedIds(pack).mark_findings(verdicts.findings), facts))
-    alarms = drop_lines_of_successful_tasks(
-        date_alarming_lines(sources.logs, names, dated, options), timeline.snapshots
-    )
+    alarms = drop_lines_of_successful_tasks(alarms, timeline.snapshots)
     line_count = sum(log.lines for log in sources.logs)
-    cut_paths = {log.path for log in sources.logs if log.is_cut}
     verdicts = account_for_errors(alarms, line_count, verdicts, facts, pack, cut_paths)
     incidents = order_incidents(verdicts.findings, history, pack.consequences)
     case = compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
@@ -150,10 +193,8 @@ def _run_stages(sources: Sources, pack: RulePack, options: Options, entries: Seq
     findings, steps = give_advice(case.findings, history, case.at_end)
     advised = add_summary(replace(case, findings=findings, steps=steps))
     if options.guest is not None:
-        case = restrict_to_guest(advised, case, options.guest)
-    else:
-        case = _add_next_failure(advised, reconstruction)
-    return _add_excerpts(case, sources, names, dated, pack)
+        return restrict_to_guest(advised, case, options.guest)
+    return _add_next_failure(advised, reconstruction)
 
 
 def _add_excerpts(case: Case, sources: Sources, names: NodeNames, dated: DatedEvents, pack: RulePack) -> Case:
@@ -201,11 +242,23 @@ def predict_failures(
 
     Raises InputError if the bundles have no cluster configuration, and UsageError for an invalid failure.
     """
-    from pveforensics.whatif.document import make_whatif_document  # noqa: PLC0415 - An analysis does not need it.
-
     sources = _read_bundles(paths, pack, replace(options, logs=False), limits, progress, redactor, show_bytes)
     names = name_nodes(sources.logs, sources.documents)
-    timeline = date_events(sources, names, options).common
+    given = _DatedInput(sources, names, date_events(sources, names, options).common)
+    document = _simulate(given, pack, options, fail)
+    if redactor is None:
+        return document
+    redactor.learn_sentences(
+        lambda marker: _simulate(given.with_placeholders(marker), pack, options, marker.value(fail, key="fail"))
+    )
+    return redactor.redact_whatif(document)
+
+
+def _simulate(given: _DatedInput, pack: RulePack, options: Options, fail: Sequence[str]) -> WhatIfDocument:
+    """Return the document of `whatif`. Raises InputError if there is no cluster configuration."""
+    from pveforensics.whatif.document import make_whatif_document  # noqa: PLC0415 - An analysis does not need it.
+
+    sources, names, timeline = given.sources, given.names, given.timeline
     reconstruction = reconstruct_with_state(timeline, names)
     state = reconstruction.cluster_state()
     if not state.nodes:
@@ -216,8 +269,7 @@ def predict_failures(
     # The limits of the history concern lists that only the JSON report of an analysis has.
     history = History(reconstruction.history.cluster, notes=reconstruction.history.notes)
     case = compile_case(sources, names, replace(timeline, events=()), history, Verdicts(), (), options, pack.sha256)
-    document = make_whatif_document(state, case, fail)
-    return redactor.redact_whatif(document) if redactor else document
+    return make_whatif_document(state, case, fail)
 
 
 def load_or_analyze(

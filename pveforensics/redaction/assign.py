@@ -28,6 +28,7 @@ def assign_pseudonyms(collector: Collector, name_map: NameMap) -> None:
     pseudonyms = Pseudonyms(name_map)
     pseudonyms.taken.update(collector.nodes, collector.numbered_nodes, *collector.found.values())
     _assign_nodes(collector, pseudonyms)
+    _assign_names_of_two_kinds(collector, pseudonyms)
     known = {name for names in name_map.names.values() for name in names}
     for kind in KINDS:
         for name in collector.found[kind]:
@@ -40,6 +41,16 @@ def assign_pseudonyms(collector: Collector, name_map: NameMap) -> None:
     # The addresses of nodes come first, so that their corosync ids are still free as host parts.
     for address in sorted(collector.found["ip"], key=lambda each: each not in collector.node_of_address):
         book.assign(address, collector.nodes.get(collector.node_of_address.get(address, "")))
+
+
+def _assign_names_of_two_kinds(collector: Collector, pseudonyms: Pseudonyms) -> None:
+    """Give a guest and its host name the same pseudonym, and likewise a storage and the pool that it is named after."""
+    for kind, other_kind in (("guest", "host"), ("storage", "pool")):
+        for name in collector.found[kind]:
+            has_pseudonym = any(name in names for names in pseudonyms.names.values())
+            if name in collector.found[other_kind] and not has_pseudonym:
+                pseudonym = pseudonyms.assign(kind, name, _candidates(kind, name, collector, pseudonyms))
+                pseudonyms.names.setdefault(other_kind, {})[name] = pseudonym
 
 
 def _is_part_of(word: str, names: set[str]) -> bool:

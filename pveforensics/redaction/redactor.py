@@ -3,8 +3,9 @@
 import functools
 import os
 import re
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+import warnings
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import TypeVar
 
@@ -14,16 +15,17 @@ from pveforensics.case import schema
 from pveforensics.case.document import make_document
 from pveforensics.case.restore import restore_case, restore_excerpts
 from pveforensics.case.secrets import remove_secrets
+from pveforensics.errors import PveForensicsError
 from pveforensics.known_secrets import KnownSecrets
 from pveforensics.masking import collect_secrets, mask_texts
 from pveforensics.model import Case, Event, Evidence
-from pveforensics.redaction import words
 from pveforensics.redaction.assign import assign_pseudonyms
 from pveforensics.redaction.collect import Collector
 from pveforensics.redaction.excerpts import keep_known_lines
 from pveforensics.redaction.known_names import collect_from_report, collect_from_sources
 from pveforensics.redaction.leaks import LeakCheck
 from pveforensics.redaction.name_map import NameMap
+from pveforensics.redaction.placeholders import Marker, ordinary_names
 from pveforensics.redaction.replace import Context, Replacer
 from pveforensics.redaction.values import Rewriter, collect_names
 from pveforensics.sources.identity import name_nodes
@@ -53,6 +55,7 @@ class Redactor:
         self._shows_leaks = shows_leaks
         self._has_configuration = False
         self._found_secrets: list[set[str]] = []
+        self._writers: list[Callable[[Marker], object]] = []
 
     @contextmanager
     def learning_secrets(self) -> Iterator[None]:
@@ -70,6 +73,26 @@ class Redactor:
     def learn(self, value: object) -> None:
         """Learn the names in a value. Secrets are masked first, so that none can get into the map."""
         collect_names(mask_texts(value), self.collector)
+
+    def learn_sentences(self, write: Callable[[Marker], object]) -> None:
+        """Learn from `write` where the sentences of a document have names, instead of searching them.
+
+        `write` repeats the work that produced the document, on facts that it has passed through its argument. It is
+        called when the document is redacted, and only if a name is an ordinary word.
+        """
+        self._writers.append(write)
+
+    def _write_with_placeholders(self) -> None:
+        """Give the rewriter the sentences that were written with placeholders."""
+        sentences = self.rewriter.sentences  # This completes the map.
+        writers, self._writers = self._writers, []
+        if not ordinary_names(self.name_map):
+            return
+        for write in writers:
+            # The run with the real names has already warned. An option can name something that has a placeholder here,
+            # and its sentences are then searched.
+            with warnings.catch_warnings(action="ignore"), suppress(PveForensicsError):
+                sentences.learn(write(Marker(self.name_map)))
 
     def redact(self, value: Value) -> Value:
         """Return a copy of a value that was learned, with pseudonyms."""
@@ -95,9 +118,10 @@ class Redactor:
 
     def _rewrite_document(self, document: AnyReport) -> AnyReport:
         """Return a document whose names were learned with pseudonyms, and with the limits of the redaction."""
+        self._write_with_placeholders()
         redacted: AnyReport = self.rewriter.value(document)
         generator = replace(redacted.generator, options={**redacted.generator.options, "redact": True})
-        ordinary = {name for names in self.name_map.names.values() for name in names if words.is_ordinary(name)}
+        ordinary = ordinary_names(self.name_map)
         limits = schema.Redaction(ordinary_names=len(ordinary), has_configuration=self._has_configuration)
         return replace(redacted, generator=generator, redaction=limits)
 

@@ -26,7 +26,7 @@ class Context(enum.Enum):
     """What a text is, which decides where an ordinary word in it is a name."""
 
     QUOTE = enum.auto()  # A line of a file: only where its place says so.
-    SENTENCE = enum.auto()  # A sentence or command of the program: wherever it may be one.
+    SENTENCE = enum.auto()  # A sentence of the program whose names are unknown: wherever it may be one.
     NAME = enum.auto()  # A field that holds names, or a path: wherever it stands alone.
     OUTPUT = enum.auto()  # A finished output: only where nothing else can stand.
 
@@ -103,6 +103,10 @@ class Replacer:
         # Several spellings can be equal. Reversing the list lets the first of them decide the pseudonym's form.
         for spelling, written in dict(reversed(list(_spellings(kind, name, pseudonym)))).items():
             self._originals[spelling].append(Original(kind, written, is_ordinary, is_distinctive))
+
+    def ordinary_spellings(self) -> list[str]:
+        """Return the spellings of the originals that are also ordinary words."""
+        return [spelling for spelling, originals in self._originals.items() if originals[0].is_ordinary]
 
     def find(self, text: str, context: Context) -> Iterator[Hit]:
         """Yield the originals in a text from left to right."""

@@ -13,6 +13,7 @@ from pveforensics.case import schema
 from pveforensics.redaction.collect import KIND_OF_FIELD, Collector
 from pveforensics.redaction.name_map import NameMap
 from pveforensics.redaction.replace import Context, Replacer
+from pveforensics.redaction.sentences import Sentences
 from pveforensics.timebase import Instant
 from pveforensics.whatif.schema import ListedGuest, PredictedGuest, RankedFix, Scenario
 
@@ -30,7 +31,7 @@ _NAMES = frozenset({"node", "nodes", "members", "master", "against", "storages",
     ("cannot_rejoin", "incomplete_nodes"),
 )
 _NAME_FIELDS = frozenset(KIND_OF_FIELD) | {"name", "target", "source", "from", "to", "left", "joined", "by"}
-_WORD_FIELDS = frozenset({"type", "kind", "class", "mode", "verb", "action", "operation", "role", "state", "content"})
+WORD_FIELDS = frozenset({"type", "kind", "class", "mode", "verb", "action", "operation", "role", "state", "content"})
 _SENTENCE_FIELDS = frozenset({"why"})
 """Fields of an interval that hold a sentence of the program. The others hold parts of lines."""
 _LINKS = re.compile(r"(?:\S+-\S+/\S+ ?)+")
@@ -41,6 +42,8 @@ _ID = re.compile(r"(e|ev|f|i)-[0-9a-f]{12}")
 _WORD = re.compile(r"[\w:+./-]*")
 _QUOTING = (schema.Evidence, model.Evidence, schema.UnexplainedLine)
 _WITH_SUBJECT = (schema.Interval, model.Interval, schema.Finding, model.Finding)
+_FINDINGS = (schema.Finding, model.Finding)
+_SUBJECT_LISTS = frozenset({"member_subjects", "needs_working"})
 _WITH_GUEST_NAME = (schema.ImpactRow, schema.GuestImpact, schema.GuestStory, ListedGuest, PredictedGuest)
 _FAILURE_TARGET = re.compile(r"(?<=[:@])(?!\d+(?:@| |$))[^\s@]+")
 """The node or storage in a failure such as `node:backup` or `link:0@backup`."""
@@ -101,7 +104,9 @@ def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None
         collector.add_guest(text, owner.guest)
     elif key in ("node", "nodes", "storages"):
         collector.read_field(key, text)
-    elif key != "subject" or isinstance(owner, schema.Finding):
+    elif key in _SUBJECT_LISTS or (key == "subject" and isinstance(owner, _FINDINGS)):
+        collector.read_text(text.rpartition("@")[0] or text, is_quoted=False)  # `disk:sda@pve` names no user.
+    elif key != "subject":
         collector.read_text(text, is_quoted=_context(owner, key) is Context.QUOTE)
 
 
@@ -111,6 +116,7 @@ class Rewriter:
     def __init__(self, replacer: Replacer, name_map: NameMap) -> None:
         self._replacer = replacer
         self._map = name_map
+        self.sentences = Sentences(replacer)
 
     def value(self, value: Any, owner: Any = None, key: str = "") -> Any:
         """Return the redacted copy of any value."""
@@ -147,7 +153,11 @@ class Rewriter:
             return _FAILURE_TARGET.sub(lambda target: self._replacer.replace(target[0], Context.NAME), text)
         if key == "subject" and isinstance(owner, _WITH_SUBJECT):
             return self._subject(text)
-        return self._replacer.replace(text, _context(owner, key))
+        return self._plain_text(text, key, _context(owner, key))
+
+    def _plain_text(self, text: str, key: str, context: Context) -> str:
+        """Return a redacted text that has no notation of its own."""
+        return self.quote(text) if context is Context.QUOTE else self.sentences.fill(text, key, context)
 
     def fields(self, fields: Mapping[str, str]) -> dict[str, str]:
         """Return the redacted fields of an event or an interval."""
@@ -160,17 +170,17 @@ class Rewriter:
     def _field(self, key: str, text: str) -> str:
         """Return one redacted field of an event or interval, read as a sentence, as names or as part of a log line."""
         if key in _SENTENCE_FIELDS:
-            return self._replacer.replace(text, Context.SENTENCE)
+            return self.sentences.fill(text, key, Context.SENTENCE)
         if key == "links" and _LINKS.fullmatch(text):
             return self._replacer.replace(text, Context.NAME)
         is_name = key.rstrip("0123456789") in _NAME_FIELDS or self._lists_hosts(key, text)
-        return self._replacer.replace(text, Context.NAME if is_name and "/" not in text else Context.QUOTE)
+        return self.sentences.fill(text, key, Context.NAME if is_name and "/" not in text else Context.QUOTE)
 
     def _lists_hosts(self, key: str, text: str) -> bool:
         """Return whether a field, whatever it is called, holds nothing but the names of hosts."""
         hosts = self._map.names.get("host", {})
         items = re.split(r",? and |[, ]+", text.lower())
-        return key not in _WORD_FIELDS and all(item in hosts for item in items)
+        return key not in WORD_FIELDS and all(item in hosts for item in items)
 
     def _mapping(self, mapping: Mapping[str, Any], owner: Any, key: str) -> dict[str, Any]:
         """Return a redacted mapping. Its keys change only in `fields`, and where they are ids or nodes."""

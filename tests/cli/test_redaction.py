@@ -212,6 +212,7 @@ def test_a_damaged_map_stops_the_run(run, tmp_path):
         ("update CT 100: -mp1 mp=/in,volume=/zwygart -cores 2", "update CT 100: -mp1 mp=/in,volume=/share1 -cores 2"),
         ("mp0: /mnt/data,mp=/data", "mp0: /mnt/data,mp=/data"),
         ("lxc.mount.entry: /dev/ttyUSB0 dev/ttyUSB0 none", "lxc.mount.entry: /dev/ttyUSB0 dev/ttyUSB0 none"),
+        ("lvremove 'pve/snap_vm-100-disk-0_pre_audit'", "lvremove 'pve/snap_vm-100-disk-0_[text]'"),
         ("snapshot name 'before-audit' already used", "snapshot name '[text]' already used"),
         ("update VM 100: -description Ask Jo first -cores 2", "update VM 100: -description [text] -cores 2"),
     ],
