@@ -169,6 +169,10 @@ def find_taken_names(
     return TakenNames(str(builtin), tuple(names))
 
 
+def _kinds_read_by(entries: Sequence[Rule | Question | BenignRule]) -> set[str]:
+    return {kind for clause in all_clauses(tuple(entries)) if isinstance(clause, EventClause) for kind in clause.kinds}
+
+
 def _find_taken_kinds(
     builtin: Path, signatures: Sequence[Signature], entries: Sequence[Rule | Question | BenignRule]
 ) -> list[TakenName]:
@@ -179,8 +183,7 @@ def _find_taken_kinds(
     added = [signature for signature in signatures if not Path(signature.path).is_relative_to(builtin)]
     if not added:
         return []
-    added_entries = tuple(entry for entry in entries if not Path(entry.path).is_relative_to(builtin))
-    read = {kind for clause in all_clauses(added_entries) if isinstance(clause, EventClause) for kind in clause.kinds}
+    read = _kinds_read_by([entry for entry in entries if not Path(entry.path).is_relative_to(builtin)])
     shipped = [signature for signature in signatures if Path(signature.path).is_relative_to(builtin)]
     first_kinds = read_table(__file__, "first_kinds.toml")["kinds"].split()
     later_kinds = {signature.kind for signature in shipped}.difference(first_kinds)

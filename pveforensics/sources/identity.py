@@ -218,7 +218,8 @@ def _stated_aliases(documents: Sequence[Document], scans: Sequence[ScannedLog]) 
     for document in documents:
         yield from document.aliases.items()
     for scan in scans:
-        resolved = (line.fields for line in scan.records if line.signature == "pmxcfs.resolved")
+        starts = (line.fields for line in scan.records if line.kind == "pmxcfs_started")
+        resolved = (fields for fields in starts if "ip" in fields and "node" in fields)
         yield from {fields["ip"]: fields["node"] for fields in resolved}.items()
 
 

@@ -355,7 +355,7 @@ def _failure_of_event(event: Event) -> _UnitFailure | None:
         # A control process runs a reload or a pre-start command, so its exit counts only if it was killed.
         case "service.exited" if fields.get("which", "").lower() != "control" or fields.get("name") == "KILL":
             return _failure_of_exit(unit, fields.get("code", ""), fields.get("status", ""), fields.get("name", ""))
-        case "service_failed" if event.signature == "pmxcfs.unit_killed":
+        case "service_failed" if event.signature.endswith("pmxcfs.unit_killed"):
             number, _, name = fields.get("status", "").partition("/")
             return (
                 _failure_of_exit("pve-cluster", fields["code"], number, name)
