@@ -43,6 +43,7 @@ from pveforensics.rulepack.unknown_names import (
 )
 from pveforensics.rulepack.verdicts import LookEntry, VerdictEntry, load_looks, load_verdicts
 from pveforensics.rulepack.vocabulary import vocabulary
+from pveforensics.rulepack.yamlfile import read_rule_text
 
 _AT_START = re.compile(r"\b[Aa]t \{(\w+)\.start\}")
 
@@ -324,7 +325,7 @@ def _is_empty(between: clauses.ClauseWindow) -> bool:
 def _check_todo(pack: LintedPack) -> Iterator[LintProblem]:
     """Check that no `TODO` of the rule template is left."""
     for path in dict.fromkeys(each.path for each in pack.entries):
-        for line, text in enumerate(Path(path).read_text(encoding="utf-8", errors="replace").splitlines(), 1):
+        for line, text in enumerate(read_rule_text(Path(path)).splitlines(), 1):
             if "TODO" in text:
                 yield LintProblem(path, line, f"unfinished text: {text.strip()[:80]}")
 

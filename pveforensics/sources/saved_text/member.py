@@ -168,7 +168,9 @@ def convert_log_format(member: TextMember) -> TextMember | RestoredMember:
     sample = _sample_lines(head.decode(errors="replace"), is_partial=len(head) >= HEAD)
     is_plain = share_of_lines(sample, _PLAIN) >= 0.5
     templates = () if is_plain else (NumericDates(member.mtime).find_change, *EXPORTS)
-    changes, _ = _undo_changes((*templates, relay_headers.find_change), sample)
+    # RFC 5424 puts a byte order mark before each message.
+    marks = (typography.find_change,) if any("\ufeff" in line for line in sample) else ()
+    changes, _ = _undo_changes((*marks, *templates, relay_headers.find_change), sample)
     if not changes:
         return member
     return RestoredMember(member, _apply_changes(changes, decode_pieces(member.chunks(), "utf-8")), (), changes)

@@ -60,3 +60,12 @@ def test_a_collected_log_may_have_the_format_of_a_syslog_template(tmp_path):
     files = {"collect/manifest.tsv": f"{MANIFEST}taken\tvar/log/syslog\t\n", "var/log/syslog": log}
     (scan,) = read(tmp_path, files).logs
     assert scan.records
+
+
+def test_a_collected_log_may_have_a_byte_order_mark_before_each_message(tmp_path):
+    line = "<30>1 2026-02-03T04:1{}:29+01:00 wren systemd 1 - - \ufeffReached target multi-user.target - Multi-User System.\n"
+    log = "".join(map(line.format, range(3)))
+    manifest = {"collect/manifest.tsv": f"{MANIFEST}taken\tvar/log/syslog\t\n"}
+    (marked,) = read(tmp_path, {**manifest, "var/log/syslog": log}).logs
+    (plain,) = read(tmp_path, {**manifest, "var/log/syslog": log.replace("\ufeff", "")}).logs
+    assert len(marked.records) == len(plain.records) > 0
