@@ -49,12 +49,16 @@ def _cited_failures(case: Case, leading: Sequence[Finding]) -> list[Finding]:
 
     The latest failure of each such kind is included, because it shows whether that cause persists.
     """
-    # Unrelated failures share undated lines, such as that of a configuration file.
-    lines = {(line.path, line.line) for finding in leading for line in finding.evidence if line.line and line.at}
+    lines = _dated_lines(leading)
     ids = {finding.id for finding in leading}
     others = [finding for finding in case.counted_findings if is_failure(finding) and finding.id not in ids]
-    cited = [finding for finding in others if any((line.path, line.line) in lines for line in finding.evidence)]
+    cited = [finding for finding in others if not lines.isdisjoint(_dated_lines([finding]))]
     rules = {finding.rule for finding in cited}
     by_time = sorted(others, key=lambda finding: finding.end.us if finding.end else math.inf)
     latest = {finding.rule: finding for finding in by_time if finding.rule in rules}
     return [*cited, *latest.values()]
+
+
+def _dated_lines(findings: Iterable[Finding]) -> set[tuple[str, int]]:
+    """Return where the cited log lines are. Unrelated failures share undated lines, such as those of a configuration."""
+    return {(line.path, line.line) for finding in findings for line in finding.evidence if line.line and line.at}

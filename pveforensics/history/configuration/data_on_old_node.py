@@ -5,9 +5,10 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from pveforensics.history.configuration import Configuration, Disk, NodeDatasets, ReplicationJob, copied_runs
-from pveforensics.history.configuration.successful_runs import logged_runs, runs_copied_to
+from pveforensics.history.configuration.successful_runs import runs_copied_to
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_changes import GuestChangeKind, guest_changes
+from pveforensics.history.trackers.logged_runs import logged_runs
 from pveforensics.history.trackers.replication import FAILED, QUIET_US, REFUSED
 from pveforensics.timebase import SECOND, Instant
 

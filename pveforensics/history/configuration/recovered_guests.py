@@ -11,11 +11,12 @@ from pveforensics.history.configuration.data_on_old_node import (
     was_replicated_back,
 )
 from pveforensics.history.configuration.replication_runs import GRACE_S, INTERVALS, longest_interval
-from pveforensics.history.configuration.successful_runs import instants_of_epochs, logged_runs, runs_copied_to
+from pveforensics.history.configuration.successful_runs import runs_copied_to
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.nodes import ends_of_node, nodes_missed_by_crm
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_listings import listed_names
+from pveforensics.history.trackers.logged_runs import instants_of_epochs, logged_runs
 from pveforensics.history.trackers.replication import FAILED, REFUSED, RUN
 from pveforensics.model import ClosedBy, Interval, join_names
 from pveforensics.reasons import ssh_target
