@@ -107,7 +107,8 @@ def _limits_reached(scan: TextScan) -> tuple[str, ...]:
     """Return a description of each limit that made the scan skip or truncate something."""
     problems: list[str] = []
     if scan.cut:
-        problems.append(f"{scan.cut} lines are longer than 1 MiB and were truncated")
+        subject = "1 line is" if scan.cut == 1 else f"{scan.cut} lines are"
+        problems.append(f"{subject} longer than 1 MiB and {'was' if scan.cut == 1 else 'were'} truncated")
     if scan.collector.lost:
         problems.append(f"{scan.collector.lost} further events were skipped, because the limit per file was reached")
     if scan.coverage.full or scan.host_runs.full:

@@ -104,12 +104,14 @@ class _PageScan:
         hits = PageHits(page, self._matcher.hits(page.data), self._scan.index, self._scan.anchors)
         before = np.array(hits.separators, np.int64) - 1
         page.alone[before] = page.stamped[before]  # A separator never continues the line above it.
+        torn = page.lines_with_nul_bytes()
+        page.alone[torn] = False  # Such a line must be parsed even if it begins with a timestamp.
         self._scan.alarming.take(zip(page.numbers[hits.alarming].tolist(), page.raw_lines(hits.alarming), strict=True))
         begin = 0
         hosts = self._find_hosts(page)
         # The page is read in stretches, which are cut around lines with NUL bytes and after boot separators. With
         # several hosts, they are also cut at each line that may be the first message of a boot.
-        edges = {edge for line in page.lines_with_nul_bytes() for edge in (line, line + 1)}
+        edges = {edge for line in torn for edge in (line, line + 1)}
         edges.update(separator + 1 for separator in self._candidate_separators(page, hits.separators, hosts))
         boots = (
             set(hits.lines[np.isin(hits.literals, [*self._scan.index.boot_anchors])].tolist())

@@ -384,3 +384,13 @@ def test_a_boot_in_a_long_log_begins_below_its_separator_regardless_of_lines_in_
     long, short = by_page(data), by_line(data)
     assert [(run.first_line, run.last_line, run.boot) for run in long.runs] == [(1, 200, 0), (203, 402, 1)]
     assert (long.runs, long.records) == (short.runs, short.records)
+
+
+@pytest.mark.parametrize("rest", ["", "Mar 14 02:20:07 alpha app[2]: first line after the reset"])
+def test_nul_bytes_after_a_timestamp_are_found_in_a_long_log(rest):
+    before = "Mar 14 02:13:07 alpha app[1]: working\n" * 40
+    after = "Mar 14 02:20:08 alpha app[2]: working\n" * 40
+    data = (before + "Mar 14 02:13:08 alpha app[1]: wor" + "\0" * 300 + rest + "\n" + after).encode()
+    scan = by_page(data)
+    assert [(run.line, run.length) for run in scan.nul_runs] == [(41, 300)]
+    assert scan.nul_runs == by_line(data).nul_runs
