@@ -16,6 +16,7 @@ from email.message import EmailMessage
 from pathlib import Path
 
 import saved_ways
+from compose import SCENARIOS
 from test_config_db import EPOCH, SCHEMA
 from test_every_reader import SAMPLES
 from test_settings import COROSYNC
@@ -29,6 +30,8 @@ _ROWS = [
     ("2026-03-14T02:14:05+01:00", "alpha", "watchdog-mux[650]:", "client watchdog expired - disable watchdog updates"),
 ]
 LOG = "".join(" ".join(row) + "\n" for row in _ROWS)
+NEXT_FILE = b"\f"
+"""Separates the files of an input that has several."""
 
 
 def named(path: str, data: bytes) -> bytes:
@@ -88,6 +91,12 @@ def documents() -> Iterator[bytes]:
     texts = _texts_of_tests("documents") | {text: path for path, text in files.items()}
     for text, path in texts.items():
         yield named(path, text.encode("utf-8", "replace"))
+
+
+def incidents() -> Iterator[bytes]:
+    """Yield the files of each composed cluster as one input."""
+    for compose in SCENARIOS.values():
+        yield NEXT_FILE.join(named(path, data) for path, data in compose().files.items())
 
 
 def login_records() -> Iterator[bytes]:

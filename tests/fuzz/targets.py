@@ -25,7 +25,8 @@ from pveforensics.bundle.limits import ExpansionMeter, Limits
 from pveforensics.bundle.member import StreamPlace
 from pveforensics.bundle.stream import StreamReader
 from pveforensics.bundle.unpack import ReadingRecord, unpack
-from pveforensics.case.document import document_json, make_document
+from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.case.restore import restore_case
 from pveforensics.errors import InputError, UsageError
 from pveforensics.history.tracker_runs import STRICT
 from pveforensics.model import BundleInfo
@@ -34,6 +35,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources import member_reader, read
@@ -149,7 +151,20 @@ def database(data: bytes) -> None:
 
 def analysis(data: bytes) -> None:
     """A named file next to a log: whatever the readers let through, every later stage and every output takes it."""
-    sources = _read_files({"alpha/var/log/syslog": samples.LOG.encode(), **named_file(data)})
+    _analyze({"alpha/var/log/syslog": samples.LOG.encode(), **named_file(data)})
+
+
+def incident(data: bytes) -> None:
+    """The files of a cluster with an outage, which reach the narrative, the overview and the log excerpts."""
+    files: dict[str, bytes] = {}
+    for part in data.split(samples.NEXT_FILE):
+        files |= named_file(part)
+    _analyze(files)
+
+
+def _analyze(files: dict[str, bytes]) -> None:
+    """Run every stage and write every output. The stored JSON report must open again."""
+    sources = _read_files(files)
     if sources is None:
         return
     try:
@@ -157,7 +172,8 @@ def analysis(data: bytes) -> None:
             report = make_document(make_case(sources, PACK))
     except UsageError:
         return  # Damage can make the files look like those of two clusters.
-    document_json(report)
+    restore_case(load_document(document_json(report)))
+    terminal_summary(report).encode()
     markdown_summary(report)
     jira_summary(report)
     postmortem_markdown(report)
@@ -238,6 +254,7 @@ TARGETS = {
     "rrd": Target(rrd, samples.rrd_files),
     "database": Target(database, samples.databases),
     "analysis": Target(analysis, _analysis_seeds),
+    "incident": Target(incident, samples.incidents),
 }
 
 
@@ -256,7 +273,7 @@ def _read_files(files: dict[str, bytes]) -> Sources | None:
         mock.patch.object(member_reader.MemberReader, "_search", return_value=(INDEX, MATCHER)),
     ):
         try:
-            sources = read_sources(_Files(files), SIGNATURES)
+            sources = read_sources(_Files(files), SIGNATURES, keeps_lines=True)
         except InputError:
             return None
     for scan in sources.logs:

@@ -15,7 +15,7 @@ from pveforensics.sources.saved_text.workbooks import sheets_of_workbook
 
 SEED = 1
 USUAL_ROUNDS = 100
-ROUNDS = {"analysis": 15, "document": 400, "saved_text": 200}
+ROUNDS = {"analysis": 15, "incident": 5, "document": 400, "saved_text": 200}
 """The number of damaged inputs. It is counted and not timed, so that every machine tries the same ones."""
 
 
@@ -56,8 +56,18 @@ def test_the_office_samples_are_read(data):
         "<w:document><w:pPr/><w:p>{}</w:p>" + "<w:tr>" * 100_000,
         "<w:document><w:p>{}</w:p>" + "<w:pPr>" * 100_000,
         "{{\\rtf1 {}\\u-10179?}}",
+        "<w:document><w:p>{}</w:p><w:p>&#" + "9" * 5_000 + ";</w:p>",
+        "<html><pre>{}&#" + "0" * 5_000 + "65;</pre>",
     ],
-    ids=["marked sections", "endless tags", "unclosed rows", "unclosed properties", "half a character"],
+    ids=[
+        "marked sections",
+        "endless tags",
+        "unclosed rows",
+        "unclosed properties",
+        "half a character",
+        "long reference in a document",
+        "long reference in a page",
+    ],
 )
 def test_broken_markup_costs_no_text(form):
     assert b"node lost quorum" in restore(form.format(samples.LOG).encode())
@@ -75,6 +85,12 @@ def test_unclosed_elements_cost_no_row_of_a_workbook(start):
     sheet = b"<row><c><v>1</v></c></row><row><c>" + unclosed + b"</c>" + unclosed + b"</row>" + unclosed
     ((_, text),) = sheets_of_workbook({"xl/sharedStrings.xml": unclosed, "xl/worksheets/sheet1.xml": sheet})
     assert text.strip() == b"1"
+
+
+def test_a_reference_with_thousands_of_digits_costs_no_cell_of_a_workbook():
+    sheet = b"<row><c><v>&#%s65;</v></c><c><t>&#%s;</t></c></row>" % (b"0" * 5_000, b"7" * 5_000)
+    ((_, text),) = sheets_of_workbook({"xl/worksheets/sheet1.xml": sheet})
+    assert text.decode().split() == ["A", "\ufffd"]
 
 
 @pytest.mark.parametrize(

@@ -1,12 +1,12 @@
 """Reads records that list one field per line, as in XML, Kibana's document view and PowerShell's `Format-List`."""
 
 import functools
-import html
 import itertools
 import re
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator
 
+from pveforensics.sources.saved_text.character_references import resolve_references
 from pveforensics.sources.saved_text.line_changes import LineChange
 from pveforensics.sources.saved_text.log_records import RecordReader
 
@@ -65,7 +65,7 @@ def _measure_wrapping(lines: list[str], names: Container[str]) -> tuple[int, int
 def _fields_of(line: str) -> list[tuple[str, str]]:
     """Return the names and values of the fields on a line. Only a line of XML can have several."""
     if "</" in line:
-        return [(name, html.unescape(value)) for name, value in _ELEMENT.findall(line)]
+        return [(name, resolve_references(value)) for name, value in _ELEMENT.findall(line)]
     found = None if _BELOW_VALUE.match(line) else _FIELD.match(line)
     if found is None:
         return []

@@ -1,10 +1,10 @@
 """Extracts the text of Office documents and web pages, without an XML parser that their content could exploit."""
 
-import html
 import re
 from collections.abc import Callable, Iterable, Iterator
 
 from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.sources.saved_text.character_references import resolve_references
 from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange
 from pveforensics.sources.saved_text.rich_text import lines_of_rich_text
 from pveforensics.sources.saved_text.web_pages import is_web_page, lines_of_web_page
@@ -73,7 +73,7 @@ def _lines_of_office_text(text: str) -> Iterator[str]:
     text = _BLANKS.sub(lambda found: " " * int(found[1] or 1), text)
     text = _TAG.sub("", _PARAGRAPH.sub("\n", _TAB.sub("\t", _ROW.sub(_join_paragraphs, text))))
     for line in text.split("\n"):
-        yield html.unescape(line).rstrip("\t")
+        yield resolve_references(line).rstrip("\t")
 
 
 def _join_paragraphs(row: re.Match[str]) -> str:

@@ -1,10 +1,10 @@
 """Extracts the lines that a browser would show for a web page."""
 
-import html
 import re
 from collections.abc import Iterator
 from html.parser import HTMLParser
 
+from pveforensics.sources.saved_text.character_references import resolve_references, shorten_references
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
 _PAGE = re.compile(
@@ -46,8 +46,8 @@ def lines_of_web_page(page: str) -> Iterator[str]:
         return
     text = _PageText()
     # Python's parser raises an error for an unknown marked section.
-    text.feed(page.replace("<![", "<!-["))
-    text.handle_data(html.unescape(text.rawdata))  # close() takes quadratic time for tags that never end.
+    text.feed(shorten_references(page).replace("<![", "<!-["))
+    text.handle_data(resolve_references(text.rawdata))  # close() takes quadratic time for tags that never end.
     for line in "".join(text.parts).split("\n"):
         yield line.rstrip("\t\r")  # Spaces are kept, because a wrapped line may end with one.
 

@@ -1,8 +1,9 @@
 """Converts the rows of a spreadsheet to tab-separated lines, using its sheets and its shared strings."""
 
-import html
 import re
 from collections.abc import Iterator, Mapping
+
+from pveforensics.sources.saved_text.character_references import resolve_references
 
 # The search for the end of an element stops at the next one of its name, so unclosed elements take linear time.
 _TEXT = re.compile(r"<si\b[^<>]*>((?:(?!<si\b).)*?)</si>|<si\s*/>", re.DOTALL)
@@ -29,7 +30,7 @@ def sheets_of_workbook(parts: Mapping[str, bytes]) -> Iterator[tuple[str, bytes]
 
 def _text(piece: str) -> str:
     """Return the plain text of an XML string, which may consist of several differently formatted runs."""
-    return html.unescape("".join(_PIECE.findall(piece)))
+    return resolve_references("".join(_PIECE.findall(piece)))
 
 
 def _cells(row: str, texts: list[str]) -> list[str]:
@@ -50,7 +51,7 @@ def _cell(attributes: str, content: str, texts: list[str]) -> str:
     if 't="s"' in attributes and value is not None and _INDEX.fullmatch(value[1]):
         text = texts[int(value[1])] if int(value[1]) < len(texts) else ""
     else:
-        text = html.unescape(value[1]) if value is not None else _text(content)
+        text = resolve_references(value[1]) if value is not None else _text(content)
         # A fraction in a cell with a style is taken as a time of day, which is stored as a fraction of a day.
         if ' s="' in attributes and _PART_OF_DAY.fullmatch(text):
             minutes, seconds = divmod(round(float(text) * 86_400), 60)

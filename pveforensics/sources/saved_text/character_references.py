@@ -1,0 +1,19 @@
+"""Resolves the character references of HTML and XML, such as `&#228;`, in text that may be damaged."""
+
+import html
+import re
+
+_LONG_NUMBER = re.compile(r"&#(?=[0-9]{9})0*([0-9]{1,8})[0-9]*")
+
+
+def shorten_references(text: str) -> str:
+    """Return the text with at most eight digits in each reference, because Python rejects very long numbers.
+
+    No character changes, since a number of eight digits is already beyond Unicode.
+    """
+    return _LONG_NUMBER.sub(r"&#\1", text)
+
+
+def resolve_references(text: str) -> str:
+    """Return the text with each reference replaced by its character, or by U+FFFD if there is no such character."""
+    return html.unescape(shorten_references(text)) if "&" in text else text
