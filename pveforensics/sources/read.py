@@ -34,7 +34,12 @@ from pveforensics.sources.documents.dumps.collect_manifest import require_known_
 from pveforensics.sources.documents.known_paths import find_known_path
 from pveforensics.sources.documents.page import LARGEST_JSON, LONGEST_DOCUMENT
 from pveforensics.sources.documents.parts_of_nodes import parts_of_nodes
-from pveforensics.sources.documents.stored_outputs import find_stored_outputs
+from pveforensics.sources.documents.stored_outputs import (
+    MOST_OUTPUTS,
+    TooManyOutputsError,
+    find_stored_outputs,
+    sample_outputs,
+)
 from pveforensics.sources.logs.formats.recognize import recognize
 from pveforensics.sources.logs.scan.line_batches import OpenSink
 from pveforensics.sources.member_reader import LOG_SCORE, MemberReader, MemberReading, try_to_read
@@ -176,10 +181,23 @@ class _ReadingCollector:
         """Read a JSON document itself, which yields its log lines, and each command output in its strings."""
         text = member.head(LARGEST_JSON)
         whole = self._reader.read(member)
-        if is_own_output(text[:HEAD]) or len(text) >= LARGEST_JSON:
+        if is_own_output(text[:HEAD]):
             return [whole]
-        readings = (self._reader.read(part) for part in _stored_outputs(member, text))
+        if len(text) >= LARGEST_JSON:
+            self._note_unread_outputs(member.path, text, f"is larger than {size_words(LARGEST_JSON)}")
+            return [whole]
+        try:
+            readings = [self._reader.read(part) for part in _stored_outputs(member, text)]
+        except TooManyOutputsError:
+            self._note_unread_outputs(member.path, text, f"has more than {MOST_OUTPUTS:,} outputs")
+            return [whole]
         return _join_with_parts(whole, [part for part in readings if part.skipped is None])
+
+    def _note_unread_outputs(self, path: str, text: bytes, excess: str) -> None:
+        """Record that a JSON document exceeds a limit, unless it is a log export, which loses nothing by that."""
+        if any(score_document("output", output[:HEAD]) >= SURE_ENOUGH for output in sample_outputs(text)):
+            reason = f"limit: the JSON document {excess}, so the command outputs in it were not read"
+            self.oversized.append(NotRead(path, reason))
 
     def finish(self) -> list[MemberReading]:
         """Return the readings of the members that waited for their companions."""

@@ -9,11 +9,12 @@ from typing import Any, NamedTuple
 from pveforensics.sources.documents.terminal_session import path_shown_by
 
 MOST_OUTPUTS = 1000
-"""A document with more strings of several lines is an export of records, not a collection of outputs."""
+"""A document with more strings of several lines is usually an export of records, not a collection of outputs."""
 
 _DEEPEST = 12
 _JSON_START = re.compile(rb'(?:\xef\xbb\xbf)?\s*(?:\[\s*)?\{\s*"')
 _SEVERAL_LINES = re.compile(rb'\\n|"\s*:\s*\[\s*"[^"]* [^"]*"\s*,')
+_STRING = re.compile(rb'"(?:[^"\\]++|\\.)*+"?', re.DOTALL)
 _HOST = re.compile(r"[A-Za-z][\w.-]{0,252}", re.ASCII)
 _NODE_KEYS = ("host", "hostname", "node", "nodename", "node_name")
 _NODE_LISTS = ("hosts", "nodes", "servers")
@@ -30,19 +31,35 @@ class StoredOutput(NamedTuple):
     text: str
 
 
+class TooManyOutputsError(Exception):
+    """A JSON document has more texts of several lines than are read."""
+
+
 def may_store_outputs(head: bytes) -> bool:
     """Return whether a file begins like JSON that has a text of several lines, as a string or as a list."""
     return _JSON_START.match(head) is not None and _SEVERAL_LINES.search(head) is not None
 
 
 def find_stored_outputs(data: bytes) -> list[StoredOutput]:
-    """Return each text of several lines in a JSON document, or in one JSON object per line, once for each node."""
+    """Return each text of several lines in a JSON document, or in one JSON object per line, once for each node.
+
+    Raise TooManyOutputsError if there are more than `MOST_OUTPUTS`.
+    """
     found = _outputs_in(_parse(data.decode("utf-8-sig", "replace")), "", "output", 0)
     outputs = list(itertools.islice(found, MOST_OUTPUTS + 1))
     if len(outputs) > MOST_OUTPUTS:
-        return []
+        raise TooManyOutputsError
     # Ansible stores each output both as a string and as a list.
     return list(dict.fromkeys(outputs))
+
+
+def sample_outputs(data: bytes) -> Iterator[bytes]:
+    """Yield the first strings of several lines in a JSON document that is too large to be parsed, or is cut."""
+    strings = (found[0] for found in _STRING.finditer(data) if rb"\n" in found[0])
+    for string in itertools.islice(strings, MOST_OUTPUTS):
+        text = _parse(string.decode("utf-8", "replace"))
+        if isinstance(text, str):
+            yield text.encode("utf-8", "replace")
 
 
 def _parse(text: str) -> Any:

@@ -1,10 +1,12 @@
 """What a limit or an unfinished command cuts off is reported, and the part before it is read."""
 
+import json
+
 import pytest
 
 import pveforensics
 from pveforensics.sources.documents import page, read_document
-from pveforensics.sources.documents.dumps import packages
+from pveforensics.sources.documents.dumps import command_tables, packages
 
 HEADING = b"### [alpha] zfs list -p -t snapshot -o name,guid ###\n# began 2026-03-15T10:00:00+0100, limit 10 s\n"
 SNAPSHOTS = b"NAME  GUID\n" + b"".join(b"tank/vm-100-disk-0@s%d  %d\n" % (i, 900 + i) for i in range(10))
@@ -37,6 +39,13 @@ def test_a_history_keeps_its_newest_rows(monkeypatch):
     assert document.problems == ("limit: only the last 2 entries were read",)
 
 
+def test_the_event_list_of_a_bmc_keeps_its_newest_rows(monkeypatch):
+    monkeypatch.setattr(command_tables, "MOST_ROWS", 2)
+    row = b"   %d | 03/15/2026 | 10:00:0%d | Power Supply #0x51 | Power Supply AC lost | Asserted\n"
+    document = read_document("sel.txt", b"".join(row % (second, second) for second in range(5)), None)
+    assert [row["at"][-2:] for row in document.snapshots[0].rows] == ["03", "04"]
+
+
 def test_the_manifest_is_read_to_its_end():
     rows = b"taken\tfile\t\n" * 20_001 + b"limit\tcommands/last.txt\tstopped\n"
     document = read_document("manifest.txt", b"# pveforensics collect 1 on alpha\noutcome\twhat\twhy\n" + rows, None)
@@ -50,6 +59,20 @@ def test_findings_beyond_the_limit_make_the_analysis_incomplete(tmp_path, monkey
     lines = (line.format(f"{hour}:{minute}", state) for hour in (10, 14) for minute, state in states.items())
     (tmp_path / "syslog").write_text("".join(lines).replace("any service.", "any services."))
     assert not pveforensics.analyze(tmp_path / "syslog").complete
+
+
+DISK_USAGE = "Filesystem 1K-blocks Used Available Use% Mounted on\n/dev/sda1 100 99 1 99% /\n"
+TWO_LOG_LINES = "2026-03-15T10:00:00+00:00 alpha pvestatd[7]: starting server\n" * 2
+
+
+@pytest.mark.parametrize(("text", "is_complete"), [(DISK_USAGE, False), (TWO_LOG_LINES, True)], ids=["df", "log"])
+@pytest.mark.parametrize(("limit", "value"), [("documents.stored_outputs.MOST_OUTPUTS", 3), ("read.LARGEST_JSON", 400)])
+def test_command_outputs_in_too_large_a_json_document_are_named(tmp_path, monkeypatch, limit, value, text, is_complete):
+    monkeypatch.setattr(f"pveforensics.sources.{limit}", value)
+    texts = [TWO_LOG_LINES * 5] + [text] * 4
+    (tmp_path / "health.json").write_text(json.dumps([{"host": "alpha", "stdout": output} for output in texts[::-1]]))
+    (tmp_path / "syslog").write_text(TWO_LOG_LINES)
+    assert pveforensics.analyze(tmp_path).complete is is_complete
 
 
 def backup_job(option):

@@ -30,6 +30,7 @@ class CommandTable(Struct, frozen=True):
     may_be_empty: bool = False
     sure: float = 0.9
     beside_logs: bool = False
+    is_history: bool = False
 
     def score(self, page: DocumentPage) -> float:
         """Return the confidence `self.sure` if the page shows this table, and 0 otherwise.
@@ -67,7 +68,7 @@ class CommandTable(Struct, frozen=True):
             elif is_in_table and (found := self.row.match(text)):
                 output.add(self.columns(found))
         output.dumps = [dump for dump in output.dumps if dump.rows or self.may_be_empty]
-        return limit_rows(output.reading(self.kind), MOST_ROWS)
+        return limit_rows(output.reading(self.kind), MOST_ROWS, keeps_last=self.is_history)
 
 
 _FILTERED = re.compile(r"(?:^|[#$] +)([a-z][^|#$]*?) *\| *(?:[ef]?grep|awk|tail|sed)\b")
