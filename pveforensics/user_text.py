@@ -85,8 +85,8 @@ def _has_plausible_words(text: str) -> bool:
     if "\ufffd" in text:
         return False
     runs = {run for run in _WORD.findall(text) if not run.isascii()}
-    words = {word.rstrip(_FINAL_SIGNS) for run in runs for word in _PUNCTUATION.split(run)}
-    return all(_is_plausible_word(word) for word in words if not word.isascii())
+    distinct_words = {word.rstrip(_FINAL_SIGNS) for run in runs for word in _PUNCTUATION.split(run)}
+    return all(_is_plausible_word(word) for word in distinct_words if not word.isascii())
 
 
 def _is_plausible_word(word: str) -> bool:
