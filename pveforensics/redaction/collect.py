@@ -16,6 +16,7 @@ KIND_OF_FIELD = {field: kind for kind, fields in FORMS["fields"].items() for fie
 _ANYWHERE = [(hints.split() or [""], re.compile(form)) for hints, form in FORMS["anywhere"]]
 _QUOTED = [(hints.split() or [""], re.compile(form)) for hints, form in FORMS["quoted"]]
 _NAME = re.compile(r"\w[\w.+$-]*")
+_SHARE_NAME = re.compile(r"\w[\w.+$&'() -]*")
 _BEFORE_VERSION = re.compile(r"(?i)\b(?:version|ver|firmware|fw|bios|rev|revision|release|driver)\w*[\s:=.('\"]*\Z")
 _AFTER_VERSION = re.compile(r"[+~]|-(?:\d+(?![\d.])|pve|k\b)")
 _STANDARD_INTERFACE = re.compile(
@@ -116,17 +117,17 @@ class Collector:
     def read_field(self, key: str, value: str) -> None:
         """Collect the private names in one field of an event, a setting or a table row.
 
-        The `key` may show which kind of name the value holds, such as a host or a storage. Free text is remembered as a
-        whole. Other kinds are split into list items, and a host loses its `:port`. A value with spaces is not taken for
-        names unless the key is known to hold such a list. Every value is also searched as text, for addresses and the
-        like.
+        The `key` may show which kind of name the value holds, such as a host or a storage. Free text and the name of a
+        share may contain spaces. Other kinds are split into list items, and a host loses its `:port`. A value with spaces
+        is not taken for names unless the key is known to hold such a list. Every value is also searched as text, for
+        addresses and the like.
         """
         if key == "firmware":
             return  # A version such as 218.0.153.0 would be taken for an address.
         value = mask_secrets(value)
         # Numbered keys such as `net0` and `net1` hold the same kind of value.
         kind = KIND_OF_FIELD.get(key.rstrip("0123456789"))
-        if kind == "text":
+        if kind in ("text", "share"):
             self.add(kind, value)
         elif kind and (len(value.split()) == 1 or key in _LISTS_WITH_BLANKS):
             for each in re.split(r"[,;\s]", value):
@@ -248,7 +249,8 @@ class Collector:
         for depth, part in enumerate(path.partition("@")[0].strip("/").split("/")):
             is_word = words.is_ordinary(part) and (depth > 0 or kind == "share")
             is_private = not is_word and part not in words.EVERYBODY and not _VOLUME.fullmatch(part)
-            if is_private and _NAME.fullmatch(part) and not part.isdecimal():
+            form = _SHARE_NAME if kind == "share" else _NAME
+            if is_private and form.fullmatch(part) and not part.isdecimal():
                 self.found[kind][part] = None
 
     def _add_host_path(self, path: str) -> None:

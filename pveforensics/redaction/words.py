@@ -13,7 +13,7 @@ POSSIBLE_NODES = frozenset(_TABLE["possible_nodes"].split())
 _PUBLIC_DOMAINS = tuple(f".{domain}" for domain in _TABLE["public_domains"].split())
 _BEFORE_WORDS = frozenset(_TABLE["before_words"].split())
 _BEFORE_NAMES = frozenset(_TABLE["before_names"].split())
-_BEFORE_CLAUSES = tuple(f"{verb} that " for verb in _TABLE["before_clauses"].split())
+_BEFORE_CLAUSES = (", which ", *(f"{verb} that " for verb in _TABLE["before_clauses"].split()))
 _AFTER_WORDS = frozenset(_TABLE["after_words"].split())
 
 _TECHNICAL = re.compile(r"(?:nvme|md|dm-|osd\.?|raidz?|mirror-|ata|scsi|virtio|sata|ide|net|link|ring|ext|ipv|sha)\d+")

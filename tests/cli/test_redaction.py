@@ -177,6 +177,19 @@ def test_a_node_named_like_a_word_is_replaced_in_an_explanation():
     assert fields == {"why": "the `df` output of node1 is missing", "error": "mail queued"}
 
 
+def test_a_share_with_blanks_in_its_name_is_replaced_whole():
+    redactor = Redactor(read_map(None))
+    redactor.collector.read_field("share", "Clés Zwygart")
+    assert redactor.rewriter.quote("cannot mount Clés Zwygart") == "cannot mount share1"
+
+
+def test_a_search_finds_a_node_in_a_relative_clause():
+    redactor = Redactor(read_map(None))
+    redactor.collector.add_node("spare", 1)
+    fields = redactor.rewriter.fields({"why": "it needs vmbr1, which spare does not have"})
+    assert fields == {"why": "it needs vmbr1, which node1 does not have"}
+
+
 def test_a_damaged_map_stops_the_run(run, tmp_path):
     (tmp_path / "map.json").write_text("{ no map")
     code, _ = run("analyze", "../bakery-logs", "--redact-map", "../map.json")
@@ -208,7 +221,8 @@ def test_a_damaged_map_stops_the_run(run, tmp_path):
         ("hostpci0: mapping=gpu-zwygart,pcie=1", "hostpci0: mapping=mapping1,pcie=1"),
         ("virtiofs0: zwygart-scans,cache=auto", "virtiofs0: mapping1,cache=auto"),
         ("virtiofs1: cache=auto,dirid=media", "virtiofs1: cache=auto,dirid=mapping1"),
-        ("mp0: /akten/Otti Zwygart,mp=/in", "mp0: /share2,mp=/in"),
+        ("mp0: /akten/Otti Zwygart,mp=/in", "mp0: /share3,mp=/in"),
+        (r"CIFS: VFS: \\quokka\Akten Zwygart has not responded", r"CIFS: VFS: \\node2\share2 has not responded"),
         ("update CT 100: -mp1 mp=/in,volume=/zwygart -cores 2", "update CT 100: -mp1 mp=/in,volume=/share1 -cores 2"),
         ("mp0: /mnt/data,mp=/data", "mp0: /mnt/data,mp=/data"),
         ("lxc.mount.entry: /dev/ttyUSB0 dev/ttyUSB0 none", "lxc.mount.entry: /dev/ttyUSB0 dev/ttyUSB0 none"),
