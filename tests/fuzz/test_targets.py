@@ -109,6 +109,8 @@ def test_a_reference_with_thousands_of_digits_costs_no_cell_of_a_workbook():
         # Long runs of marks took cubic time.
         ("saved_text", b"| Mar 14 02:14:20 alpha a[1]: b" + b" " * 20_000 + b"c\n"),
         ("document", b"pvecm.txt\0Quorum information\n" + b"-" * 4_000 + b"x\nQuorate: Yes\nTotal votes: 3\n"),
+        # The storage list of the API had no size, which cost all configuration checks.
+        ("analysis", b'alpha/storage.json\0[{"storage": "local", "type": "dir", "active": 1}]'),
         # An archive of an RRD file had rows of zero seconds.
         (
             "rrd",

@@ -333,8 +333,8 @@ def _logical_volumes(rows: Iterable[Row]) -> dict[tuple[str, str], Evidence]:
 
 
 def _storage_status(rows: Iterable[Row]) -> dict[str, tuple[str, str, Evidence | None]]:
-    """Return the status, total size and line of each storage in `pvesm status`."""
-    return {row["storage"]: (row["status"], row["total"], evidence_of_row(dump, row)) for dump, row in rows}
+    """Return the status, total size and line of each storage in `pvesm status`. API lists have no size."""
+    return {row["storage"]: (row["status"], row.get("total", ""), evidence_of_row(dump, row)) for dump, row in rows}
 
 
 def _interface_names(rows: Iterable[Row]) -> frozenset[str]:
