@@ -1,5 +1,6 @@
 """Records the answers of `nodes.py` as periods, for the stages that have only the case or its JSON report."""
 
+from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
@@ -98,7 +99,8 @@ class _Recorder:
         return [at for at in times if not self._is_logged(at)]
 
     def _is_logged(self, at: Instant) -> bool:
-        return any(start.us <= at.us <= end.us for start, end in self._logged)
+        position = bisect_right(self._logged, at.us, key=lambda span: span[0].us)
+        return position > 0 and at.us <= self._logged[position - 1][1].us
 
     def _period_at(self, at: Instant) -> NodePeriod | None:
         """Return the state at a time as a period without edges, or None if nothing is known."""

@@ -238,8 +238,14 @@ def _next_own_line(view: TimelineIndex, boot: Boot, at: Instant) -> tuple[Eviden
     if following is not None and boot.end is not None and following.us <= boot.end.us:
         _, event = view.events_between(boot.node, following.us, following.us)[0]
         return event.evidence[:1]
-    last_lines = (span.last_line for span in view.coverage_of(boot.node) if span.end == boot.end)
-    return tuple(filter(None, last_lines))[:1] or boot.evidence[-1:]
+    last_line = _last_lines(view, boot.node).get(boot.end)
+    return (last_line,) if last_line else boot.evidence[-1:]
+
+
+@remembered
+def _last_lines(view: TimelineIndex, node: str) -> dict[Instant | None, Evidence]:
+    """Return the last line of each of a node's logs by its time. Of logs that end together, the longest counts."""
+    return {span.end: span.last_line for span in reversed(view.coverage_of(node)) if span.last_line}
 
 
 def _down_by_own_log(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | None:

@@ -292,9 +292,11 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
 
     def coverage_of(self, node: str) -> tuple[Coverage, ...]:
         """Return the time spans of all logs of a node, including excerpts, sorted by start."""
-        return tuple(
-            sorted((c for c in self.timeline.coverage if c.node == node), key=lambda c: (c.start.us, c.end.us))
-        )
+        return self.remember("coverage by node", self._coverage_by_node).get(node, ())
+
+    def _coverage_by_node(self) -> dict[str, tuple[Coverage, ...]]:
+        spans = sorted(self.timeline.coverage, key=lambda span: (span.start.us, span.end.us))
+        return {node: tuple(own) for node, own in group_by_key((span.node, span) for span in spans).items()}
 
     def is_glimpse(self, node: str) -> bool:
         """Return whether the node's logs are only excerpts that span at most a minute.
@@ -316,7 +318,8 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
 
     def whole_coverage(self, node: str) -> tuple[tuple[Instant, Instant], ...]:
         """Return the sorted spans that complete system logs of the node cover, bridging gaps of up to a second."""
-        return merge_spans(((c.start, c.end) for c in self.coverage_of(node) if c.whole), gap_us=SECOND)
+        spans = ((log.start, log.end) for log in self.coverage_of(node) if log.whole)
+        return self.remember(("whole coverage", node), lambda: merge_spans(spans, gap_us=SECOND))
 
     def covered(self, node: str, start: Instant, end: Instant) -> bool:
         """Return whether complete logs of the node cover the span without a gap."""
