@@ -284,6 +284,7 @@ def postmortem_template(report: ReportContent) -> Fold:
         Row("Date:", as_sentence(report.clock.day_line)),
         Row("Summary:", summary.headline),
         Row("Impact level:", f"{summary.impact_level}. {report.impact_reason}"),
+        Row("Severity:", as_sentence(", because ".join(filter(None, (summary.severity, summary.severity_reason))))),
         Row("Status:", f"{report.status}. {report.doc.at_end.statement}"),
         Row("Nodes:", as_sentence(join_names(nodes, None) or "Unknown")),
         Row("Impact:", summary.impact, items=guests),

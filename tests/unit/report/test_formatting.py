@@ -282,3 +282,10 @@ def test_a_lasting_side_effect_does_not_extend_the_mark_of_a_node_that_is_back(f
     end, end_of_logs = end_of_mark(["f-side-effect"])
     assert end < end_of_logs
     assert end_of_mark([ReportContent(fenced).lead.head]) == (end_of_logs, end_of_logs)
+
+
+def test_what_left_the_first_screen_is_still_on_the_page(fenced):
+    prediction = schema.NextFailure(text="If the moon fails, the tides stop.")
+    text = page_text(with_summary(replace(fenced, next_failure=prediction), severity_reason="nobody noticed"))
+    assert "If the moon fails, the tides stop." in text
+    assert "Severity: catastrophic, because nobody noticed." in text
