@@ -18,6 +18,11 @@ LONGEST_HEADER = 1 << 20
 """The size limit for all headers of one member, including long names, PAX records and the sparse map."""
 
 _MAGIC = re.compile(rb"ustar[\0 ]")
+_OCTAL = re.compile(rb" *[0-7]+[\0 ]*")
+_SIZE = slice(124, 136)
+_CHECKSUM = slice(148, 156)
+_OPTIONAL_NUMBERS = (slice(100, 108), slice(108, 116), slice(116, 124), slice(136, 148))
+"""The mode, owner, group and time of a member."""
 _KINDS = {
     tarfile.LNKTYPE: HARDLINK,
     tarfile.SYMTYPE: SYMLINK,
@@ -44,9 +49,12 @@ def walk_tar(reader: StreamReader, note: NoteProblem) -> Iterator[ArchiveEntry]:
     """Yield the entries of a tar stream in order. Problems of the archive are passed to `note` instead of raised."""
     # Each round finds the next header and reads entries from there. `lost` counts the bytes of the damaged headers that
     # ended the previous round, and `is_cut` is whether its last member was incomplete.
-    lost, is_cut = 0, False
+    lost, is_cut, has_repaired = 0, False, False
     while True:
         has_end_marker = _skip_zeros(reader)
+        if not has_end_marker and _repair_header(reader) and not has_repaired:
+            note("the tar archive has damaged headers, so the names and contents of its files may be wrong")
+            has_repaired = True
         skipped = lost + _skip_to_header(reader)
         if skipped and has_end_marker and not lost:
             note(f"note: {skipped:,} bytes after the end of the tar archive were ignored", damage=False)
@@ -68,6 +76,30 @@ def _skip_zeros(reader: StreamReader) -> bool:
         found = True
         reader.skip(zeros)
     return found
+
+
+def _repair_header(reader: StreamReader) -> bool:
+    """Make the next header valid if it still has a name and a size, and no intact one follows. Return whether it did.
+
+    A decompressor copies one damaged byte into all similar headers, so skipping to an intact one would lose every file.
+    """
+    window = reader.peek(WINDOW)
+    if len(window) < BLOCK or not _MAGIC.match(window, 257) or _find_header(window) >= 0:
+        return False
+    header = bytearray(window[:BLOCK])
+    # Unless the damage shows in another field, it may be in the size, which would swallow the files that follow.
+    damaged = [field for field in _OPTIONAL_NUMBERS if not _OCTAL.fullmatch(header[field])]
+    if not damaged or not header[0] or not _OCTAL.fullmatch(header[_SIZE]):
+        return False
+    for field in damaged:
+        header[field] = bytes(len(header[field]))
+    header[_CHECKSUM] = b" " * 8
+    header[_CHECKSUM] = b"%06o\0 " % sum(header)
+    if _find_header(bytes(header)) != 0:
+        return False
+    reader.skip(BLOCK)
+    reader.unread(bytes(header))
+    return True
 
 
 def _skip_to_header(reader: StreamReader) -> int:

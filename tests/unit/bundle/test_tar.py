@@ -306,3 +306,12 @@ def test_invalid_data_after_the_first_tar_header_is_reported_once(tmp_path):
     data[0] ^= 1
     taken = take_bytes(tmp_path, bytes(data))
     assert len(taken.not_read) == 1
+
+
+def test_the_same_damage_in_every_header_loses_no_file(tmp_path):
+    archive = tar_of(MEMBERS)
+    time = archive[136:148]
+    taken = take_bytes(tmp_path, archive.replace(time, time[:8] + b"on \0"))
+    assert taken.files == MEMBERS
+    assert taken.damage == ["bundle.bin"]
+    assert "damaged headers" in taken.reason("bundle.bin")
