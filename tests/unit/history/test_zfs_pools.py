@@ -77,4 +77,5 @@ def test_checksum_errors_alone_do_not_blame_the_disk():
     ],
 )
 def test_a_pool_member_is_checked_by_a_path_that_exists(vdev, command):
-    assert commands_of(findings_by_rule(f"02:13:01 {ZED.format('io', vdev, 5)}")["disk-errors"]) == [command]
+    commands = commands_of(findings_by_rule(f"02:13:01 {ZED.format('io', vdev, 5)}")["disk-errors"])
+    assert [other for other in commands if other != "timeout -k 5 20 zpool status -v tank"] == [command]

@@ -51,7 +51,7 @@ GOOD = HEAD + "confidence: 0.8\nfind:\n  - {as: x, state: node.inquorate}\n"
         (("state: node.inquorate", "state: node.inquorate, wehre: {}"), "wehre: unknown key; did you mean 'where'?"),
         (
             ("state: node.inquorate", "state: node.inquorate, where: {a: {is: 3}}"),
-            "a: expected one of above, below, bit, contains, has, not",
+            "a: expected one of above, below, bit, contains, has, lacks, not",
         ),
         (("state: node.inquorate", "state: node.inquorate, where: {a: {below: x}}"), "a.below: expected a number"),
         (
