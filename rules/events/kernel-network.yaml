@@ -178,7 +178,7 @@
   kind: bridge_port_state
   says: A NIC or bond began to forward traffic as a port of a bridge.
   program: [kernel]
-  match: '(?P<bridge>\w+): port (?P<n>\d+)\((?P<ifname>(?:en|eth|nic|bond)[^)]*)\) entered (?P<state>forwarding) state'
+  match: '(?P<bridge>\w+): port (?P<n>[0-9])\((?P<ifname>(?:en[opsx]|eth|nic|bond)[^)]*)\)\s+entered\s+(?P<state>forwarding)\s+state'
   versions: all
   source: 'torvalds/linux:net/bridge/br_stp.c'
   severity: info
