@@ -117,7 +117,7 @@ def _find_wrapped(filled: list[str]) -> LineChange | None:
     follows a full line: either one of the greatest length, which means that words were split, or one without space for
     the next word. Otherwise the result is None.
     """
-    for mark in (_QUOTE, _NUMBER, _INDENT, *_LINE_PREFIXES) if len(filled) > _MIN_LINES else ():
+    for mark in _possible_prefixes(filled):
         if not mark.match(filled[0]) or sum(map(bool, map(mark.match, filled))) < _MIN_LINES:
             continue
         width = max(map(len, filled))
@@ -129,6 +129,13 @@ def _find_wrapped(filled: list[str]) -> LineChange | None:
         ):
             return functools.partial(join_parts, "" if splits_words else " ", functools.partial(_lacks_mark, mark))
     return None
+
+
+def _possible_prefixes(filled: list[str]) -> tuple[re.Pattern[str], ...]:
+    """Return the prefixes to look for. A BMC record has none, and its hexadecimal ID only sometimes looks like one."""
+    if len(filled) <= _MIN_LINES or _BMC_ROW.match(filled[0]):
+        return ()
+    return (_QUOTE, _NUMBER, _INDENT, *_LINE_PREFIXES)
 
 
 def _lacks_mark(mark: re.Pattern[str], _: list[str], line: str) -> bool:
