@@ -367,7 +367,7 @@ class _Narrator:
         return self._in_order_of_time(self._distinct(steps, _MOST_STEPS_BETWEEN))
 
     def _distinct(self, findings: Iterable[Finding], most: int) -> list[Finding]:
-        """Return the first findings that add something to each other, to the main failure and to what was told."""
+        """Return the first findings that add something to each other, to the main failure and to the text so far."""
         chosen: list[Finding] = []
         for finding in findings:
             known = (*self._mentioned, *self._view.group, *chosen)
@@ -481,7 +481,7 @@ def _stated_reason(finding: Finding) -> str:
 
 
 def _reason_of_ha(consequence: Finding) -> str:
-    """Return why HA failed. The reason of any other consequence is the failure that was just told."""
+    """Return why HA failed. The reason of any other consequence is the failure just described."""
     return _stated_reason(consequence) if consequence.class_ == "ha_failure" else ""
 
 

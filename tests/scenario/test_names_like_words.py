@@ -62,7 +62,7 @@ def draw_names(report, files, seed):
     """Return words of the report's sentences as names. They are sorted, because reports list names in that order."""
     sentences = " ".join(line.partition(": ")[2] for line in report if line.count(" ") > 5)
     used = {word for word in re.findall(r"(?<= )[a-z]{2,}(?= )", sentences) if words.is_ordinary(word)}
-    # A word that the files also have in another meaning, such as `link`, is told from the name only by its position.
+    # A word that the files also have in another meaning, such as `link`, differs from the name only by its position.
     in_files = set(re.findall(r"[a-z]+", b" ".join(files.values()).decode("latin-1").lower()))
     return sorted(random.Random(seed).sample(sorted(used - in_files - words.EVERYBODY), len(NAMES)))
 

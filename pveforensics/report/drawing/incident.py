@@ -59,7 +59,7 @@ def _times_to_show(report: ReportContent, event_times: Sequence[int]) -> list[in
 
 
 def _labeled_events(rows: Sequence[schema.StoryRow]) -> list[tuple[int, schema.StoryRow]]:
-    """Return the rows to label, with their times. If no row has a label, the first ones and the last one stand in."""
+    """Return the rows to label, with their times. If no row has a label, the first ones and the last one are used."""
     dated = [(us, row) for row in rows if (us := time_us(row.at)) is not None]
     dated.sort(key=lambda event: event[0])
     events = [(us, row) for us, row in dated if row.label] or dated
