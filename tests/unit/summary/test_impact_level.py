@@ -63,3 +63,9 @@ def test_a_report_without_a_failure_shows_a_serious_risk():
 def test_a_general_service_failure_is_rated_by_its_unit(unit, level):
     failed = finding(end=None, class_="service_failure", subject=f"service:{unit}@alpha")
     assert rating(account(failed))[0] == level
+
+
+@pytest.mark.parametrize("class_", ["replication_divergence", "ha_replication_mismatch"])
+def test_data_that_replication_is_about_to_overwrite_is_critical(class_):
+    at_risk = finding(end=None, class_=class_, guests=("vm:105",), impact=GuestEffect("data_lost"))
+    assert rating(account(at_risk)) == ("critical", "The newest data of a guest is at risk of being overwritten.")
