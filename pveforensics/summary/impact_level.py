@@ -14,7 +14,6 @@ LONG_OUTAGE_S = 15 * 60
 _MANY_GUESTS = 5
 _STATES = {"down": "down", "hung": "not responding", "unreachable": "unreachable"}
 _MEANINGS = read_table(__file__, "impact_level.toml")
-_ABOUT_REPLICAS = ("replication_divergence", "ha_replication_mismatch")
 _OPERATIONS = ("task_failure", "stuck_lock", "replication_failure")
 
 
@@ -79,7 +78,8 @@ def _critical_guests(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> 
 
 def _critical_state(index: CaseIndex, failures: Sequence[Finding], ongoing: Sequence[Finding]) -> str:
     """Return a sentence on data that is damaged or in danger, or on a cluster without quorum, or nothing."""
-    if any(failure.class_ in _ABOUT_REPLICAS and failure.impact.effect == "data_lost" for failure in ongoing):
+    about_replicas = (failure for failure in ongoing if _is_one_of(failure, _MEANINGS["replication_overwrites"]))
+    if any(failure.impact.effect == "data_lost" for failure in about_replicas):
         return "The newest data of a guest is at risk of being overwritten."
     if any(failure.rule in _MEANINGS["damages_data"] and not index.has_recovered(failure) for failure in failures):
         return "Stored data is damaged."

@@ -65,7 +65,16 @@ def test_a_general_service_failure_is_rated_by_its_unit(unit, level):
     assert rating(account(failed))[0] == level
 
 
-@pytest.mark.parametrize("class_", ["replication_divergence", "ha_replication_mismatch"])
-def test_data_that_replication_is_about_to_overwrite_is_critical(class_):
-    at_risk = finding(end=None, class_=class_, guests=("vm:105",), impact=GuestEffect("data_lost"))
-    assert rating(account(at_risk)) == ("critical", "The newest data of a guest is at risk of being overwritten.")
+@pytest.mark.parametrize(
+    ("class_", "rule", "level"),
+    [
+        ("replication_divergence", "any-rule", "critical"),
+        ("ha_replication_mismatch", "came-back-with-old-data", "critical"),
+        ("ha_replication_mismatch", "runs-from-left-over-disk", "major"),
+    ],
+)
+def test_only_data_that_replication_is_about_to_overwrite_is_critical(class_, rule, level):
+    old_data = finding(end=None, class_=class_, rule=rule, guests=("vm:105",), impact=GuestEffect("data_lost"))
+    found, reason = rating(account(old_data))
+    assert found == level
+    assert ("at risk of being overwritten" in reason) is (level == "critical")
