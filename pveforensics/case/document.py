@@ -1,13 +1,11 @@
 """Converts a case to its JSON report and reads such a report back. Every output is produced from this report."""
 
-import enum
-import functools
 import gzip
 import io
 import json
 import re
 import zlib
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -17,52 +15,21 @@ from msgspec.structs import asdict, replace
 from pveforensics import model
 from pveforensics.bundle.names import is_archive_name
 from pveforensics.case import schema
+from pveforensics.case.cited_lines import CitedLines, sorted_evidence
 from pveforensics.case.older_keys import add_missing_keys
 from pveforensics.case.secrets import mask_document, remove_secrets
+from pveforensics.case.twins import TwinMaker, start_meaning
 from pveforensics.case.unnamed_nodes import describe_in_headline
 from pveforensics.errors import InputError, UsageError
-from pveforensics.findings.subjects import subject_from_lists
 from pveforensics.known_secrets import secrets_near
-from pveforensics.masking import collect_secrets, mask_lines, mask_secrets, mask_texts
-from pveforensics.model import content_id
+from pveforensics.masking import collect_secrets, mask_secrets, mask_texts
 from pveforensics.stored_formats import require_known_format
-from pveforensics.timebase import Instant, Meaning
 from pveforensics.user_text import parse_json
-
-
-def mask_evidence(line: model.Evidence) -> schema.Evidence:
-    """Return a line and its context with the secrets masked, and with the position of its match adjusted."""
-    before = len(line.before)
-    around = mask_lines([*line.before, line.text, *line.after])
-    text = around[before]
-    return schema.Evidence(
-        path=mask_secrets(line.path),
-        line=line.line,
-        node=line.node,
-        at=line.at.iso() if line.at is not None else None,
-        written=line.written,
-        text=text,
-        match=line.match if text == line.text else _moved_match(line, text),
-        before=around[:before],
-        after=around[before + 1 :],
-        derived=line.derived,
-    )
-
-
-def _moved_match(line: model.Evidence, masked: str) -> tuple[int, int] | None:
-    """Return the position of the match in the masked text, or None if a secret overlaps one of its ends."""
-    if line.match is None:
-        return None
-    begin, end = line.match
-    first, last = len(mask_secrets(line.text[:begin])), len(masked) - (len(line.text) - end)
-    is_whole = masked.startswith(mask_secrets(line.text[:begin])) and masked.endswith(line.text[end:]) and first <= last
-    return (first, last) if is_whole else None
-
 
 # Cited events are always kept. Of the others, an even sample of at most this size is kept.
 EVENTS_KEPT = 2_000
 INTERVALS_KEPT = 20_000
-_ITEMS_PER_CHUNK = 200  # This many items of a list or mapping are encoded at a time.
+_ITEMS_PER_CHUNK = 50  # This many items of a list or mapping are encoded at a time.
 
 
 def case_document(case: model.Case) -> dict[str, Any]:
@@ -82,85 +49,77 @@ def make_document(case: model.Case) -> schema.Document:
 def _masked_parts(case: model.Case) -> schema.Document:
     """Return the report with every secret masked that can be recognized by its form."""
     cited = CitedLines()
+    twins = TwinMaker(cited)
     history = case.history
+    node_names = [node.name for node in case.nodes] or [member.name for member in history.cluster.members]
     document = schema.Document(
         schema=schema.SCHEMA,
         generator=mask_texts(_generator(case)),
         complete=case.complete,
-        bundles=_for_document(case.bundles, cited),
-        cluster=_twin_for_document(
-            history.cluster,
-            cited,
-            nodes=[node.name for node in case.nodes] or [member.name for member in history.cluster.members],
-        ),
-        findings=_for_document(case.findings, cited),
-        summary=_for_document(case.summary, cited),
-        at_end=_for_document(case.at_end, cited),
-        impact=_for_document(case.impact, cited),
-        downtimes=_for_document(case.downtimes, cited),
-        story=_for_document(case.story, cited),
-        log_excerpts=_for_document(case.log_excerpts, cited),
-        guest_story=_for_document(case.guest_story, cited),
-        benign=_for_document(case.benign, cited),
-        unexplained=[_unexplained(line, cited) for line in case.unexplained],
-        nodes=_for_document(case.nodes, cited),
-        sources=_for_document(case.sources, cited),
-        not_read=_for_document(case.not_read, cited),
-        intervals=_for_document(_intervals_within_limit(history.intervals), cited),
+        bundles=twins.convert(case.bundles),
+        cluster=twins.twin(history.cluster, nodes=twins.convert(node_names)),
+        findings=twins.convert(case.findings),
+        summary=twins.convert(case.summary),
+        at_end=twins.convert(case.at_end),
+        impact=twins.convert(case.impact),
+        downtimes=twins.convert(case.downtimes),
+        story=twins.convert(case.story),
+        log_excerpts=twins.convert(case.log_excerpts),
+        guest_story=twins.convert(case.guest_story),
+        benign=twins.convert(case.benign),
+        unexplained=[_unexplained(line, twins) for line in case.unexplained],
+        nodes=twins.convert(case.nodes),
+        sources=twins.convert(case.sources),
+        not_read=twins.convert(case.not_read),
+        intervals=twins.convert(_intervals_within_limit(history.intervals)),
         intervals_total=len(history.intervals),
-        partitions=_for_document(history.partitions, cited),
-        beliefs=_for_document(history.beliefs, cited),
-        placement=_for_document(history.placement, cited),
-        changes=_for_document(history.changes, cited),
-        steps=_for_document(case.steps, cited),
-        next_failure=_for_document(case.next_failure, cited),
-        incidents=[_twin_for_document(incident, cited, impact=_impact(incident, cited)) for incident in case.incidents],
-        checks=_for_document(case.checks, cited),
+        partitions=twins.convert(history.partitions),
+        beliefs=twins.convert(history.beliefs),
+        placement=twins.convert(history.placement),
+        changes=twins.convert(history.changes),
+        steps=twins.convert(case.steps),
+        next_failure=twins.convert(case.next_failure),
+        incidents=[twins.twin(incident, impact=_impact(incident, twins)) for incident in case.incidents],
+        checks=twins.convert(case.checks),
         # The events come last, because those that another part cites are always kept. They add no context lines.
-        events=[_event(event, cited) for event in _events_within_limit(case.events, cited)],
+        events=[
+            twins.twin(event, evidence=cited.cite(event.evidence, near=False))
+            for event in _events_within_limit(case.events, cited)
+        ],
         events_total=len(case.events),
-        notes=_for_document(case.notes, cited),
+        notes=twins.convert(case.notes),
     )
     return describe_in_headline(replace(document, evidence=sorted_evidence(cited, document.sources)))
 
 
-def sorted_evidence(cited: "CitedLines", sources: Iterable[schema.Source]) -> dict[str, schema.Evidence]:
-    """Return the cited lines by id, with those of converted files marked as such."""
-    converted = {source.path for source in sources if source.converted}
-    lines = sorted(cited.lines.items())
-    return {key: replace(line, converted=True) if line.path in converted else line for key, line in lines}
-
-
 def replace_summary(document: schema.Document, case: model.Case) -> schema.Document:
     """Return a report with the incident summary and the actions of the case that was restored from it."""
-    cited = CitedLines(document.evidence)
-    parts = {
-        name: _for_document(getattr(case, name), cited) for name in ("summary", "at_end", "impact", "story", "steps")
-    }
+    twins = TwinMaker(CitedLines(document.evidence))
+    parts = {name: twins.convert(getattr(case, name)) for name in ("summary", "at_end", "impact", "story", "steps")}
     upgraded = {finding.id: finding for finding in case.findings}
-    findings = [_with_derived_keys(each, upgraded[each.id], cited) for each in document.findings]
-    return replace(document, findings=findings, evidence=cited.lines, **parts)
+    findings = [_with_derived_keys(each, upgraded[each.id], twins) for each in document.findings]
+    return replace(document, findings=findings, evidence=twins.cited.lines, **parts)
 
 
 def replace_downtimes(document: schema.Document, case: model.Case) -> schema.Document:
     """Return a report with the downtimes of the case that was restored from it."""
-    cited = CitedLines(document.evidence)
-    return replace(document, downtimes=_for_document(case.downtimes, cited), evidence=cited.lines)
+    twins = TwinMaker(CitedLines(document.evidence))
+    return replace(document, downtimes=twins.convert(case.downtimes), evidence=twins.cited.lines)
 
 
 def replace_periods(document: schema.Document, case: model.Case) -> schema.Document:
     """Return a report with the periods of each node of the case that was restored from it."""
-    cited = CitedLines(document.evidence)
+    twins = TwinMaker(CitedLines(document.evidence))
     pairs = zip(document.nodes, case.nodes, strict=True)
-    nodes = [replace(stored, periods=_for_document(node.periods, cited)) for stored, node in pairs]
+    nodes = [replace(stored, periods=twins.convert(node.periods)) for stored, node in pairs]
     return replace(document, nodes=nodes)
 
 
-def _with_derived_keys(stored: schema.Finding, finding: model.Finding, cited: "CitedLines") -> schema.Finding:
+def _with_derived_keys(stored: schema.Finding, finding: model.Finding, twins: TwinMaker) -> schema.Finding:
     """Return a stored finding with the keys that were derived when its report was brought up to date."""
     names = ("end", "headline", "course", "ending", "proof")
-    derived = {name: _for_document(getattr(finding, name), cited) for name in names}
-    return replace(stored, start_meaning=_start_meaning(finding), **derived)
+    derived = {name: twins.convert(getattr(finding, name)) for name in names}
+    return replace(stored, start_meaning=start_meaning(finding), **derived)
 
 
 def drop_events(case: model.Case) -> model.Case:
@@ -176,28 +135,33 @@ def document_json(document: Mapping[str, Any] | msgspec.Struct) -> bytes:
     return b"".join(document_pieces(document))
 
 
-def document_pieces(document: Mapping[str, Any] | msgspec.Struct) -> Iterator[bytes | memoryview]:
+def document_pieces(document: Mapping[str, Any] | msgspec.Struct) -> Iterator[bytes]:
     """Yield the JSON of a report in pieces, because encoding it at once would keep three copies in memory."""
-    parts = asdict(document) if isinstance(document, msgspec.Struct) else document
-    for index, (key, value) in enumerate(parts.items()):
-        yield b"," if index else b"{"
-        yield from _member_pieces(key, value)
-    yield b"\n}\n"
+    yield from _object_pieces(asdict(document) if isinstance(document, msgspec.Struct) else document, b"\n")
+    yield b"\n"
 
 
-def _member_pieces(key: str, value: Any) -> Iterator[bytes | memoryview]:
-    """Yield the JSON of one top-level key and its value. A long list or mapping is encoded a few items at a time."""
+def _object_pieces(members: Mapping[str, Any], newline: bytes) -> Iterator[bytes]:
+    """Yield the JSON of an object, one member at a time. `newline` includes the indentation of the object."""
+    inner_newline = newline + b" "
+    for number, (key, value) in enumerate(members.items()):
+        yield (b"," if number else b"{") + inner_newline + _indented(key) + b": "
+        if isinstance(value, schema.Summary):  # It contains the list of all incidents.
+            yield from _object_pieces(asdict(value), inner_newline)
+        else:
+            yield from (piece.replace(b"\n", inner_newline) for piece in _value_pieces(value))
+    yield newline + b"}"
+
+
+def _value_pieces(value: Any) -> Iterator[bytes]:
+    """Yield the JSON of a value. A long list or mapping is encoded a few items at a time."""
     chunks = _split_into_chunks(value)
-    for number, chunk in enumerate(chunks):
-        # Each chunk is encoded as an object of its own. Only the first keeps the key, and only the last closes the value.
-        text = _indented({key: chunk})
-        is_first = number == 0
-        is_last = number == len(chunks) - 1
-        start = len(b"{") if is_first else text.index(b"\n", len(b"{\n"))
-        closing = b"\n}" if is_last else b"\n ]\n}"
-        if not is_first:
-            yield b","
-        yield memoryview(text)[start : -len(closing)]
+    for number, chunk in enumerate(chunks, 1):
+        # Only the first chunk keeps its opening bracket, and only the last one keeps its closing bracket.
+        text = _indented(chunk)
+        if number > 1:
+            text = b"," + text[len(b"[") :]
+        yield text if number == len(chunks) else text[: -len(b"\n]")]
 
 
 def _split_into_chunks(value: Any) -> list[Any]:
@@ -275,133 +239,10 @@ def _one_line(error: Exception | str) -> str:
     return " ".join(str(error).split())[:200] or type(error).__name__
 
 
-EVIDENCE_PER_PART = 60  # A finding, cause, interval or event cites at most this many lines. A storm also has its count.
-_LineIdentity = tuple[str, int, str]
-
-
-class CitedLines:
-    """The lines that have been cited so far, masked and by id."""
-
-    def __init__(self, known: Mapping[str, schema.Evidence] | None = None) -> None:
-        self.lines = dict(known or {})
-        self._ids: dict[_LineIdentity, str] = {
-            (each.path, each.line, each.text): key for key, each in self.lines.items()
-        }
-
-    def has_line(self, evidence: Iterable[model.Evidence]) -> bool:
-        """Return whether one of the lines has been cited."""
-        return any((one.path, one.line, one.text) in self._ids for one in evidence)
-
-    def cite(self, evidence: Iterable[model.Evidence], *, near: bool = True) -> list[str]:
-        """Record the lines and return their ids, each once and in order. With `near`, their context is kept too."""
-        ids: dict[str, None] = {}
-        for one in evidence:
-            if len(ids) >= EVIDENCE_PER_PART:
-                break
-            identity = one.path, one.line, one.text
-            ids[self._ids.get(identity) or self._record(one, identity, near=near)] = None
-        return list(ids)
-
-    def _record(self, one: model.Evidence, identity: _LineIdentity, *, near: bool) -> str:
-        """Mask and store a line, with its context if `near` is set, and return its id."""
-        line = mask_evidence(one if near else replace(one, before=(), after=()))
-        key = self._ids[identity] = content_id("e", line.path, line.line, line.text)
-        self.lines.setdefault(key, line)
-        return key
-
-
-def _for_document(value: Any, cited: CitedLines) -> Any:
-    """Convert a value of the model to its form in the report: masked, rounded, and with ids in place of lines."""
-    kind = type(value)
-    if kind is str:
-        return mask_secrets(value)
-    if value is None or kind in (int, bool):
-        return value
-    if kind in (tuple, list):
-        return _list_for_document(value, cited)
-    if kind is Instant:
-        return value.iso()
-    if kind is float:
-        return round(value, 3)
-    if kind is model.Evidence:
-        return cited.cite([value])[0]
-    if isinstance(value, msgspec.Struct):
-        return _twin_for_document(value, cited)
-    return value.value if isinstance(value, enum.Enum) else mask_texts(value)
-
-
-def _list_for_document(values: Sequence[Any], cited: CitedLines) -> Sequence[Any]:
-    """Convert a sequence to a list. Two floats are a range, which the schema declares as a tuple."""
-    if values and type(values[0]) is model.Evidence:
-        return cited.cite(values)
-    items = [_for_document(each, cited) for each in values]
-    is_range = len(items) == 2 and type(items[0]) is float
-    return tuple(items) if is_range else items
-
-
-def _twin_for_document(value: Any, cited: CitedLines, **given: Any) -> Any:
-    """Convert a struct of the model to the schema's class of the same name. `given` overrides or adds fields."""
-    kind: type = type(value)
-    twin = _twin_of(kind)
-    if twin is kind:  # The model and the schema share this class, which holds only strings and numbers.
-        return mask_texts(value)
-    given |= _differing_fields(value)
-    fields = {name: given[name] if name in given else getattr(value, name) for name in twin.__struct_fields__}
-    return twin(**{name: _for_document(field, cited) for name, field in fields.items()})
-
-
-@functools.cache
-def _twin_of(kind: type[msgspec.Struct]) -> type[msgspec.Struct]:
-    """Return the schema's class for a class of the model."""
-    return getattr(schema, kind.__name__.removesuffix("Info"), kind)
-
-
-def _error_s(moment: Instant | None) -> float | None:
-    return round(moment.error_us / 1e6, 3) if moment is not None else None
-
-
-def _start_meaning(finding: model.Finding) -> str:
-    return (finding.start.meaning if finding.start else Meaning.ITSELF).value
-
-
-def _proofs(reasons: tuple[model.Reason, ...]) -> list[model.Evidence]:
-    return [line for reason in reasons for line in reason.evidence]
-
-
-def _differing_fields(value: object) -> dict[str, Any]:
-    """Return the fields that have another name or form in the schema than in the model."""
-    match value:
-        case model.NodeInfo():
-            return {"coverage": [schema.Span(start=start.iso(), end=end.iso()) for start, end in value.coverage]}
-        case model.ClockOffset():
-            return {"offset_s": value.seconds, "error_s": value.error, "stepped_s": value.stepped}
-        case model.Interval():
-            return {
-                "start_error_s": _error_s(value.start),
-                "end_error_s": _error_s(value.end),
-                "fields": dict(sorted(value.fields.items())),
-            }
-        case model.Finding():
-            return {"subject": value.subject or subject_from_lists(value), "start_meaning": _start_meaning(value)}
-        case model.Placement():
-            return {"row": value.row or None}
-        case model.Cause():
-            objections = [replace(reason, weight=-abs(reason.weight)) for reason in value.speaks_against]
-            return {
-                "speaks_for": _proofs(value.speaks_for),
-                "speaks_against": _proofs(value.speaks_against),
-                "reasons": [*value.speaks_for, *objections],
-            }
-        case _:
-            return {}
-
-
-def _impact(incident: model.Incident, cited: CitedLines) -> schema.Impact:
+def _impact(incident: model.Incident, twins: TwinMaker) -> schema.Impact:
     """Convert the guests and last backups of an incident. The lines of a backup are cited without their context."""
-    backups = [
-        _twin_for_document(each, cited, evidence=cited.cite(each.evidence, near=False)) for each in incident.backups
-    ]
-    return schema.Impact(guests=_for_document(incident.guests, cited), backups=backups)
+    backups = [twins.twin(each, evidence=twins.cited.cite(each.evidence, near=False)) for each in incident.backups]
+    return schema.Impact(guests=twins.convert(incident.guests), backups=backups)
 
 
 def _generator(case: model.Case) -> schema.Generator:
@@ -418,30 +259,18 @@ def _generator(case: model.Case) -> schema.Generator:
     )
 
 
-def _event(event: model.Event, cited: CitedLines) -> Any:
-    """Convert an event. Its lines are cited without their context."""
-    return _twin_for_document(
-        event,
-        cited,
-        error_s=_error_s(event.at),
-        basis=event.at.basis.value if event.at else "",
-        fields=dict(sorted(event.fields.items())),
-        evidence=cited.cite(event.evidence, near=False),
-    )
-
-
-def _unexplained(line: model.Event, cited: CitedLines) -> schema.UnexplainedLine:
+def _unexplained(line: model.Event, twins: TwinMaker) -> schema.UnexplainedLine:
     """Convert the event of an error message that no rule explains to its entry in the JSON report."""
     return schema.UnexplainedLine(
         text=mask_secrets(line.fields["text"]),
         says=line.fields.get("says", ""),
         program=mask_secrets(line.program),
-        nodes=_for_document(line.fields["nodes"].split(), cited),
+        nodes=twins.convert(line.fields["nodes"].split()),
         count=line.count,
-        start=_for_document(line.at, cited),
-        end=_for_document(line.last, cited),
+        start=twins.convert(line.at),
+        end=twins.convert(line.last),
         weight=int(line.fields["weight"]),
-        evidence=cited.cite(line.evidence),
+        evidence=twins.cited.cite(line.evidence),
     )
 
 

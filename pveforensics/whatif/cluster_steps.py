@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.case.document import CitedLines
+from pveforensics.case.cited_lines import CitedLines
 from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.quorum_votes import options_that_stop_corosync

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.case.document import CitedLines, make_document, sorted_evidence
+from pveforensics.case.cited_lines import CitedLines, sorted_evidence
+from pveforensics.case.document import make_document
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.masking import collect_secrets, mask_texts
 from pveforensics.model import Case, Finding

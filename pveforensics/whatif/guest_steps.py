@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from pveforensics.case.document import CitedLines
+from pveforensics.case.cited_lines import CitedLines
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.placement.checks import PlacementRow
 from pveforensics.history.placement.selection import ChoiceReason, NodeChoice

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.case.document import EVIDENCE_PER_PART, CitedLines
+from pveforensics.case.cited_lines import EVIDENCE_PER_PART, CitedLines
 
 LINES = tuple(cases.line("alpha", k, "kernel: the same text", number) for k, number in enumerate((1, 2, 3, 1, 2)))
 """The last two repeat a place, but not its stamp, which is in the text; so all are lines of their own."""

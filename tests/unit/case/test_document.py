@@ -295,3 +295,14 @@ def test_a_document_with_one_damaged_value_draws_or_is_refused(part, place, valu
     assert report_html(loaded).startswith("<!doctype html>")
     assert len(markdown_summary(loaded)) <= 4000
     terminal_summary(loaded)
+
+
+def test_a_summary_with_a_long_list_is_written_in_small_pieces_that_form_the_same_json():
+    report = document.load_document(GOLDEN.read_bytes())
+    summary = msgspec.structs.replace(report.summary, findings=[f"f-{number:012x}" for number in range(10_000)])
+    report = msgspec.structs.replace(report, summary=summary)
+
+    pieces = list(document.document_pieces(report))
+
+    assert b"".join(pieces).decode() == json.dumps(msgspec.to_builtins(report), ensure_ascii=False, indent=1) + "\n"
+    assert max(map(len, pieces)) < len(msgspec.json.encode(summary)) / 5
