@@ -18,12 +18,11 @@ from pveforensics.timebase import FOREVER_US, merge_spans
 
 
 class DatedEvents(NamedTuple):
-    """The timeline on the nodes' `own` clocks and on the `common` clock.
+    """The timeline on the `common` clock.
 
     `shifts` holds the offsets that were subtracted for each node, and `clocks` the clock of each log by path.
     """
 
-    own: Timeline
     common: Timeline
     shifts: Shifts
     clocks: Mapping[str, FileClock]
@@ -36,7 +35,7 @@ def date_events(sources: Sources, names: NodeNames, options: Options = Options()
         sources.logs, sources.documents, names, options, functools.partial(_add_routine_lines, sources, names)
     )
     common, shifts = align_clocks(own, options)
-    return DatedEvents(own, common, shifts, clocks)
+    return DatedEvents(common, shifts, clocks)
 
 
 def _add_routine_lines(

@@ -48,7 +48,7 @@ class LineClock:
     def _events_by_node(self) -> dict[str, list[tuple[int, int]]]:
         """The line number and the sequence number of each event in this log, in order."""
         found: dict[str, list[tuple[int, int]]] = {}
-        for event in self._dated.own.events:
+        for event in self._dated.common.events:
             for proof in event.evidence:
                 if proof.path == self._log.path:
                     found.setdefault(event.node, []).append((proof.line, event.seq))

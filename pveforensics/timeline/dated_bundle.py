@@ -64,7 +64,7 @@ class DatedBundle:
 
     def calendar(self) -> LineCalendar:
         """Return the calendar that dates all other lines in the same way as the events."""
-        return LineCalendar(self._dated.clocks, self._names, self._dated.shifts, self._dated.own.events)
+        return LineCalendar(self._dated.clocks, self._names, self._dated.shifts, self._dated.common.events)
 
     def chosen_events(self) -> list[Event]:
         """Return the events that pass all filters except `grep`, which applies to the masked message."""

@@ -170,7 +170,7 @@ class LineCalendar:
     def __init__(
         self, clocks: Mapping[str, FileClock], naming: NodeNames, shifts: Shifts, events: Sequence[Event]
     ) -> None:
-        """Take the `events` on the nodes' own clocks, which show at which line of a file a clock was set."""
+        """Take the `events`, whose sequence numbers show at which line of a file a clock was set."""
         self._clocks = clocks
         self._naming = naming
         self._shifts = shifts

@@ -2,6 +2,7 @@
 
 import datetime as dt
 import itertools
+from bisect import bisect_left
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 
@@ -48,7 +49,7 @@ MessagesOfPath = Callable[[ScannedLog], MessagesOfLog]
 class NodeZone(Struct, frozen=True):
     """Converts local time to UTC, by the `rule` of a time zone or otherwise by the nearest observed offset.
 
-    `seen` holds pairs of local time and offset. A zone that is only assumed has no name.
+    `seen` holds pairs of local time and offset in order of time. A zone that is only assumed has no name.
     """
 
     name: str | None = None
@@ -68,8 +69,15 @@ class NodeZone(Struct, frozen=True):
         """
         if self.rule is not None:
             return offsets_at(self.rule, local // QUARTER)
-        offset = min(self.seen, key=lambda pair: abs(pair[0] - local), default=(0, 0))[1]
+        offset = self._nearest_offset(local) if self.seen else 0
         return offset, offset
+
+    def _nearest_offset(self, local: int) -> int:
+        """Return the offset that was seen closest to a local time, or the earlier of two equally close ones."""
+        following = bisect_left(self.seen, (local,))
+        earlier_time, earlier_offset = self.seen[max(following - 1, 0)]
+        later_time, later_offset = self.seen[min(following, len(self.seen) - 1)]
+        return earlier_offset if local - earlier_time <= later_time - local else later_offset
 
 
 class ZonesByNode(Struct, frozen=True):

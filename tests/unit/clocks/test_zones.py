@@ -6,6 +6,7 @@ import pytest
 from stamped_logs import bsd, iso, line, log, moments, run, utc, zone_file
 
 import pveforensics
+from pveforensics.clocks.dating.zones import NodeZone
 from pveforensics.errors import UsageError
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
@@ -186,3 +187,10 @@ def test_a_change_of_daylight_saving_time_is_no_gap(tmp_path, day, times, gaps):
     case = pveforensics.analyze(log, timezone="Europe/Berlin", year=2026)
     (node,) = json.loads(case.to_json())["nodes"]
     assert len(node["coverage"]) - 1 == gaps
+
+
+@pytest.mark.parametrize(("local", "offset"), [(0, 1), (100, 1), (250, 1), (251, 2), (300, 2), (451, 3), (900, 3)])
+def test_a_zone_without_rules_has_the_offset_that_was_seen_nearest_in_time(local, offset):
+    zone = NodeZone(None, "", None, seen=((100, 1), (200, 1), (300, 2), (400, 2), (500, 3)))
+
+    assert zone.offsets(local) == (offset, offset)

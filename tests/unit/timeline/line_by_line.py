@@ -87,7 +87,7 @@ def _aligned(path, number, node, at, known):
         return at
     above = [
         (proof.line, event.seq)
-        for event in known.own.events
+        for event in known.common.events
         for proof in event.evidence
         if (proof.path, event.node) == (path, node)
     ]
