@@ -8,8 +8,8 @@ def return_free_memory() -> None:
     if sys.platform != "linux":
         return
     try:
-        import ctypes  # noqa: PLC0415 - only long logs leave such gaps, and numpy has then loaded it
+        import ctypes  # noqa: PLC0415 - Some builds of Python lack it.
 
         ctypes.CDLL(None).malloc_trim(0)
     except (ImportError, OSError, AttributeError):
-        return  # Other C libraries lack this function, and some builds of Python lack ctypes.
+        return  # Other C libraries lack this function.

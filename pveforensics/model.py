@@ -105,7 +105,7 @@ class NotRead(Struct, frozen=True):
     damage: bool = True
 
 
-class Evidence(Struct, frozen=True, eq=False):
+class Evidence(Struct, frozen=True, eq=False, gc=False):
     """One line, run of NUL bytes or table row of a file in the bundle, where a claim can be verified."""
 
     path: str
@@ -136,7 +136,7 @@ class Evidence(Struct, frozen=True, eq=False):
         return content_id("e", self.path, self.line, mask_secrets(self.text))
 
 
-class Event(Struct, frozen=True):
+class Event(Struct, frozen=True, gc=False):
     """Something that a log line reports at one time on one node.
 
     `kind` is a name from `rules/events`, such as `corosync_quorum_lost`. `at` is in UTC, on the node's own clock until
@@ -203,7 +203,7 @@ class ClosedBy(enum.StrEnum):
     IGNORED = "ignored"  # HA stopped managing the guest.
 
 
-class Interval(Struct, frozen=True):
+class Interval(Struct, frozen=True, gc=False):
     """A period in which a subject was in a state. An edge that the logs do not show is None.
 
     Subjects look like `node:pve1`, `link:pve1/pve2/0`, `ha:pve1`, `ha:master`, `guest:vm:100`, `service:corosync@pve1`
@@ -652,7 +652,7 @@ class Facts(Struct, frozen=True):
     """The nodes whose local timestamps were read as UTC because their time zone is unknown."""
 
 
-class Reason(Struct, frozen=True):
+class Reason(Struct, frozen=True, gc=False):
     """One piece of evidence for or against a cause, with its lines."""
 
     text: str
@@ -660,7 +660,7 @@ class Reason(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
 
 
-class Cause(Struct, frozen=True):
+class Cause(Struct, frozen=True, gc=False):
     """A possible cause of a finding with its score between 0 and 1."""
 
     cause: str
@@ -678,7 +678,7 @@ class RuledOut(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
 
 
-class Remedy(Struct, frozen=True):
+class Remedy(Struct, frozen=True, gc=False):
     """A check (`look`), an action to avoid (`hold`), a fix (`press`) or a follow-up (`later`).
 
     `node` is where to run the command, `expect` describes its output, and a dangerous command has a `caution`. `pve`
@@ -745,7 +745,7 @@ class Purpose(enum.StrEnum):
     PREVENT = "prevent"
 
 
-class AdvisedStep(Struct, frozen=True):
+class AdvisedStep(Struct, frozen=True, gc=False):
     """One thing to do after reading the report, how urgent it is, and the ids of all findings that ask for it."""
 
     remedy: Remedy
@@ -792,7 +792,7 @@ class Ending(enum.StrEnum):
     LAPSED = "lapsed"  # A repeating message stopped, but the log after it is too sparse or short to show a recovery.
 
 
-class Headline(Struct, frozen=True):
+class Headline(Struct, frozen=True, gc=False):
     """The parts from which sentences about a finding are built; `docs/development/rules-format.md` describes each.
 
     `about` says what the subject is: `nodes`, `guests` or a `thing`. `reason_elsewhere` is `reason` with the names of
@@ -904,7 +904,7 @@ def describe_finding(rule: str, criticality: str, title: str) -> str:
     return f"<Finding {rule} ({criticality}): {textwrap.shorten(mask_secrets(title), 140, placeholder=' ...')!r}>"
 
 
-class Link(Struct, frozen=True):
+class Link(Struct, frozen=True, gc=False):
     """States that one finding led to another, and gives the reason."""
 
     cause: str = field(name="from")
@@ -1107,7 +1107,7 @@ class ImpactRow(Struct, frozen=True):
     recovered_to: str = ""
 
 
-class StoryRow(Struct, frozen=True):
+class StoryRow(Struct, frozen=True, gc=False):
     """One row of an incident's timeline. A row is `logged` or `inferred`; at most ten of an incident are `key` rows.
 
     Up to five key rows have a `label`, which is their text in the chart. `bound` qualifies the time as in `ImpactRow`.
@@ -1188,7 +1188,7 @@ class NarrativeRole(enum.StrEnum):
     CONTRIBUTING = "contributing"  # Why the fault became an outage.
 
 
-class NarrativeSentence(Struct, frozen=True):
+class NarrativeSentence(Struct, frozen=True, gc=False):
     """One sentence of "What happened". `link` is the part of its text that leads to its first line, or empty."""
 
     role: NarrativeRole
@@ -1197,7 +1197,7 @@ class NarrativeSentence(Struct, frozen=True):
     link: str = ""
 
 
-class FindingRole(Struct, frozen=True):
+class FindingRole(Struct, frozen=True, gc=False):
     """The part that equal findings play in an incident.
 
     `role` is `root_cause`, `failure`, `consequence`, `related`, `risk`, `planned` or `evidence_gap`.
@@ -1207,7 +1207,7 @@ class FindingRole(Struct, frozen=True):
     findings: tuple[str, ...]
 
 
-class IncidentSummary(Struct, frozen=True):
+class IncidentSummary(Struct, frozen=True, gc=False):
     """One incident with a failure. `title` and `start` describe the finding `head`; equal incidents share a `kind`."""
 
     incident: str

@@ -94,9 +94,11 @@ def analyze(
     """
     entries = _load_accepted(options, pack)  # A mistake in the file must not wait for a long analysis.
     # No variable holds the sources here, so that `make_case` can free the parts that it has used.
-    return make_case(
+    case = make_case(
         _read_bundles(paths, pack, options, limits, progress, redactor, show_bytes), pack, options, entries, redactor
     )
+    return_free_memory()
+    return case
 
 
 def _read_bundles(
@@ -192,17 +194,9 @@ def _conclude_with_placeholders(
 
 def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entries: Sequence[AcceptEntry]) -> Case:
     """Run the stages after dating, which write the sentences of the case."""
-    sources, names, timeline, alarms, cut_paths = given
-    reconstruction = reconstruct_with_state(timeline, names)
+    reconstruction = reconstruct_with_state(given.timeline, given.names)
     history = reconstruction.history
-    facts = facts_of(names, timeline, history, pack.signatures)
-    verdicts = report_unknown_names(apply_rules(pack.rules, pack.questions, facts, pack.benign), pack)
-    verdicts = replace(verdicts, findings=add_fence_timing(SharedIds(pack).mark_findings(verdicts.findings), facts))
-    alarms = drop_lines_of_successful_tasks(alarms, timeline.snapshots)
-    line_count = sum(log.lines for log in sources.logs)
-    verdicts = account_for_errors(alarms, line_count, verdicts, facts, pack, cut_paths)
-    incidents = order_incidents(verdicts.findings, history, pack.consequences)
-    case = compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
+    case = _find_incidents(given, history, pack, options)
     case = add_state_at_end(case)
     case = accept_findings(case, entries)
     findings, steps = give_advice(drop_node_steps(case.findings, history.backup_servers), history, case.at_end)
@@ -210,6 +204,19 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     if options.guest is not None:
         return restrict_to_guest(advised, case, options.guest)
     return _add_next_failure(advised, reconstruction)
+
+
+def _find_incidents(given: _DatedInput, history: History, pack: RulePack, options: Options) -> Case:
+    """Return the case with its findings and incidents, but without advice and summary."""
+    sources, names, timeline, alarms, cut_paths = given
+    facts = facts_of(names, timeline, history, pack.signatures)
+    verdicts = report_unknown_names(apply_rules(pack.rules, pack.questions, facts, pack.benign), pack)
+    verdicts = replace(verdicts, findings=add_fence_timing(SharedIds(pack).mark_findings(verdicts.findings), facts))
+    alarms = drop_lines_of_successful_tasks(alarms, timeline.snapshots)
+    line_count = sum(log.lines for log in sources.logs)
+    verdicts = account_for_errors(alarms, line_count, verdicts, facts, pack, cut_paths)
+    incidents = order_incidents(verdicts.findings, history, pack.consequences)
+    return compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
 
 
 def _add_excerpts(case: Case, sources: Sources, names: NodeNames, dated: DatedEvents, pack: RulePack) -> Case:

@@ -80,7 +80,7 @@ class Meaning(enum.StrEnum):
         return "at about" if self is Meaning.PEER_REPORT else "at"
 
 
-class Instant(Struct, frozen=True):
+class Instant(Struct, frozen=True, gc=False):
     """A point in time: microseconds since 1970 in UTC, its possible error, how it was determined, and its meaning.
 
     Equality compares only the time. When sorting equal times, the one with the smaller error comes first. The

@@ -70,6 +70,7 @@ def analyze(
       pveforensics analyze cluster.tgz --since 'yesterday 22:00'
     """  # noqa: D301 - the backspace character keeps typer from wrapping the examples
     from pveforensics.case.document import document_pieces, drop_events
+    from pveforensics.free_memory import return_free_memory
     from pveforensics.model import Options
     from pveforensics.pipeline import analyze as run
     from pveforensics.pipeline import finish_case
@@ -119,10 +120,12 @@ def analyze(
         )
     case, document = finish_case(case, redaction.redactor)
     case = case if timeline or verbose else drop_events(case)
+    return_free_memory()
     with redaction.writing(timeline) as files:
         if json:
             files.write(json, document_pieces(document))
         content = ReportContent(document)
+        return_free_memory()  # The buffers of the JSON report are gone, and the page needs others.
         html = reports.write_reports(files, content, report, texts, follow=output is not None)
         accept_notice = accepting.write_accept_file(files, write_accept, case)
         if timeline:

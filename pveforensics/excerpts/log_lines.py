@@ -8,7 +8,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from msgspec import Struct
+from msgspec import Struct, msgpack
 
 from pveforensics.clocks import DatedEvents
 from pveforensics.clocks.line_clock import LineClock
@@ -108,6 +108,10 @@ class LogLines:
                 found.append((run, ExcerptPeriod(min(first.us, last.us), max(first.us, last.us))))
         return SpanIndex(found, lambda entry: (entry[1].start, entry[1].end))
 
+    @functools.cached_property
+    def _block_heads(self) -> list[bytes]:
+        return msgpack.decode(zlib.decompress(self.log.block_heads), type=list[bytes])
+
     def _blocks_around(self, run: CoveredStretch, own: ExcerptPeriod) -> range:
         """Return the indexes of the blocks of a run that may have lines of a period."""
         blocks = self.log.blocks
@@ -127,7 +131,7 @@ class LogLines:
         """Return the time at which a block begins on the node's own clock, or None if its head has no timestamp."""
         if index not in self._starts:
             block = self.log.blocks[index]
-            heads = (self._split(text)[0] for text in block.head.decode("utf-8", "replace").split("\n"))
+            heads = (self._split(text)[0] for text in self._block_heads[index].decode("utf-8", "replace").split("\n"))
             stamp = next((head.stamp for head in heads if head is not None and head.stamp is not None), None)
             self._starts[index] = self._clock.own_time(block.first, stamp)
         return self._starts[index]

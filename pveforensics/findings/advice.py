@@ -63,7 +63,8 @@ def give_advice(
     waiting: dict[str, list[Finding]] = defaultdict(list)
     for finding in findings:
         remedies = list(adviser.applicable(finding))
-        advised.append(replace(finding, remedies=tuple(map(adviser.with_unavailable_nodes, remedies))))
+        cautioned = tuple(map(adviser.with_unavailable_nodes, remedies))
+        advised.append(finding if cautioned == finding.remedies else replace(finding, remedies=cautioned))
         for remedy in () if finding.accepted else remedies:
             for node in adviser.unavailable_for(remedy):
                 waiting[node].append(finding)
@@ -173,7 +174,7 @@ class _Adviser:
         for interval in self._after_last_lines[remedy.node] if "--until" in command else ():
             if interval.start is not None and interval.end is not None:
                 command = extend_until(command, interval.start, interval.end)
-        return replace(remedy, command=command)
+        return remedy if command == remedy.command else replace(remedy, command=command)
 
     def _is_obsolete(self, remedy: Remedy, finding: Finding) -> bool:
         """Return whether a remedy applies only until a recovery, a reboot or a guest's start, and that has happened."""

@@ -22,7 +22,7 @@ SAME_NODE_SLACK_US = SECOND
 """
 
 
-class TimeEdge(Struct, frozen=True):
+class TimeEdge(Struct, frozen=True, gc=False):
     """One edge of a window: its time in microseconds (infinite if open), its error, and the node whose clock it uses."""
 
     us: float
@@ -30,7 +30,7 @@ class TimeEdge(Struct, frozen=True):
     node: str = ""
 
 
-class TimeWindow(Struct, frozen=True):
+class TimeWindow(Struct, frozen=True, gc=False):
     """A window with concrete times. With open edges it contains everything.
 
     `undated` means that neither edge has a time. If such a window is entirely before or after its step, it has that

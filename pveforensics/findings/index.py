@@ -26,7 +26,7 @@ FEWEST_LINES = 60
 _TOUCHING_US = 2 * SECOND
 
 
-class FactMatch(Struct, frozen=True):
+class FactMatch(Struct, frozen=True, gc=False):
     """Anything that a clause can match: an event, an interval, command output or a series of events.
 
     For a single point in time, `start` equals `end`.

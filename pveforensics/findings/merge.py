@@ -1,8 +1,9 @@
 """Turns drafts into findings by merging those that belong together and writing their sentences."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import pairwise
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import asdict, replace
@@ -49,7 +50,20 @@ def write_findings(
     for draft in _merge_drafts(ordered, rule.merge, first_step):
         by_id.setdefault(draft.finding.id, _led_by_worst(rule, draft))
     chosen = _newest_and_worst(list(by_id.values()), most)
-    return [_write_finding(rule, draft, without_zone, dated=dated) for draft in chosen], len(by_id)
+    findings = (_write_finding(rule, draft, without_zone, dated=dated) for draft in chosen)
+    return list(_sharing_equal_texts(findings)), len(by_id)
+
+
+def _sharing_equal_texts(findings: Iterable[Finding]) -> Iterator[Finding]:
+    """Yield the findings of a rule with one copy of each remedy and sentence. Most of them are the same for all."""
+    copies: dict[Any, Any] = {}
+
+    def shared(part: Any) -> Any:
+        return copies.setdefault(part, part)
+
+    for finding in findings:
+        parts = {name: shared(getattr(finding, name)) for name in ("title", "why", "docs", "headline", "impact")}
+        yield replace(finding, remedies=tuple(map(shared, finding.remedies)), **parts)
 
 
 def _newest_and_worst(drafts: list[FindingDraft], most: int) -> list[FindingDraft]:

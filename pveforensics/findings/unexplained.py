@@ -352,10 +352,11 @@ class _ErrorLedger:
 
     def findings_with_errors(self) -> tuple[Finding, ...]:
         """Return the findings, each with the first line of every further error that belongs to it."""
-        return tuple(
-            replace(finding, evidence=(*finding.evidence, *self._added_lines[finding.id].values()))
-            for finding in self._findings
-        )
+        return tuple(map(self._with_added_lines, self._findings))
+
+    def _with_added_lines(self, finding: Finding) -> Finding:
+        added = self._added_lines.get(finding.id)
+        return replace(finding, evidence=(*finding.evidence, *added.values())) if added else finding
 
     def benign_messages(self) -> Iterator[Benign]:
         """Yield one message for the routine lines or side effects that share a signature and a reason."""

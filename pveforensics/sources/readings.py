@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from pveforensics.model import NO_FIELDS, Cluster
 
 
-class WrittenStamp(Struct, frozen=True):
+class WrittenStamp(Struct, frozen=True, gc=False):
     """A timestamp as it is written in the file, with its text and the parts that it states.
 
     It has exactly one of three forms. `epoch_us` is set for an absolute time, given as epoch seconds or with a UTC
@@ -33,7 +33,7 @@ class WrittenStamp(Struct, frozen=True):
     uptime_us: int | None = None
 
 
-class MatchedLine(Struct, frozen=True):
+class MatchedLine(Struct, frozen=True, gc=False):
     """A log line that a signature matched. `line` counts from 1."""
 
     kind: str
@@ -71,7 +71,7 @@ class CoveredStretch(Struct, frozen=True):
     newest_text: str = ""
 
 
-class TimeHint(Struct, frozen=True):
+class TimeHint(Struct, frozen=True, gc=False):
     """A line that states one time in two ways, or that states the year which the lines around it lack.
 
     `epoch_us` is an absolute time (UPID, MCE TIME, `(@ms)`), and `stamp` is the timestamp of the same line, if any.
@@ -108,15 +108,14 @@ class RoutineLines(Struct, frozen=True):
     length: int
 
 
-class LineBlock(Struct, frozen=True):
-    """Consecutive lines of a log from the number `first` on. `head` is their beginning, which shows their time.
+class LineBlock(Struct, frozen=True, gc=False):
+    """Consecutive lines of a log from the number `first` on.
 
     `packed` is their text, compressed with zlib, or None if it was not kept.
     """
 
     first: int
     lines: int
-    head: bytes
     packed: bytes | None = None
 
 
@@ -166,6 +165,8 @@ class ScannedLog(Struct, frozen=True):
     has_skipped_alike: bool = False
     """True if only a sample of the unrecognized errors that begin with the same words was kept."""
     blocks: tuple[LineBlock, ...] = ()
+    block_heads: bytes = b""
+    """The beginning of each block, which shows its time, as a MessagePack list that is compressed with zlib."""
     """All lines of a system log in blocks, if log excerpts were requested."""
 
     def line_in_file(self, line: int) -> int:

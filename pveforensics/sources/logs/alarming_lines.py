@@ -56,11 +56,14 @@ class AlarmingLines:
             line = whole[:LONGEST_LINE]
             # This cache key includes the month name, so that most lines need no parsing.
             written = line.translate(None, _DIGITS)
-            counted = self._known.get(written) or self._find_or_add_kind(number, line)
-            if counted is not None:
+            counted = self._known.get(written)
+            if counted is None:
+                counted = self._find_or_add_kind(number, line)
+                if counted is None:
+                    continue
                 if len(self._known) < MOST_KINDS:
                     self._known[written] = counted
-                counted.repeats.add(number, line)
+            counted.repeats.add(number, line)
 
     @property
     def is_full(self) -> bool:

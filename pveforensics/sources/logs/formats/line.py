@@ -10,7 +10,7 @@ from pveforensics.resources import read_table
 from pveforensics.sources.readings import WrittenStamp
 
 
-class ParsedLine(Struct, frozen=True):
+class ParsedLine(Struct, frozen=True, gc=False):
     """The parts of a log line. `message_offset` is the position of `message` in the original text."""
 
     stamp: WrittenStamp | None

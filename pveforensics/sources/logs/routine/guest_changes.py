@@ -6,7 +6,8 @@ from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import chain
-from typing import NamedTuple
+
+from msgspec import Struct
 
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.line_times import TimeSpan
@@ -51,7 +52,7 @@ _PATTERNS = {edge: _task_pattern(edge) for edge in (b"starting", b"end")}
 """A pattern for each edge, because one that begins with fixed text is searched much faster."""
 
 
-class LoggedGuestChange(NamedTuple):
+class LoggedGuestChange(Struct, frozen=True, order=True, gc=False):
     """A state change of a guest.
 
     `what` is an index into `_CHANGES`. `position` is that of its line among the routine lines of the log with the
@@ -70,14 +71,17 @@ class GuestChanges:
 
     def __init__(self) -> None:
         self._of_guests: dict[bytes, list[LoggedGuestChange]] = defaultdict(list)
+        self._nodes: dict[bytes, bytes] = {}  # Tens of thousands of changes share one copy of each name.
 
     def add(self, log: int, lines: RoutineLog) -> None:
         """Add the changes in one log."""
+        times = lines.at
         for edge, pattern in _PATTERNS.items():
             for position, found in lines.find_all(pattern):
-                what = _WHAT[edge, found["kind"]]
-                change = LoggedGuestChange(lines.at.item(position), log, position, what, found["node"])
-                self._of_guests[found["guest"]].append(change)
+                node, kind, guest = found.groups()
+                node = self._nodes.setdefault(node, node)
+                change = LoggedGuestChange(times.item(position), log, position, _WHAT[edge, kind], node)
+                self._of_guests[guest].append(change)
 
     def at(self, cuts: Iterable[TimeSpan], lived: int) -> Iterator[LoggedGuestChange]:
         """Yield the guest starts, stops and migrations that are needed to explain the node outages in `cuts`.

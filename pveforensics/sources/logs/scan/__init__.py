@@ -131,6 +131,7 @@ def _result(path: str, seen: FileKind, scan: TextScan) -> ScannedLog:
     # A log of which events were skipped cannot prove that something did not happen.
     lacks_events = bool(scan.collector.lost or (routine is not None and routine.lost))
     names = sorted(scan.formats, key=lambda name: (-scan.formats[name], name)) or list(seen.formats)
+    blocks, block_heads = scan.keeper.finish() if scan.keeper is not None else ((), b"")
     return ScannedLog(
         path=path,
         format="+".join(names),
@@ -154,5 +155,6 @@ def _result(path: str, seen: FileKind, scan: TextScan) -> ScannedLog:
         problems=_limits_reached(scan),
         routine=routine.finish(scan.index) if routine is not None else None,
         alarming=scan.alarming.found(),
-        blocks=scan.keeper.finish() if scan.keeper is not None else (),
+        blocks=blocks,
+        block_heads=block_heads,
     )

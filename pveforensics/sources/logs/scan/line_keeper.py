@@ -6,9 +6,9 @@ The text is cut into blocks at offsets that depend only on the content, so the s
 from bisect import bisect_right
 from collections import Counter, defaultdict, deque
 from collections.abc import Sequence
-from typing import NamedTuple
 
 from isal import isal_zlib
+from msgspec import Struct, msgpack
 from msgspec.structs import replace
 
 from pveforensics.sources.logs.scan.records import LogRecords
@@ -30,7 +30,7 @@ _QUIET_LINES = 2_000  # A later record is significant if its signature was absen
 _FEWEST_JOINED, _JOINED_SHARE = 4, 256
 
 
-class _RawBlock(NamedTuple):
+class _RawBlock(Struct, frozen=True, gc=False):
     """A block whose fate is still open. `signatures` are those of its significant records."""
 
     first: int
@@ -66,7 +66,8 @@ class _KeptTexts:
         for signature in reasons:
             self._blocks_of[signature].add(index)
         if len(self.texts) > MOST_BLOCKS:
-            self._remove(max(self._rarest_counts, key=self._rarest_counts.__getitem__))
+            indexes, counts = list(self._rarest_counts), list(self._rarest_counts.values())
+            self._remove(indexes[counts.index(max(counts))])
 
     def _rate(self, index: int) -> None:
         self._rarest_counts[index] = min(map(self.counts.__getitem__, self._reasons[index]))
@@ -86,6 +87,7 @@ class LineKeeper:
     def __init__(self, records: LogRecords) -> None:
         self._records = records
         self._blocks: list[LineBlock] = []
+        self._heads: list[bytes] = []
         self._texts = _KeptTexts()
         self._waiting: deque[_RawBlock] = deque()
         self._rest = b""
@@ -115,15 +117,17 @@ class LineKeeper:
                 return
             start = end + 1
 
-    def finish(self) -> tuple[LineBlock, ...]:
-        """Return all blocks of the log in order, with or without their text."""
+    def finish(self) -> tuple[tuple[LineBlock, ...], bytes]:
+        """Return all blocks of the log in order, with or without their text, and their compressed heads."""
         if self._rest:
             self._add(self._rest[:-1], self._rest.count(b"\n"))
         # Most texts of a long log are dropped again, so they are compressed only now.
         for index, text in self._texts.texts.items():
             self._blocks[index] = _with_text(self._blocks[index], text)
-        self._blocks += (_with_text(_without_text(block), _shortened(block.data)) for block in self._waiting)
-        return tuple(self._blocks)
+        for block in self._waiting:
+            self._note_position(block)
+            self._blocks[-1] = _with_text(self._blocks[-1], _shortened(block.data))
+        return tuple(self._blocks), isal_zlib.compress(msgpack.encode(self._heads), 1)
 
     def _add(self, data: bytes, lines: int) -> None:
         """Add a block. Once the log is known to be long, decide about each block that has two others after it."""
@@ -157,21 +161,22 @@ class LineKeeper:
     def _keep(self, block: _RawBlock, reasons: frozenset[str]) -> None:
         """Keep the position of a block, and its text for as long as there is space."""
         self._texts.add(len(self._blocks), _shortened(block.data), reasons)
-        self._blocks.append(_without_text(block))
+        self._note_position(block)
         self._joined = 0
 
     def _drop(self, block: _RawBlock) -> None:
         """Keep only the position of a block. The longer the log is, the more such blocks are joined into one."""
         if 0 < self._joined < max(_FEWEST_JOINED, self._size // BLOCK // _JOINED_SHARE):
-            self._blocks[-1] = replace(self._blocks[-1], lines=self._blocks[-1].lines + block.lines)
+            last = self._blocks[-1]
+            self._blocks[-1] = LineBlock(last.first, last.lines + block.lines)
             self._joined += 1
             return
-        self._blocks.append(_without_text(block))
+        self._note_position(block)
         self._joined = 1
 
-
-def _without_text(block: _RawBlock) -> LineBlock:
-    return LineBlock(block.first, block.lines, block.data.lstrip(b"\0\r\n")[:_HEAD])
+    def _note_position(self, block: _RawBlock) -> None:
+        self._blocks.append(LineBlock(block.first, block.lines))
+        self._heads.append(block.data.lstrip(b"\0\r\n")[:_HEAD])
 
 
 def _with_text(block: LineBlock, text: bytes) -> LineBlock:
