@@ -39,9 +39,9 @@ def measure(command: list[str]) -> tuple[float, int]:
     return usage.ru_utime + usage.ru_stime, usage.ru_maxrss >> 10
 
 
-def analyze(folder: Path) -> list[str]:
-    """Return the command that writes the HTML report and the JSON report."""
-    return [*ANALYZE, "-o", os.devnull, "--json", "-", str(folder)]
+def analyze(folder: Path, reports: Path) -> list[str]:
+    """Return the command that writes the HTML report and the JSON report to the directory `reports`."""
+    return [*ANALYZE, "-o", str(reports / "report.html"), "--json", str(reports / "report.json"), str(folder)]
 
 
 def compare(commands: dict[str, list[str]], baseline: str, rounds: int) -> None:
@@ -58,18 +58,18 @@ def generate(folder: Path, megabytes: int, *options: str) -> None:
     subprocess.run([sys.executable, script, folder, "--megabytes", str(megabytes), *options], check=True)
 
 
-def compare_programs(folder: Path, rounds: int) -> None:
+def compare_programs(folder: Path, reports: Path, rounds: int) -> None:
     """Measure the .gz files in a folder with each program that is installed."""
     files = sorted(map(str, folder.rglob("*.gz")))
     others = {name: [*command, *files] for name, command in OTHERS.items() if shutil.which(command[0])}
-    compare({"analyze": analyze(folder), **others}, "zcat", rounds)
+    compare({"analyze": analyze(folder, reports), **others}, "zcat", rounds)
 
 
 def compare_on_many_findings(scratch: Path, megabytes: int, rounds: int) -> None:
     """Measure logs with errors of all kinds, on which the stages after reading take much of the time."""
-    generate(scratch, megabytes, "--nodes", "4", "--every", "2000", "--all-errors")
-    compare_programs(scratch, rounds)
-    report = json.loads(subprocess.run(analyze(scratch), stdout=subprocess.PIPE, check=False).stdout)
+    generate(scratch / "logs", megabytes, "--nodes", "4", "--every", "2000", "--all-errors")
+    compare_programs(scratch / "logs", scratch, rounds)
+    report = json.loads((scratch / "report.json").read_bytes())
     print(f"{len(report['findings']):,} findings in {len(report['incidents']):,} incidents")
 
 
@@ -77,7 +77,7 @@ def compare_habits(scratch: Path, megabytes: int, rounds: int) -> None:
     """Measure each logging pattern relative to a quiet log."""
     for habit in HABITS:
         generate(scratch / habit, megabytes, "--nodes", "2", "--files", "2", "--every", "20000", "--habit", habit)
-    compare({habit: analyze(scratch / habit) for habit in HABITS}, "quiet", rounds)
+    compare({habit: analyze(scratch / habit, scratch) for habit in HABITS}, "quiet", rounds)
 
 
 def main() -> None:
@@ -91,11 +91,10 @@ def main() -> None:
         "--megabytes", type=int, help="the size of generated logs (default: 256, or 1024 with --findings)"
     )
     options = parser.parse_args()
-    if options.folder:
-        compare_programs(options.folder, options.rounds)
-        return
     with tempfile.TemporaryDirectory() as scratch:
-        if options.findings:
+        if options.folder:
+            compare_programs(options.folder, Path(scratch), options.rounds)
+        elif options.findings:
             compare_on_many_findings(Path(scratch), options.megabytes or 1024, options.rounds)
         else:
             compare_habits(Path(scratch), options.megabytes or 256, options.rounds)
