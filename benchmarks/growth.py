@@ -25,7 +25,7 @@ from growing_bundles import AXES
 
 FACTOR = 10
 DATABASES = "databases"
-SIZES = {name: axis.benchmark_size for name, axis in AXES.items()} | {DATABASES: 2}
+SIZES = {name: axis.benchmark_size for name, axis in AXES.items()} | {DATABASES: 6}
 """The smaller size of each kind of input."""
 
 HEADER = """\
@@ -67,8 +67,10 @@ def table_row(name: str, count: int) -> str:
     base_s, base_mb = min(cost(name, 1) for _ in range(2))  # The first run may have to fill the rule cache.
     small_s, small_mb = cost(name, count)
     large_s, large_mb = cost(name, count * FACTOR)
-    cpu_ratio = (large_s - base_s) / max(small_s - base_s, 0.01)
-    memory_ratio = (large_mb - base_mb) / max(small_mb - base_mb, 1)
+    # The subtracted cost includes one item, which is a larger share of the small input than of the large one.
+    correction = FACTOR * (count - 1) / (count * FACTOR - 1)
+    cpu_ratio = correction * (large_s - base_s) / max(small_s - base_s, 0.01)
+    memory_ratio = correction * (large_mb - base_mb) / max(small_mb - base_mb, 1)
     return (
         f"| `{name}` | {count:,}, {count * FACTOR:,} | {small_s:.1f} s, {large_s:.1f} s | {cpu_ratio:.1f} "
         f"| {small_mb} MB, {large_mb} MB | {memory_ratio:.1f} |"
@@ -85,7 +87,7 @@ def main() -> None:
         parser.error(f"unknown axis: {', '.join(sorted(unknown))}")
     print(HEADER)
     for name in options.axes or SIZES:
-        print(table_row(name, max(1, round(SIZES[name] * options.scale))), flush=True)
+        print(table_row(name, max(2, round(SIZES[name] * options.scale))), flush=True)
 
 
 if __name__ == "__main__":
