@@ -131,7 +131,8 @@ class LogLines:
         """Return the time at which a block begins on the node's own clock, or None if its head has no timestamp."""
         if index not in self._starts:
             block = self.log.blocks[index]
-            heads = (self._split(text)[0] for text in self._block_heads[index].decode("utf-8", "replace").split("\n"))
+            first_lines = self._block_heads[index].decode("utf-8", "replace").split("\n")
+            heads = (self._split(text)[0] for text in first_lines)
             stamp = next((head.stamp for head in heads if head is not None and head.stamp is not None), None)
             self._starts[index] = self._clock.own_time(block.first, stamp)
         return self._starts[index]

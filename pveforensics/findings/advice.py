@@ -64,6 +64,7 @@ def give_advice(
     for finding in findings:
         remedies = list(adviser.applicable(finding))
         cautioned = tuple(map(adviser.with_unavailable_nodes, remedies))
+        # Most findings keep their remedies, and copies of thousands of them would take several megabytes.
         advised.append(finding if cautioned == finding.remedies else replace(finding, remedies=cautioned))
         for remedy in () if finding.accepted else remedies:
             for node in adviser.unavailable_for(remedy):

@@ -51,11 +51,11 @@ def write_findings(
         by_id.setdefault(draft.finding.id, _led_by_worst(rule, draft))
     chosen = _newest_and_worst(list(by_id.values()), most)
     findings = (_write_finding(rule, draft, without_zone, dated=dated) for draft in chosen)
-    return list(_sharing_equal_texts(findings)), len(by_id)
+    return list(_share_equal_parts(findings)), len(by_id)
 
 
-def _sharing_equal_texts(findings: Iterable[Finding]) -> Iterator[Finding]:
-    """Yield the findings of a rule with one copy of each remedy and sentence. Most of them are the same for all."""
+def _share_equal_parts(findings: Iterable[Finding]) -> Iterator[Finding]:
+    """Yield the findings with one object for all equal texts and remedies. This only saves memory."""
     copies: dict[Any, Any] = {}
 
     def shared(part: Any) -> Any:

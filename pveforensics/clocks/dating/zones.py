@@ -75,9 +75,9 @@ class NodeZone(Struct, frozen=True):
     def _nearest_offset(self, local: int) -> int:
         """Return the offset that was seen closest to a local time, or the earlier of two equally close ones."""
         following = bisect_left(self.seen, (local,))
-        earlier_time, earlier_offset = self.seen[max(following - 1, 0)]
-        later_time, later_offset = self.seen[min(following, len(self.seen) - 1)]
-        return earlier_offset if local - earlier_time <= later_time - local else later_offset
+        neighbors = self.seen[max(following - 1, 0) : following + 1]
+        _, offset = min(neighbors, key=lambda pair: abs(pair[0] - local))
+        return offset
 
 
 class ZonesByNode(Struct, frozen=True):

@@ -78,7 +78,7 @@ class GuestChanges:
         times = lines.at
         for edge, pattern in _PATTERNS.items():
             for position, found in lines.find_all(pattern):
-                node, kind, guest = found.groups()
+                node, kind, guest = found.group("node", "kind", "guest")
                 node = self._nodes.setdefault(node, node)
                 change = LoggedGuestChange(times.item(position), log, position, _WHAT[edge, kind], node)
                 self._of_guests[guest].append(change)

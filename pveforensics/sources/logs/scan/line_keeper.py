@@ -66,8 +66,7 @@ class _KeptTexts:
         for signature in reasons:
             self._blocks_of[signature].add(index)
         if len(self.texts) > MOST_BLOCKS:
-            indexes, counts = list(self._rarest_counts), list(self._rarest_counts.values())
-            self._remove(indexes[counts.index(max(counts))])
+            self._remove(max(self._rarest_counts, key=self._rarest_counts.__getitem__))
 
     def _rate(self, index: int) -> None:
         self._rarest_counts[index] = min(map(self.counts.__getitem__, self._reasons[index]))
