@@ -87,6 +87,8 @@ class _ExcerptWriter:
         self._events = [event for event in dated.common.events if event.at is not None]
         self._logs = {log.path: LogLines(log, names, dated) for log in sources.logs}
         self._system_logs = _choose_logs([lines for lines in self._logs.values() if lines.log.blocks])
+        task_logs = (snapshot for snapshot in dated.common.snapshots if snapshot.kind == "task_log")
+        self._task_results = {(line.path, line.line, line.at) for snapshot in task_logs for line in snapshot.evidence}
         self._in_findings = _places(_lines_of_failures(case))
         self._benign = {location for benign in case.benign for location in benign.places}
         self._first_of_kind = {(log.path, log.line_in_file(line.line)) for log in sources.logs for line in log.alarming}
@@ -137,6 +139,9 @@ class _ExcerptWriter:
         """Return a cited line, unless it is from no log or from one that has no usable times, such as a task log."""
         lines = self._logs.get(proof.path)
         if lines is None or proof.at is None:
+            return None
+        # The result of a task is cited with the time at which the task began, which may be hours too early.
+        if (proof.path, proof.line, proof.at) in self._task_results:
             return None
         is_usable = lines.log.kind in SYSTEM_LOG_KINDS or proof.at.error_us <= MINUTE
         return lines.line_of(proof) if is_usable else None

@@ -191,3 +191,20 @@ def test_the_excerpts_can_be_left_out(tmp_path):
     case = pveforensics.analyze(write_bundle(tmp_path), logs=False)
     assert case.findings
     assert json.loads(case.to_json())["log_excerpts"] == []
+
+
+def test_the_result_of_a_task_is_not_shown_at_the_time_at_which_the_task_began(tmp_path):
+    upid = f"UPID:kiwi:00000E9E:0000FBCF:{int(START.timestamp()):08X}:vzdump:201:root@pam:"
+    error = "got unexpected control message:"
+    started = (0, f"vzdump[3741]: <root@pam> starting task {upid}")
+    ended = (40, f"vzdump[3741]: <root@pam> end task {upid} {error}")
+    tasks = tmp_path / "kiwi/var/log/pve/tasks/0"
+    tasks.mkdir(parents=True)
+    (tasks / upid).write_text(f"INFO: Starting Backup of VM 201 (lxc)\nTASK ERROR: {error}\n")
+    (tmp_path / "kiwi/syslog").write_text(log_text("kiwi", [*USUAL, started, ended, (900, "gardener[31]: done")]))
+
+    case = pveforensics.analyze(tmp_path)
+
+    assert [line.at.as_datetime() for line in lines_of(case) if error in line.text] == [
+        START + dt.timedelta(seconds=40)
+    ]
