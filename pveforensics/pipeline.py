@@ -12,6 +12,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.advice.adapt import give_advice
+from pveforensics.advice.backup_server_steps import drop_node_steps
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
 from pveforensics.bundle.progress import ShowBytes
@@ -27,17 +29,17 @@ from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.errors import InputError
 from pveforensics.excerpts.assemble import make_excerpts
 from pveforensics.findings.accepted import AcceptEntry, accept_findings
-from pveforensics.findings.advice import give_advice
-from pveforensics.findings.backup_server_steps import drop_node_steps
 from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.fence_timing import add_fence_timing
 from pveforensics.findings.idle_rules import report_unknown_names
-from pveforensics.findings.incidents import order_incidents
 from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.findings.unexplained import account_for_errors, drop_lines_of_successful_tasks
 from pveforensics.free_memory import return_free_memory
 from pveforensics.history import Reconstruction, reconstruct_boots, reconstruct_with_state
 from pveforensics.history.tracker_runs import attempt
+from pveforensics.incidents.at_end import add_state_at_end
+from pveforensics.incidents.downtime_rows import add_downtimes
+from pveforensics.incidents.linking import order_incidents
 from pveforensics.known_secrets import KnownSecrets
 from pveforensics.masking import collect_secrets, mask_texts
 from pveforensics.model import Case, Event, Facts, Finding, History, Options, Timeline, Verdicts
@@ -49,8 +51,6 @@ from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import NodeNames
 from pveforensics.summary.assemble import add_summary
-from pveforensics.summary.at_end import add_state_at_end
-from pveforensics.summary.one_guest.downtimes import add_downtimes
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
 
 if TYPE_CHECKING:

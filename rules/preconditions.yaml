@@ -1,5 +1,5 @@
 # What must hold before a step that can destroy data is recommended. A step names an entry under `requires`.
-# Each entry is the check that establishes the precondition. pveforensics/findings/preconditions.py has the evidence that
+# Each entry is the check that establishes the precondition. pveforensics/advice/preconditions.py has the evidence that
 # does so without the check. The placeholders are those that describe a finding as a whole.
 
 # A replication run makes the target equal to the source. After an HA recovery, the target has the newest data.

@@ -8,14 +8,14 @@ from types import FrameType
 
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.errors import InputError, UsageError
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.incident_view import IncidentView, is_planned_work
 from pveforensics.model import Case, Finding, Options, Phrase
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import RulePack
 from pveforensics.summary import assemble
 from pveforensics.summary.assessment import IncidentAssessment
-from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.headline import plain_text
-from pveforensics.summary.incident_view import IncidentView, is_planned_work
 from pveforensics.summary.leading_incident import choose_lead
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import Opening

@@ -19,6 +19,7 @@ from pveforensics.excerpts.steps import (
     periods_around,
     steps_of,
 )
+from pveforensics.incidents.failures import is_failure
 from pveforensics.known_secrets import KnownSecrets
 from pveforensics.masking import collect_secrets, secrets_in
 from pveforensics.model import Case, Event, Evidence, ExcerptLine, LogExcerpt
@@ -28,7 +29,6 @@ from pveforensics.rulepack.routine import routine_messages
 from pveforensics.sources.logfiles import SYSTEM_LOG_KINDS
 from pveforensics.sources.read import Sources
 from pveforensics.sources.readings import NodeNames
-from pveforensics.summary.failures import is_failure
 from pveforensics.timebase import HOUR, MINUTE, Instant
 
 _LONGEST_STEP_NOTE = 70

@@ -11,7 +11,6 @@ from msgspec.structs import asdict, replace
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.counting import kind_of_rule
 from pveforensics.findings.course import PROOF_LINES
-from pveforensics.findings.incidents.links import time_order
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.known_faults import tell_known_fault
 from pveforensics.findings.later_output import has_logged_recovery, join_recoveries
@@ -21,6 +20,7 @@ from pveforensics.findings.remedies import cover_all_guests
 from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.stated_errors import StatedError, find_stated_error, tell_stated_error, write_steps
 from pveforensics.findings.subjects import subject_of_group, subjects_of_members
+from pveforensics.findings.time_order import time_order
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Course, Ending, Finding, join_names
 from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause

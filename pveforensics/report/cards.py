@@ -5,13 +5,13 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.certainty import is_claimed
+from pveforensics.incidents.failures import confidence_word
+from pveforensics.incidents.root_cause import cause_name
 from pveforensics.model import CONFIRMED, join_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.labels import CLASSES, ROLES, label_of
 from pveforensics.report.phrases import time_us
-from pveforensics.summary.certainty import is_claimed
-from pveforensics.summary.failures import confidence_word
-from pveforensics.summary.root_cause import cause_name
 from pveforensics.wording import sort_names
 
 _MOST_EQUALS = 12

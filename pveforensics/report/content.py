@@ -8,13 +8,13 @@ from pveforensics.case.document import parse_document
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
+from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure
 from pveforensics.model import FindingRole, Phrase, Purpose, Status, join_names
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import times_in
 from pveforensics.report.what_to_do import Action, ActionGroup, action_of, describe_relevant_scenario, group_actions
-from pveforensics.summary.failures import HARMLESS_CLASSES, is_failure
 from pveforensics.summary.migration import complete_document
 from pveforensics.timebase import SECOND, Instant
 from pveforensics.wording import count_words, sort_names

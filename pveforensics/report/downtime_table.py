@@ -7,12 +7,12 @@ from msgspec import Struct
 from msgspec.structs import astuple
 
 from pveforensics.case import schema
+from pveforensics.incidents.durations import bound_of_duration
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import model_row
 from pveforensics.report.safe_text import show_whole_name
 from pveforensics.summary.migration import complete_downtimes
-from pveforensics.summary.times import bound_of_duration
 from pveforensics.wording import name_guests
 
 _UNKNOWN = "unknown"

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from markupsafe import Markup, escape
 
+from pveforensics.incidents.root_cause import cause_name
 from pveforensics.report import details, labels
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
@@ -18,7 +19,6 @@ from pveforensics.report.page import Page
 from pveforensics.report.prose import Piece, plain_prose, split_prose
 from pveforensics.report.safe_text import show_hidden_characters
 from pveforensics.resources import templates_folder
-from pveforensics.summary.root_cause import cause_name
 
 if TYPE_CHECKING:
     from jinja2 import Environment

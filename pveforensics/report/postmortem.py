@@ -4,6 +4,8 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.case import schema
 from pveforensics.grouping import group_by_key
+from pveforensics.incidents.certainty import doubt_about
+from pveforensics.incidents.root_cause import cause_name
 from pveforensics.model import GuestState, Purpose
 from pveforensics.report.action_items import ActionItem, plan_action_items
 from pveforensics.report.cards import Card
@@ -26,8 +28,6 @@ from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.report.what_to_do import Action
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
 from pveforensics.summary.accepted_findings import ACCEPTED_RISK
-from pveforensics.summary.certainty import doubt_about
-from pveforensics.summary.root_cause import cause_name
 from pveforensics.wording import count_words
 
 _OUTCOMES = {

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
+from pveforensics.advice.recovery_steps import ENDS_A_NODE
 from pveforensics.case import schema
-from pveforensics.findings.recovery_steps import ENDS_A_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Purpose
 from pveforensics.report.phrases import as_sentence

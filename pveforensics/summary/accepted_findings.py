@@ -3,8 +3,8 @@
 from msgspec.structs import replace
 
 from pveforensics.findings.accepted import findings_of_outages
+from pveforensics.incidents.failures import is_failure
 from pveforensics.model import Case, Finding, Incident, KeyFact
-from pveforensics.summary.failures import is_failure
 from pveforensics.wording import count_words
 
 ACCEPTED_RISK = "This risk was accepted as known."

@@ -4,7 +4,22 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.findings.pacemaker import drop_proxmox_steps
+from pveforensics.advice.pacemaker import drop_proxmox_steps
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.certainty import settle_causes
+from pveforensics.incidents.failures import failure_time, is_risk
+from pveforensics.incidents.fences import add_mechanisms
+from pveforensics.incidents.impact_level import ImpactRating, rate_impact
+from pveforensics.incidents.incident_view import (
+    IncidentView,
+    count_repeats,
+    is_planned_work,
+    view_alone,
+    view_incidents,
+)
+from pveforensics.incidents.milestones import find_milestones
+from pveforensics.incidents.root_cause import find_node_loss, find_risks
+from pveforensics.incidents.status import overall_status
 from pveforensics.model import Case, Criticality, Finding, KeyFact, Status, StoryRow, Summary
 from pveforensics.summary import key_facts
 from pveforensics.summary.accepted_findings import (
@@ -14,28 +29,13 @@ from pveforensics.summary.accepted_findings import (
     without_accepted,
 )
 from pveforensics.summary.assessment import IncidentAssessment
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.certainty import settle_causes
-from pveforensics.summary.failures import failure_time, is_risk
-from pveforensics.summary.fences import add_mechanisms
 from pveforensics.summary.headline import plain_text, write_headline
-from pveforensics.summary.impact_level import ImpactRating, rate_impact
 from pveforensics.summary.impact_of_planned_work import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_impact
-from pveforensics.summary.incident_view import (
-    IncidentView,
-    count_repeats,
-    is_planned_work,
-    view_alone,
-    view_incidents,
-)
 from pveforensics.summary.leading_incident import choose_lead, find_requested_lead
-from pveforensics.summary.milestones import find_milestones
 from pveforensics.summary.narrative import add_gaps
 from pveforensics.summary.overview import add_overview, count_outages_in_headline
 from pveforensics.summary.recent_changes import describe_recent_changes
-from pveforensics.summary.root_cause import find_node_loss, find_risks
-from pveforensics.summary.status import overall_status
 from pveforensics.summary.status_line import write_status_line
 from pveforensics.summary.steps import arrange_steps
 from pveforensics.summary.story import write_story

@@ -4,18 +4,18 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import failure_time
+from pveforensics.incidents.impact_level import rate_impact
+from pveforensics.incidents.impact_rows import find_impact
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.milestones import find_milestones
+from pveforensics.incidents.outages import chart_label, is_outage
+from pveforensics.incidents.root_cause import explain, find_node_loss, find_root
+from pveforensics.incidents.status import status_of_incident
 from pveforensics.model import ImpactRow, IncidentSummary, Status
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.failures import failure_time
-from pveforensics.summary.impact import find_impact
-from pveforensics.summary.impact_level import rate_impact
 from pveforensics.summary.incident_summary import summarize_impact, summarize_incident
-from pveforensics.summary.incident_view import IncidentView
-from pveforensics.summary.milestones import find_milestones
 from pveforensics.summary.narrative import write_narrative
-from pveforensics.summary.outages import chart_label, is_outage
-from pveforensics.summary.root_cause import explain, find_node_loss, find_root
-from pveforensics.summary.status import status_of_incident
 from pveforensics.summary.story import write_story
 
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Container, Sequence
 from typing import Literal
 
-from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.failures import nodes_of
 from pveforensics.model import Finding
 from pveforensics.wording import list_guests, list_nodes, name_guests, start_with_nodes
 
@@ -17,11 +17,6 @@ _COMMON_START = re.compile(
 )
 _CAPITALIZED_WORD = re.compile(r"[A-Z][a-z]*")
 _PROPER_NOUNS = frozenset({"Ceph", "Debian", "Linux", "Pacemaker", "Proxmox"})
-
-
-def nodes_of(group: Sequence[Finding]) -> list[str]:
-    """Return the named nodes of all findings in a group."""
-    return list(dict.fromkeys(node for finding in group for node in finding.nodes if node != UNKNOWN_NODE))
 
 
 def write_clause(group: Sequence[Finding], tense: Tense, cluster_size: int) -> str:

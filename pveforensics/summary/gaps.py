@@ -1,11 +1,11 @@
 """What the bundle cannot show: missing and damaged logs, and the evidence that would settle a cause."""
 
-from pveforensics.findings.pacemaker import is_pacemaker_cluster
+from pveforensics.advice.pacemaker import is_pacemaker_cluster
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.certainty import claimed_causes
+from pveforensics.incidents.root_cause import is_cause_settled
 from pveforensics.model import CONFIRMED, LIKELY, LIMIT, Finding, join_names
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.certainty import claimed_causes
-from pveforensics.summary.root_cause import is_cause_settled
 from pveforensics.wording import count_words, list_nodes, sort_names
 
 

@@ -3,6 +3,15 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.certainty import doubt_about
+from pveforensics.incidents.durations import duration_between
+from pveforensics.incidents.failures import failure_time, is_failure, nodes_of
+from pveforensics.incidents.impact_level import find_threats_to_data
+from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
+from pveforensics.incidents.milestones import find_fence_confirmation
+from pveforensics.incidents.root_cause import Explanation, find_node_loss
+from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
     CONFIRMED,
     LIKELY,
@@ -15,17 +24,9 @@ from pveforensics.model import (
     Phrase,
 )
 from pveforensics.reasons import is_shortened_command
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.certainty import doubt_about
-from pveforensics.summary.clauses import as_sentence, describe, nodes_of, write_clause
-from pveforensics.summary.failures import failure_time, is_failure
+from pveforensics.summary.clauses import as_sentence, describe, write_clause
 from pveforensics.summary.impact import describe_impact
-from pveforensics.summary.impact_level import find_threats_to_data
-from pveforensics.summary.incident_view import IncidentView, is_same_failure, weigh_finding
-from pveforensics.summary.milestones import find_fence_confirmation
-from pveforensics.summary.root_cause import Explanation, find_node_loss
-from pveforensics.summary.start_times import first_seen
-from pveforensics.summary.times import Sentence, TimePhrases, duration_between
+from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 from pveforensics.wording import list_guests, list_nodes, name_guests
 

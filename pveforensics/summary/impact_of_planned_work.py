@@ -2,15 +2,15 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.findings.incidents.impact import impact_of_downtime
 from pveforensics.history.guests import overlaps
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.downtime import row_of_hits
+from pveforensics.incidents.durations import joint_duration
+from pveforensics.incidents.guests_at_end import find_state_of_guest
+from pveforensics.incidents.impact_rows import with_duration
+from pveforensics.incidents.linking.impact import impact_of_downtime
 from pveforensics.model import Finding, GuestState, ImpactRow, Interval
 from pveforensics.span_index import open_span
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.downtime import row_of_hits
-from pveforensics.summary.guests_at_end import find_state_of_guest
-from pveforensics.summary.impact import with_duration
-from pveforensics.summary.times import joint_duration
 from pveforensics.wording import list_guests
 
 _STOPPING_S = 600.0

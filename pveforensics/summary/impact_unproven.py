@@ -3,15 +3,15 @@
 from collections.abc import Container, Iterator, Sequence
 
 from pveforensics.grouping import group_by_key
-from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestState, ImpactRow
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.failures import is_failure
-from pveforensics.summary.guests_at_end import (
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.guests_at_end import (
     RULES_ABOUT_COPIES,
     SPARE_RUNNING_GUESTS,
     find_state_of_guest,
     is_failed_start,
 )
+from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestState, ImpactRow
 from pveforensics.wording import list_guests, list_nodes
 
 _CONFINED_TO_NODES = NODE_ENDING_CLASSES | {"network_failure", "quorum_loss"}

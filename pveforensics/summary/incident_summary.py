@@ -3,15 +3,15 @@
 from collections.abc import Sequence
 
 from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import failure_time, is_failure, is_risk, nodes_of
+from pveforensics.incidents.impact_level import ImpactRating
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.root_cause import find_node_loss, find_risks
 from pveforensics.model import Criticality, Finding, FindingRole, ImpactLevel, ImpactRow, IncidentSummary, Status
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.clauses import describe, nodes_of, title_of, write_clause
-from pveforensics.summary.failures import failure_time, is_failure, is_risk
+from pveforensics.summary.clauses import describe, title_of, write_clause
 from pveforensics.summary.impact import describe_impact
-from pveforensics.summary.impact_level import ImpactRating
 from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_without_guests
-from pveforensics.summary.incident_view import IncidentView
-from pveforensics.summary.root_cause import find_node_loss, find_risks
 from pveforensics.wording import sort_names
 
 _ROLES_OF_CLASSES = {"planned_shutdown": "planned", "evidence_gap": "evidence_gap"}

@@ -4,16 +4,16 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.certainty import claimed_causes, doubt_about
+from pveforensics.incidents.failures import confidence_word, failure_time, is_risk
+from pveforensics.incidents.fences import describe_earlier_fault, describe_mechanism
+from pveforensics.incidents.incident_view import IncidentView, is_same_failure
+from pveforensics.incidents.root_cause import Explanation, cause_name, certainty_of_root, limit_of_link
 from pveforensics.model import CONFIRMED, LIKELY, NODE_ENDING_CLASSES, Criticality, Finding, KeyFact, Outcome
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.certainty import claimed_causes, doubt_about
 from pveforensics.summary.clauses import as_sentence, describe, title_of, write_clause
-from pveforensics.summary.failures import confidence_word, failure_time, is_risk
-from pveforensics.summary.fences import describe_earlier_fault, describe_mechanism
 from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps
 from pveforensics.summary.headline import quote_error
-from pveforensics.summary.incident_view import IncidentView, is_same_failure
-from pveforensics.summary.root_cause import Explanation, cause_name, certainty_of_root, limit_of_link
 from pveforensics.wording import count_words, repeats_error
 
 UNDETERMINED_REASON = "The underlying reason was not determined."

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.series import EventSeries
 from pveforensics.model import Course, Ending, Event, Finding
-from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, describe
-from pveforensics.summary.failures import is_failure
-from pveforensics.summary.series import EventSeries
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant
 

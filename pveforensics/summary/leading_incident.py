@@ -3,11 +3,11 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_risk
+from pveforensics.incidents.incident_view import IncidentView, choose_leading_incident
 from pveforensics.model import NODE_ENDING_CLASSES, Criticality, Finding, ImpactLevel, NodeEndQuery, Status
 from pveforensics.summary.assessment import IncidentAssessment
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.failures import is_risk
-from pveforensics.summary.incident_view import IncidentView, choose_leading_incident
 from pveforensics.timebase import DAY, MINUTE
 
 _SAME_EPISODE_US = 5 * MINUTE

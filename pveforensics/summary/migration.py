@@ -13,6 +13,9 @@ from pveforensics.findings.course import ending_of_state
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.grouping import group_by_key
 from pveforensics.history.node_periods import join_periods
+from pveforensics.incidents.at_end import add_state_at_end
+from pveforensics.incidents.downtime_rows import add_downtimes
+from pveforensics.incidents.start_times import mark_stored_starts
 from pveforensics.model import (
     AdvisedStep,
     Boot,
@@ -31,10 +34,7 @@ from pveforensics.model import (
     Remedy,
 )
 from pveforensics.summary.assemble import add_summary
-from pveforensics.summary.at_end import add_state_at_end
 from pveforensics.summary.older_summaries import extend_summary
-from pveforensics.summary.one_guest.downtimes import add_downtimes
-from pveforensics.summary.start_times import mark_stored_starts
 from pveforensics.timebase import SECOND, Instant, Meaning
 
 _FIRST_RELEASE_HEADLINES = {

@@ -8,8 +8,35 @@ from itertools import islice
 
 from msgspec.structs import replace
 
-from pveforensics.findings.incidents.links import reach_all, start_us
+from pveforensics.findings.time_order import start_us
 from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.certainty import claimed_causes, doubt_about
+from pveforensics.incidents.failures import confidence_word, failure_time, is_failure, is_risk
+from pveforensics.incidents.fences import (
+    describe_earlier_fault,
+    describe_lost_locks,
+    describe_survivors,
+    find_last_minutes,
+)
+from pveforensics.incidents.incident_view import (
+    IncidentView,
+    is_mirror,
+    is_same_failure,
+    is_same_job,
+    weigh_finding,
+)
+from pveforensics.incidents.linking.links import reach_all
+from pveforensics.incidents.milestones import Milestone, find_fence_confirmation
+from pveforensics.incidents.root_cause import (
+    Explanation,
+    cause_name,
+    certainty_of_root,
+    find_ancestors,
+    find_lead_up,
+    find_risks,
+)
+from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
     CONFIRMED,
     LIKELY,
@@ -24,37 +51,11 @@ from pveforensics.model import (
     NarrativeSentence,
 )
 from pveforensics.summary.accepted_findings import mark_if_accepted
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.certainty import claimed_causes, doubt_about
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of, write_clause
-from pveforensics.summary.failures import confidence_word, failure_time, is_failure, is_risk
-from pveforensics.summary.fences import (
-    describe_earlier_fault,
-    describe_lost_locks,
-    describe_survivors,
-    find_last_minutes,
-)
 from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps, lacks_logs
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.impact import describe_impact
-from pveforensics.summary.incident_view import (
-    IncidentView,
-    is_mirror,
-    is_same_failure,
-    is_same_job,
-    weigh_finding,
-)
 from pveforensics.summary.last_messages import describe_recurrence_after, recurs_until_end
-from pveforensics.summary.milestones import Milestone, find_fence_confirmation
-from pveforensics.summary.root_cause import (
-    Explanation,
-    cause_name,
-    certainty_of_root,
-    find_ancestors,
-    find_lead_up,
-    find_risks,
-)
-from pveforensics.summary.start_times import first_seen
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning, duration_words
 from pveforensics.wording import guest_label, list_guests, list_nodes, name_guests, repeats_error, start_with_nodes

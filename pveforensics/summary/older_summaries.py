@@ -7,14 +7,14 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.findings.purposes import assign_purposes
+from pveforensics.advice.purposes import assign_purposes
 from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.impact_level import rate_impact
+from pveforensics.incidents.incident_view import view_alone, view_incidents
 from pveforensics.model import AdvisedStep, Case, IncidentSummary, Purpose, Status
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assessment import IncidentAssessment
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.impact_level import rate_impact
-from pveforensics.summary.incident_view import view_alone, view_incidents
 from pveforensics.summary.narrative import add_gaps
 from pveforensics.summary.overview import add_overview
 

@@ -6,19 +6,19 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.certainty import claimed_causes, doubt_about
+from pveforensics.incidents.failures import confidence_word
+from pveforensics.incidents.impact_level import outage_rows
+from pveforensics.incidents.incident_view import is_planned_work
+from pveforensics.incidents.outages import outage_length
+from pveforensics.incidents.root_cause import cause_name, certainty_of_root, find_node_loss, limit_of_link
 from pveforensics.model import CONFIRMED, ImpactLevel, Overview, OverviewRow, Phrase, Status, Summary
 from pveforensics.summary.assessment import IncidentAssessment
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.certainty import claimed_causes, doubt_about
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
-from pveforensics.summary.failures import confidence_word
 from pveforensics.summary.headline import MOST_WORDS, count_headline_words, write_headline
 from pveforensics.summary.impact import describe_impact
-from pveforensics.summary.impact_level import outage_rows
-from pveforensics.summary.incident_view import is_planned_work
-from pveforensics.summary.outages import outage_length
 from pveforensics.summary.patterns import describe_pattern
-from pveforensics.summary.root_cause import cause_name, certainty_of_root, find_node_loss, limit_of_link
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import DAY, HOUR, MINUTE
 from pveforensics.wording import count_words, date_words, time_words

@@ -2,8 +2,8 @@
 
 from collections.abc import Sequence
 
+from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Finding
-from pveforensics.summary.case_index import CaseIndex
 from pveforensics.timebase import MINUTE, Instant
 from pveforensics.wording import WEEKDAYS, local_time, time_words
 

@@ -2,9 +2,9 @@
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.configuration.changes import COROSYNC_RELOADED
+from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Change, KeyFact
 from pveforensics.summary.assessment import IncidentAssessment
-from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.timebase import DAY, HOUR, MINUTE, Instant
 from pveforensics.wording import count_words, date_words, list_nodes

@@ -7,6 +7,10 @@ from msgspec.structs import replace
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.downtime import is_presumably_down
+from pveforensics.incidents.incident_view import is_mirror, is_same_failure, is_same_job, weigh_finding
+from pveforensics.incidents.status import rests_on_partial_export
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     AtEnd,
@@ -18,12 +22,8 @@ from pveforensics.model import (
     NodeState,
     Status,
 )
-from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
-from pveforensics.summary.downtime import is_presumably_down
-from pveforensics.summary.incident_view import is_mirror, is_same_failure, is_same_job, weigh_finding
 from pveforensics.summary.last_messages import describe_recurrence_after, recurs_until_end, seconds_of_silence
-from pveforensics.summary.status import rests_on_partial_export
 from pveforensics.timebase import duration_words
 from pveforensics.wording import count_words, list_guests, list_nodes, start_with_nodes
 

@@ -5,15 +5,15 @@ from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.findings.actions import order_actions
-from pveforensics.findings.causal_chain import NO_CHAIN, trace_chain
-from pveforensics.findings.state_checks import write_state_checks
+from pveforensics.advice.actions import order_actions
+from pveforensics.advice.causal_chain import NO_CHAIN, trace_chain
+from pveforensics.advice.state_checks import write_state_checks
 from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import AdvisedStep, Case, Finding, ImpactRow, Status
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.failures import is_failure
 from pveforensics.summary.impact_of_planned_work import find_guests_left_stopped
-from pveforensics.summary.incident_view import IncidentView
 from pveforensics.timebase import SECOND
 from pveforensics.wording import guest_label
 

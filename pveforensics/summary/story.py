@@ -6,15 +6,16 @@ from itertools import groupby
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import bound_of
+from pveforensics.incidents.failures import failure_time, is_risk, nodes_of
+from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_same_failure
+from pveforensics.incidents.milestones import Milestone, find_fence_by_peers
+from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, Evidence, Finding, StoryRow
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.clauses import describe, nodes_of, write_clause
-from pveforensics.summary.failures import failure_time, is_risk
-from pveforensics.summary.incident_view import IncidentView, is_mirror, is_same_failure
+from pveforensics.summary.clauses import describe, write_clause
 from pveforensics.summary.last_messages import is_logged_again
-from pveforensics.summary.milestones import Milestone, find_fence_by_peers
-from pveforensics.summary.start_times import first_seen
-from pveforensics.summary.times import bound_of, timeline_time
+from pveforensics.summary.times import timeline_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 from pveforensics.wording import date_words, list_guests, list_nodes, start_with_nodes, time_words, without_parentheses
 

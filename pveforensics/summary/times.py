@@ -1,8 +1,6 @@
 """The time zone of the report, and the words for times and durations. A time's `meaning` decides its wording."""
 
-from collections.abc import Sequence
-
-from pveforensics.model import ImpactRow, NodeInfo, Phrase, WallClock, read_year_sources
+from pveforensics.model import Phrase, WallClock
 from pveforensics.timebase import (
     DAY,
     MINUTE,
@@ -10,105 +8,12 @@ from pveforensics.timebase import (
     Instant,
     Meaning,
     duration_words,
-    find_main_zone,
-    lower_bound_words,
-    upper_bound_words,
 )
 from pveforensics.wording import date_words, is_same_day, time_words
 
 Sentence = tuple[Phrase, ...]
 
-_DETECTION_S = 15
-"""Peers form a new membership within this time after a node has gone down."""
-
-_ABOUT_S = 60
-"""Durations that differ by no more than this are about the same, because a watchdog takes that long to expire."""
-
 _SHORT_GAP_US = 5 * MINUTE
-
-
-def bound_of(meaning: Meaning) -> str:
-    """Return how a table qualifies a time: `exact`, `earliest`, `latest` or `detected`."""
-    if meaning.is_earliest:
-        return "earliest"
-    if meaning.is_latest:
-        return "latest"
-    return "detected" if meaning is Meaning.PEER_REPORT else "exact"
-
-
-def bounded_duration(seconds: float, bound: str) -> str:
-    """Return a duration with its bound, such as `at least 81 s`. A bound is rounded so that it remains true."""
-    if bound == "at_least":
-        return f"at least {lower_bound_words(seconds)}"
-    if bound == "at_most":
-        return f"up to {upper_bound_words(seconds)}"
-    return duration_words(seconds)
-
-
-def duration_between(start: Instant, end: Instant) -> str:
-    """Return the time from a start to a logged end, with the bound that follows from the meaning of the start."""
-    seconds = end.seconds_since(start)
-    if start.meaning.is_latest:
-        return bounded_duration(seconds, "at_least")
-    return bounded_duration(seconds, "at_most" if start.meaning.is_earliest else "exact")
-
-
-def duration_of(row: ImpactRow) -> str:
-    """Return the one wording of a row's duration, such as `81 s` or `at least 2 h 3 min`; empty if unknown."""
-    if row.duration_s is None:
-        return ""
-    if not _is_estimate(row):
-        return bounded_duration(row.duration_s, row.bound)
-    estimate = f"about {duration_words(row.duration_s)}"
-    return f"{estimate} so far" if row.ongoing else estimate
-
-
-def bound_of_duration(row: ImpactRow) -> str:
-    """Return how a row's duration is to be read: `exact`, `at_least`, `at_most` or `about`."""
-    return "about" if _is_estimate(row) else row.bound
-
-
-def _is_estimate(row: ImpactRow) -> bool:
-    """Return whether the true duration can be longer or shorter than the measured one, which is then no bound."""
-    if row.bound == "at_least":
-        return row.start_bound in ("about", "detected")
-    if row.bound == "at_most":
-        # The node's own last line gives a strict bound. Its peers notice the loss only seconds after it.
-        return row.start_bound == "detected" and row.end_bound != "latest"
-    return row.restart == "doubled"  # The second instance may have outlived the last line of its node.
-
-
-def joint_duration(rows: Sequence[ImpactRow]) -> str:
-    """Return one duration that is true of all rows, such as `81 s`.
-
-    Different durations give `up to` the longest, or `at least` the shortest if one is a lower bound. The result is
-    empty if a duration is unknown, or if lower bounds are mixed with upper bounds or with estimates far apart.
-    """
-    if any(row.duration_s is None for row in rows):
-        return ""
-    if len({duration_of(row) for row in rows}) == 1:
-        return duration_of(rows[0])
-    seconds = [row.duration_s or 0 for row in rows]
-    bounds = {row.bound for row in rows}
-    has_estimate = any(map(_is_estimate, rows))
-    if has_estimate and max(seconds) - min(seconds) <= _ABOUT_S:
-        return f"about {duration_words(max(seconds))}"
-    if "at_least" not in bounds:
-        margin_s = _DETECTION_S if has_estimate else 0
-        return bounded_duration(max(seconds) + margin_s, "at_most")
-    if has_estimate or "at_most" in bounds:
-        return ""
-    return bounded_duration(min(seconds), "at_least")
-
-
-def find_wall_clock(nodes: Sequence[NodeInfo]) -> WallClock:
-    """Return the time zone of most nodes that have logs, or UTC if the bundle shows none."""
-    seen = [node for node in nodes if node.in_bundle] or nodes
-    zone = find_main_zone(node.timezone for node in seen)
-    years = [main for node in seen for main in read_year_sources(node.year_sources, node.year_basis)[:1]]
-    is_year_assumed = bool(years) and all(source.is_assumed for source in years)
-    name = "UTC" if zone is None or zone in ("Etc/UTC", "Etc/GMT") else zone
-    return WallClock(name, assumed=bool(seen) and zone is None, year_assumed=is_year_assumed)
 
 
 def timeline_time(moment: Instant) -> str:

@@ -6,12 +6,13 @@ from itertools import pairwise
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.findings.incidents.links import start_us
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.findings.time_order import start_us
 from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
 from pveforensics.model import Case, Criticality, Event, Finding, Phrase, Status, StoryRow
 from pveforensics.summary.assessment import IncidentAssessment
-from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.headline import (
     MOST_WORDS,
@@ -20,7 +21,6 @@ from pveforensics.summary.headline import (
     state_failure,
     write_headline,
 )
-from pveforensics.summary.incident_view import IncidentView, is_same_failure, view_alone
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import HOUR, Instant, duration_words, parse_moment
 from pveforensics.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words

@@ -11,9 +11,9 @@ from collected_state import manifest, output
 from invariants import SUMMARY_CHECKS
 from less_evidence import no_node_goes_down_that_kept_running, no_other_cause
 
+from pveforensics.incidents.failures import is_failure
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
-from pveforensics.summary.failures import is_failure
 from pveforensics.timebase import MINUTE
 
 PACK = load_pack((), examples=False)

@@ -4,25 +4,26 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestAtEnd, GuestState, ImpactRow, Phrase
-from pveforensics.summary.case_index import CaseIndex
-from pveforensics.summary.clauses import Tense, as_sentence, title_of, write_clause
-from pveforensics.summary.downtime import (
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.downtime import (
     begins_with_network_loss,
     has_node_survived,
     is_loss_inferred,
     is_presumably_down,
     network_loss_before,
 )
-from pveforensics.summary.exposed_guests import find_node_outages
-from pveforensics.summary.guests_at_end import SPARE_RUNNING_GUESTS
+from pveforensics.incidents.durations import duration_of
+from pveforensics.incidents.exposed_guests import find_node_outages
+from pveforensics.incidents.guest_outages import GuestOutage, has_ended_boot
+from pveforensics.incidents.guest_surroundings import has_delayed_start, has_failed_to_start
+from pveforensics.incidents.guests_at_end import SPARE_RUNNING_GUESTS
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.root_cause import Explanation
+from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestAtEnd, GuestState, ImpactRow, Phrase
+from pveforensics.summary.clauses import Tense, as_sentence, title_of, write_clause
 from pveforensics.summary.headline import state_failure
-from pveforensics.summary.incident_view import IncidentView
-from pveforensics.summary.one_guest.chain import GuestOutage, has_ended_boot
 from pveforensics.summary.one_guest.mentions import number_of
-from pveforensics.summary.one_guest.surroundings import has_delayed_start, has_failed_to_start
-from pveforensics.summary.root_cause import Explanation
-from pveforensics.summary.times import Sentence, TimePhrases, duration_of
+from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.wording import count_words, guest_label
 
 _LOGGED_REASONS = {

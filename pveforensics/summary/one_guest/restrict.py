@@ -4,9 +4,17 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.findings.advice import give_advice
-from pveforensics.findings.pacemaker import drop_proxmox_steps
+from pveforensics.advice.adapt import give_advice
+from pveforensics.advice.pacemaker import drop_proxmox_steps
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.downtime_rows import row_of_outage
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.guest_outages import GuestOutage, OutageFinder, find_story_findings
+from pveforensics.incidents.guest_surroundings import has_delayed_start
+from pveforensics.incidents.guests_at_end import find_state_of_guest
+from pveforensics.incidents.impact_level import rate_impact
+from pveforensics.incidents.incident_view import IncidentView, choose_leading_incident, is_same_failure
 from pveforensics.model import (
     AdvisedStep,
     AtEnd,
@@ -27,21 +35,13 @@ from pveforensics.model import (
 from pveforensics.summary.accepted_findings import describe_accepted
 from pveforensics.summary.assemble import write_summary
 from pveforensics.summary.assessment import IncidentAssessment
-from pveforensics.summary.case_index import CaseIndex
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
-from pveforensics.summary.failures import is_failure
-from pveforensics.summary.guests_at_end import find_state_of_guest
 from pveforensics.summary.impact import describe_impact
-from pveforensics.summary.impact_level import rate_impact
 from pveforensics.summary.impact_of_planned_work import describe_planned_downtime
-from pveforensics.summary.incident_view import IncidentView, choose_leading_incident, is_same_failure
 from pveforensics.summary.key_facts import UNDETERMINED_REASON
-from pveforensics.summary.one_guest.chain import GuestOutage, OutageFinder, find_story_findings
-from pveforensics.summary.one_guest.downtimes import row_of_outage
 from pveforensics.summary.one_guest.headline import GuestHeadline
 from pveforensics.summary.one_guest.lookup import find_guest
 from pveforensics.summary.one_guest.mentions import number_of, numbers_in_event
-from pveforensics.summary.one_guest.surroundings import has_delayed_start
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import Opening
 from pveforensics.timebase import Meaning

@@ -4,8 +4,8 @@ import pytest
 from facts import at
 from pve import case, excerpt
 
-from pveforensics.findings.actions import order_actions
-from pveforensics.findings.causal_chain import trace_chain
+from pveforensics.advice.actions import order_actions
+from pveforensics.advice.causal_chain import trace_chain
 from pveforensics.model import (
     AdvisedStep,
     AtEnd,

@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from pveforensics.findings.incidents import order_incidents
+from pveforensics.incidents.linking import order_incidents
 from pveforensics.model import Cluster, Criticality, Ending, Evidence, Finding, History, Interval
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant

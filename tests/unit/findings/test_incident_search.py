@@ -7,7 +7,7 @@ from unittest import mock
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from pveforensics.findings.incidents import impact, links
+from pveforensics.incidents.linking import impact, links
 from pveforensics.model import Criticality, Finding, Incident, Interval, Link
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant

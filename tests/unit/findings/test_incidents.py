@@ -5,7 +5,7 @@ import random
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from pveforensics.findings import incidents as ordering
+from pveforensics.incidents import linking as ordering
 from pveforensics.model import Cause, Cluster, Criticality, Evidence, Finding, History, Interval, Member, RuledOut
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant

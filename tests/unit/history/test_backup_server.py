@@ -3,7 +3,7 @@
 import pytest
 from pve import case, findings_of
 
-from pveforensics.summary.failures import failure_time
+from pveforensics.incidents.failures import failure_time
 
 FULL, DAMAGED, JOB = "backup-server-full", "backup-server-damaged", "backup-server-job-failed"
 SNAPSHOT = "vm/310/2026-03-12T01:00:02Z"

@@ -2,9 +2,9 @@
 
 import pytest
 
-from pveforensics.findings.incidents.impact import backups_by_guest, last_backups
 from pveforensics.history.configuration.node_tasks import find_good_backups
 from pveforensics.history.timeline_index import index_timeline
+from pveforensics.incidents.linking.impact import backups_by_guest, last_backups
 from pveforensics.model import Event, Evidence, Finding, GoodBackup, GuestImpact, Incident, Snapshot, Timeline
 from pveforensics.sources.documents import read_document
 from pveforensics.sources.readings import NodeNames

@@ -11,9 +11,9 @@ from typer.testing import CliRunner
 from pveforensics.api import LoadedCase
 from pveforensics.case.document import make_document
 from pveforensics.cli import app
+from pveforensics.incidents.downtime_rows import add_downtimes
 from pveforensics.model import GuestEffect
 from pveforensics.summary.assemble import add_summary
-from pveforensics.summary.one_guest.downtimes import add_downtimes
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
 from pveforensics.timebase import Meaning
 

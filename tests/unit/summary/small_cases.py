@@ -4,7 +4,9 @@ from itertools import pairwise
 
 from msgspec.structs import replace
 
-from pveforensics.findings.incidents import order_incidents
+from pveforensics.incidents.at_end import add_state_at_end
+from pveforensics.incidents.linking import order_incidents
+from pveforensics.incidents.start_times import mark_stored_starts
 from pveforensics.model import (
     Boot,
     Case,
@@ -25,9 +27,7 @@ from pveforensics.model import (
 )
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.summary.assemble import add_summary
-from pveforensics.summary.at_end import add_state_at_end
 from pveforensics.summary.migration import add_periods
-from pveforensics.summary.start_times import mark_stored_starts
 from pveforensics.timebase import Meaning, parse_moment
 
 BEGIN = parse_moment("2026-03-14T02:00:00Z")

@@ -1,8 +1,8 @@
 """A cause is never more certain than its evidence, and has one confidence word in an incident."""
 
+from pveforensics.incidents.certainty import _agree, _limit_to_evidence, claimed_causes
+from pveforensics.incidents.failures import confidence_word
 from pveforensics.model import Cause, Criticality, Finding
-from pveforensics.summary.certainty import _agree, _limit_to_evidence, claimed_causes
-from pveforensics.summary.failures import confidence_word
 
 
 def finding(class_: str, *causes: Cause, confidence: float = 0.99) -> Finding:

@@ -2,7 +2,7 @@
 
 from collected_state import case_of
 
-from pveforensics.summary.case_index import CaseIndex
+from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.summary.gaps import describe_gaps
 
 STATUS = """\

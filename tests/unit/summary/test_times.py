@@ -3,8 +3,8 @@
 import pytest
 from small_cases import account, finding
 
+from pveforensics.incidents.durations import duration_of, joint_duration
 from pveforensics.model import Course, Event, GuestEffect, ImpactRow
-from pveforensics.summary.times import duration_of, joint_duration
 
 
 def row(seconds, **keys):

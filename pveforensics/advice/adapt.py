@@ -1,0 +1,307 @@
+"""The recommended steps: the remedies of all findings, adapted to the state of the cluster at the end of the logs."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import accumulate
+
+from msgspec.structs import replace
+
+from pveforensics.advice.later_boots import has_booted_since
+from pveforensics.advice.preconditions import PreconditionEvidence
+from pveforensics.advice.recovery_steps import ENDS_A_NODE, put_returns_first, write_recovery_steps
+from pveforensics.advice.vacuumed_journals import reads_removed_entries
+from pveforensics.findings.remedies import extend_until
+from pveforensics.findings.same_steps import split_nodes
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.linking.links import CLASSES
+from pveforensics.incidents.recovery import Recoveries
+from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.model import (
+    LIKELY,
+    AdvisedStep,
+    AtEnd,
+    Course,
+    Finding,
+    GuestState,
+    History,
+    NodeState,
+    Remedy,
+    join_names,
+)
+from pveforensics.rulepack.vocabulary import HASTES
+
+_WRITES_TO_ETC_PVE = LazyPattern(
+    r"\b(?:qm|pct) (?:unlock|set|create|clone|destroy|migrate|template|delsnapshot|snapshot|rollback|move[-_]disk|disk|resize)\b"
+    r"|\bha-manager (?:add|remove|set|migrate|relocate|crm-command|group\w+|rules (?:add|set|remove))\b"
+    r"|\bpvesr (?:create-local-job|update|enable|disable|delete)\b|\bpvesm (?:add|set|remove)\b|\bpvecm updatecerts\b"
+    r"|\bpvesh (?:create|set|delete) |\b(?:cp|mv|rm|sed -i|tee)\b[^;|&]* /etc/pve/|> ?/etc/pve/"
+)
+"""Commands that change a file below /etc/pve, which is read-only on a node without quorum (pve-cluster:src/pmxcfs)."""
+
+_NEEDS_OWNER = LazyPattern(r"(?:(?:qm|pct) (?:guest )?[a-z_-]+|pvesr schedule-now) (?P<vmid>\d+)\b")
+"""Commands that work only on the node that has the configuration of the guest."""
+
+_ON_OWNER = LazyPattern(r"the node of (?:vm|ct):(?P<vmid>\d+)")
+"""The value of `on` with which a rule asks for that node for any other command."""
+
+_AFTER_LAST_LINE = ("outlived_log", "watchdog_due")
+"""The states in which a node was still running after its last line in the bundle."""
+
+
+def give_advice(
+    findings: Sequence[Finding], history: History, at_end: AtEnd
+) -> tuple[tuple[Finding, ...], tuple[AdvisedStep, ...]]:
+    """Return the findings with the remedies that still apply, and the steps that can be taken now, by haste.
+
+    Only identical steps are merged here. `order_actions` merges the others, because it knows the leading incident.
+    An accepted finding asks for no step, but what it forbids stays forbidden.
+    """
+    adviser = _Adviser(findings, history, at_end)
+    advised: list[Finding] = []
+    steps: list[AdvisedStep] = []
+    waiting: dict[str, list[Finding]] = defaultdict(list)
+    for finding in findings:
+        remedies = list(adviser.applicable(finding))
+        cautioned = tuple(map(adviser.with_unavailable_nodes, remedies))
+        # Most findings keep their remedies, and copies of thousands of them would take several megabytes.
+        advised.append(finding if cautioned == finding.remedies else replace(finding, remedies=cautioned))
+        for remedy in () if finding.accepted else remedies:
+            for node in adviser.unavailable_for(remedy):
+                waiting[node].append(finding)
+            if (possible := adviser.on_available_nodes(remedy)) is not None:
+                haste = remedy.haste or adviser.usual_haste(finding, remedy)
+                steps.append(AdvisedStep(possible, haste, (finding.id,)))
+    counted = [finding for finding in advised if not finding.accepted]
+    recovery = write_recovery_steps(counted, steps, waiting, history.cluster, at_end)
+    allowed = [step for step in recovery if not adviser.is_forbidden(step.remedy, "")]
+    return tuple(advised), _merge_identical(put_returns_first([*allowed, *steps]))
+
+
+class _Adviser:
+    """Decides which remedies apply, and what they need first."""
+
+    def __init__(self, findings: Sequence[Finding], history: History, at_end: AtEnd) -> None:
+        self._states = {node.name: node.state for node in at_end.nodes}
+        self._unavailable = {node.name for node in at_end.nodes if node.is_unavailable}
+        self._running = {each.guest for each in at_end.guests if each.state is GuestState.RUNNING}
+        self._is_any_guest_down = any(guest.state is GuestState.DOWN for guest in at_end.guests)
+        self._boots = history.boots
+        self._has_qdevice = history.cluster.qdevice
+        self._journal_starts = history.journal_starts
+        self._versions = _major_versions(history)
+        self._recoveries = Recoveries(history.intervals, history.boots, at_end)
+        self._forbidden = _forbidden_commands(findings, self._recoveries, self._running)
+        self._preconditions = PreconditionEvidence(history, at_end)
+        self._guest_nodes = at_end.guest_nodes
+        self._after_last_lines = group_by_key(
+            (interval.node, interval) for interval in history.intervals if interval.state in _AFTER_LAST_LINE
+        )
+
+    def with_unavailable_nodes(self, remedy: Remedy) -> Remedy:
+        """Return the remedy with a caution if it cannot work until a node is available."""
+        return _add_caution(remedy, self._unavailable_caution(remedy))
+
+    def unavailable_for(self, remedy: Remedy) -> list[str]:
+        """Return the unavailable nodes on which a remedy is to be typed, or to which it connects."""
+        if not self._unavailable:
+            return []
+        nodes = dict.fromkeys((*split_nodes(remedy.node, self._states), remedy.reaches))
+        return [node for node in nodes if node in self._unavailable]
+
+    def on_available_nodes(self, remedy: Remedy) -> Remedy | None:
+        """Return the remedy limited to the nodes that are available at the end of the logs, or None to omit it.
+
+        It is omitted if it powers on an unavailable node, if none of its nodes is available, or if the node to which it
+        connects (`reaches`) is unavailable.
+        """
+        if any(f"power on {node}" in remedy.acts for node in self._unavailable):
+            return None  # The node has its own recovery step.
+        if not self.unavailable_for(remedy):
+            return remedy
+        available = [node for node in split_nodes(remedy.node, self._states) if node not in self._unavailable]
+        if not available or remedy.reaches in self._unavailable:
+            return None
+        return replace(remedy, node=join_names(available, None))
+
+    def is_forbidden(self, remedy: Remedy, finding_id: str) -> bool:
+        """Return whether a remedy runs a command that a finding other than its own (`finding_id`) forbids.
+
+        Only remedies that change something (`press` and `later`) can be forbidden. A forbidden command matches by its
+        first words, so `qm start` also forbids `qm start 100`.
+        """
+        if remedy.step not in ("press", "later"):
+            return False
+        for act in (*remedy.acts, remedy.command):
+            for beginning in accumulate(act.split(" "), "{} {}".format):
+                if beginning in self._forbidden and self._forbidden[beginning] != {finding_id}:
+                    return True
+        return False
+
+    def applicable(self, finding: Finding) -> Iterator[Remedy]:
+        """Yield the remedies that are still needed, not forbidden and fit the version, with a caution about quorum.
+
+        A remedy whose precondition is not established gives way to the check that would establish it.
+        """
+        for remedy in map(self._up_to_end_of_node, map(self._on_owner_of_guest, finding.remedies)):
+            node = remedy.node or (finding.nodes[0] if len(finding.nodes) == 1 else "")
+            if reads_removed_entries(remedy.command, self._journal_starts.get(node)):
+                continue
+            fits = self._fits_version(remedy, node) and _fits_cause(remedy, finding)
+            is_needed = fits and not self._is_obsolete(remedy, finding)
+            if is_needed and not self.is_forbidden(remedy, finding.id):
+                cautioned = _add_caution(remedy, self._quorum_caution(remedy, node))
+                yield from self._preconditions.guard(self._with_qdevice(cautioned, finding), finding)
+
+    def _with_qdevice(self, remedy: Remedy, finding: Finding) -> Remedy:
+        """Return a remedy that regains the missing votes with a note on the QDevice, if the cluster has one."""
+        regains_votes = finding.class_ == "quorum_loss" and "reconnect nodes" in remedy.acts
+        if not regains_votes or not self._has_qdevice:
+            return remedy
+        return _add_caution(remedy, "Restore the connection to the QDevice too, if its vote is missing.")
+
+    def _on_owner_of_guest(self, remedy: Remedy) -> Remedy:
+        """Return a remedy for a guest on the node where the guest is now, which HA may have changed since the failure."""
+        guest = _NEEDS_OWNER.match(remedy.command) or _ON_OWNER.fullmatch(remedy.node)
+        if guest is None:
+            return remedy
+        owner = self._guest_nodes.get(f"vm:{guest['vmid']}") or self._guest_nodes.get(f"ct:{guest['vmid']}", "")
+        is_named = owner in self._states and owner != UNKNOWN_NODE
+        return replace(remedy, node=owner) if is_named else remedy
+
+    def _up_to_end_of_node(self, remedy: Remedy) -> Remedy:
+        """Return a remedy that reads a journal until the node went down, even if the bundle's log of it ends earlier."""
+        command = remedy.command
+        for interval in self._after_last_lines[remedy.node] if "--until" in command else ():
+            if interval.start is not None and interval.end is not None:
+                command = extend_until(command, interval.start, interval.end)
+        return remedy if command == remedy.command else replace(remedy, command=command)
+
+    def _is_obsolete(self, remedy: Remedy, finding: Finding) -> bool:
+        """Return whether a remedy applies only until a recovery, a reboot or a guest's start, and that has happened."""
+        if _ends_with_problem(remedy, finding) and self._recoveries.has_recovered(finding):
+            return True
+        if remedy.while_offline:
+            is_online = [self._states.get(node) is NodeState.ONLINE for node in finding.nodes]
+            return bool(is_online) and all(is_online) and not self._is_any_guest_down
+        if remedy.while_same_boot:
+            return has_booted_since(finding, self._boots)
+        return remedy.while_down and self._are_guests_running(finding)
+
+    def _are_guests_running(self, finding: Finding) -> bool:
+        return bool(finding.guests) and self._running.issuperset(finding.guests)
+
+    def _fits_version(self, remedy: Remedy, node: str) -> bool:
+        """Return whether a remedy is for the node's major version of Proxmox VE. An unknown version fits all.
+
+        A node without a known version is assumed to have that of the other nodes if they all agree.
+        """
+        if not remedy.pve:
+            return True
+        versions = set(self._versions.values())
+        version = self._versions.get(node) or (versions.pop() if len(versions) == 1 else "")
+        return not version or version in remedy.pve.split()
+
+    def _unavailable_caution(self, remedy: Remedy) -> str:
+        nodes = self.unavailable_for(remedy)
+        if not nodes:
+            return ""
+        if len(nodes) == 1:
+            return f"At the end of the logs, {nodes[0]} is not available. This step needs the node to be online."
+        return f"At the end of the logs, {join_names(nodes)} are not available. This step needs them to be online."
+
+    def _quorum_caution(self, remedy: Remedy, node: str) -> str:
+        """Return a caution if the command writes to /etc/pve where that is read-only, or else an empty string.
+
+        A command that names no particular node gets it only if quorum is missing and no node is online.
+        """
+        states = self._states.values()
+        if NodeState.NO_QUORUM not in states or not _WRITES_TO_ETC_PVE.search(remedy.command):
+            return ""
+        if self._states.get(node) is NodeState.NO_QUORUM:
+            subject = node
+        elif node not in self._states and NodeState.ONLINE not in states:
+            subject = "the cluster"
+        else:
+            return ""
+        return f"At the end of the logs, {subject} has no quorum and /etc/pve is read-only. Restore quorum first."
+
+    def usual_haste(self, finding: Finding, remedy: Remedy) -> str:
+        """Return the urgency keyword (haste) of a remedy whose rule does not state one.
+
+        Long-term advice (`later`) prevents a recurrence (`again`). A lost quorum that persists is a downtime (`off`),
+        and a node that is still down leaves the cluster `unprotected`. Once these are over, or the guests of an HA
+        failure run again, only the `cause` remains to be found. Other classes have their default in classes.toml.
+        """
+        if remedy.step == "later":
+            return "again"
+        if finding.class_ == "quorum_loss":
+            return "off" if NodeState.NO_QUORUM in map(self._states.get, finding.nodes) else "cause"
+        if finding.class_ == "ha_failure" and self._are_guests_running(finding):
+            return "cause"
+        if finding.class_ in ENDS_A_NODE:
+            is_still_down = finding.end is None and not self._unavailable.isdisjoint(finding.nodes)
+            return "unprotected" if is_still_down else "cause"
+        return str(CLASSES.get(finding.class_, {}).get("haste", "cause"))
+
+
+def _fits_cause(remedy: Remedy, finding: Finding) -> bool:
+    """Return whether a remedy is for the finding's leading cause. A search for the cause ends once one is likely."""
+    if not remedy.cause or not finding.causes:
+        return True
+    leading = finding.causes[0]
+    wanted = remedy.cause.split()
+    return leading.cause in wanted or ("unknown" in wanted and leading.confidence < LIKELY)
+
+
+def _ends_with_problem(remedy: Remedy, finding: Finding) -> bool:
+    """Return whether a remedy is moot once its problem is over.
+
+    Precautions are, and so is the repair of a fault, which ends only when it is repaired. A step that concerns damaged
+    data or a recurrence outlasts the problem.
+    """
+    if remedy.lasting:
+        return True
+    if remedy.haste in ("doubtful", "again"):
+        return False
+    if finding.course is Course.FAULT:
+        return remedy.step in ("hold", "press")
+    return finding.course is Course.OUTAGE and remedy.step == "hold" and remedy.haste != "overwritten"
+
+
+def _major_versions(history: History) -> dict[str, str]:
+    packages = (each for each in history.intervals if each.subject.startswith("package:pve-manager@"))
+    return {each.node: each.fields.get("version", "").partition(".")[0] for each in packages}
+
+
+def _forbidden_commands(
+    findings: Iterable[Finding], recoveries: Recoveries, running: set[str]
+) -> Mapping[str, set[str]]:
+    """Return the beginnings of forbidden commands, each with the ids of the findings that forbid it.
+
+    A precaution that applies only while its problem lasts forbids nothing after the recovery, and a step for guests
+    that are down forbids nothing once they are running.
+    """
+    forbidden: dict[str, set[str]] = defaultdict(set)
+    for finding in findings:
+        has_recovered = recoveries.has_recovered(finding)
+        are_running = bool(finding.guests) and running.issuperset(finding.guests)
+        unexpired = (remedy for remedy in finding.remedies if not (remedy.lasting and has_recovered))
+        in_force = (
+            remedy for remedy in unexpired if not (remedy.while_down and remedy.step == "press" and are_running)
+        )
+        for command in (command for remedy in in_force for command in remedy.forbids):
+            forbidden[command].add(finding.id)
+    return forbidden
+
+
+def _add_caution(remedy: Remedy, caution: str) -> Remedy:
+    return replace(remedy, caution=f"{remedy.caution} {caution}".strip()) if caution else remedy
+
+
+def _merge_identical(steps: Iterable[AdvisedStep]) -> tuple[AdvisedStep, ...]:
+    """Return one step for each pair of remedy and haste, with the findings of all such steps, the most urgent first."""
+    findings: dict[tuple[Remedy, str], dict[str, None]] = defaultdict(dict)
+    for step in sorted(steps, key=lambda step: HASTES.index(step.haste)):
+        findings[step.remedy, step.haste].update(dict.fromkeys(step.findings))
+    return tuple(AdvisedStep(remedy, haste, tuple(names)) for (remedy, haste), names in findings.items())

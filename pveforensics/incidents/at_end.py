@@ -1,0 +1,131 @@
+"""The cluster at the end of the logs: its nodes, its guests, and the failures that persist."""
+
+from collections.abc import Iterable, Iterator, Mapping
+
+from msgspec.structs import replace
+
+from pveforensics.incidents.case_index import CURRENT_US, CaseIndex
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.guests_at_end import find_guests_at_end, find_nodes_of_guests
+from pveforensics.incidents.nodes_at_end import find_nodes_at_end
+from pveforensics.incidents.start_times import first_seen, mark_starts
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    POSSIBLE,
+    AtEnd,
+    Case,
+    Course,
+    Finding,
+    GuestState,
+    NodeAtEnd,
+    NodeState,
+)
+from pveforensics.timebase import Instant, Meaning
+
+_NEED_A_RUNNING_NODE = frozenset({"replication_failure", "task_failure", "service_failure", "clock_jump"})
+
+
+def add_state_at_end(case: Case) -> Case:
+    """Return the case with `at_end`.
+
+    An event that left a node or guest down is not over, so that finding loses its end and counts as ongoing.
+    """
+    case = mark_starts(case)
+    index = CaseIndex(case)
+    nodes = find_nodes_at_end(index)
+    by_name = {node.name: node for node in nodes}
+    ongoing = [finding for finding in case.findings if _persists(index, finding, by_name)]
+    guests = find_guests_at_end(index, nodes, ongoing)
+    at_end = AtEnd(
+        _time_of_states(index, nodes),
+        tuple(each.id for each in ongoing),
+        nodes,
+        guests,
+        guest_nodes=find_nodes_of_guests(index, guests),
+    )
+    unresolved = {finding.id for finding in _events_with_lasting_effect(index, at_end)}
+    findings = tuple(replace(each, end=None) if each.id in unresolved else each for each in case.findings)
+    ongoing_ids = unresolved.union(at_end.ongoing)
+    at_end = replace(at_end, ongoing=tuple(each.id for each in findings if each.id in ongoing_ids))
+    return replace(case, findings=findings, at_end=at_end)
+
+
+def _time_of_states(index: CaseIndex, nodes: Iterable[NodeAtEnd]) -> Instant | None:
+    """Return the end of the logs, or a later time that only command output or a list of boots shows."""
+    if index.end is None:
+        return None
+    seen = (first_seen(index, finding) for finding in index.case.findings if is_failure(finding))
+    outputs = (moment for moment in seen if moment and moment.meaning is Meaning.OUTPUT)
+    boot_ends = (boot.end for node in index.nodes.values() for boot in node.boots)
+    return max((index.end, *filter(None, (*boot_ends, *outputs, *(node.since for node in nodes)))))
+
+
+def _persists(index: CaseIndex, finding: Finding, nodes: Mapping[str, NodeAtEnd]) -> bool:
+    """Return whether a finding is a failure that is still going on at the end of the logs.
+
+    It must have no end and be at least possible. That suffices if it comes from command output or configuration. A
+    logged failure must also be dated and must not have stopped with its node. Unless it is a fault that needs a repair,
+    a node that reported it must still be logging, so that a recovery would have shown.
+    """
+    is_open = finding.end is None and finding.recovered_by is None and finding.course is not Course.EVENT
+    if not is_open or not is_failure(finding) or finding.confidence < POSSIBLE:
+        return False
+    # Command output and configuration show the state at the time of collection.
+    if not index.is_from_logs(finding):
+        return True
+    if _has_stopped_with_its_node(finding, nodes):
+        return False
+    if finding.start is None:
+        return False  # Undated lines may be of any age.
+    # A fault lasts until it is repaired, whether or not a log continues.
+    if finding.course is Course.FAULT:
+        return True
+    observers = {line.node for line in finding.evidence} & nodes.keys()
+    return any(_is_still_observing(index, nodes[name]) and _would_log_end(index, finding, name) for name in observers)
+
+
+def _has_stopped_with_its_node(finding: Finding, nodes: Mapping[str, NodeAtEnd]) -> bool:
+    """Return whether a job or service failed on nodes that no longer run. Damage to hardware or data remains."""
+    states = {nodes[name].state if name in nodes else NodeState.UNKNOWN for name in finding.nodes}
+    are_nodes_off = bool(states) and states <= {NodeState.DOWN, NodeState.SHUT_DOWN}
+    return are_nodes_off and finding.class_ in _NEED_A_RUNNING_NODE
+
+
+def _is_still_observing(index: CaseIndex, node: NodeAtEnd) -> bool:
+    """Return whether a node is running and its log reaches the end of the logs, so that it could log a recovery."""
+    is_running = node.state in (NodeState.ONLINE, NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
+    return is_running and index.has_current_log(node.name)
+
+
+def _would_log_end(index: CaseIndex, finding: Finding, node: str) -> bool:
+    """Return whether a complete system log, or a log of the programs that report the failure, is current."""
+    logs = index.nodes[node].logs
+    # Without details of the individual logs, the caller's check of the node's log as a whole has to suffice.
+    if not logs or index.end is None:
+        return True
+    current = [log for log in logs if index.end.us - log.end.us < CURRENT_US]
+    cited = {line.path for line in finding.evidence}
+    reporters = {program for log in logs if log.path in cited for program in log.programs}
+    if finding.class_ == "service_failure":
+        reporters.discard("kernel")  # The kernel logs the crash of a service, but not its next start.
+        current = [log for log in current if not log.is_kernel_only]
+    return any(log.whole or log.path in cited or log.programs & reporters for log in current)
+
+
+def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> Iterator[Finding]:
+    """Yield the last failure that took down each node and guest that is still down."""
+    failures = [each for each in index.case.findings if is_failure(each) and each.start is not None]
+    for node in at_end.nodes:
+        if node.state is NodeState.DOWN or node.absent:
+            yield from _last_end_of_node(index, node, failures)
+    for guest in at_end.guests:
+        if guest.state is GuestState.DOWN:
+            naming = index.failures_naming(guest.guest)
+            yield from [failure for failure in naming if failure.start and failure.impact.effect == "down"][-1:]
+
+
+def _last_end_of_node(index: CaseIndex, node: NodeAtEnd, failures: list[Finding]) -> list[Finding]:
+    """Return the failure after which a node did not come back, if there is one."""
+    last_return = max(index.returns_of(node.name).at, default=None)
+    ends = [each for each in failures if each.class_ in NODE_ENDING_CLASSES and node.name in each.nodes]
+    return [each for each in ends if last_return is None or (each.start and each.start.us > last_return.us)][-1:]

@@ -1,0 +1,303 @@
+"""Lookups in a case that all parts of the incident summary share."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cached_property
+from operator import itemgetter
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.guests import GuestRecord, guest_records
+from pveforensics.history.sorted_times import SortedTimes
+from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.involvement import Involvement, find_involvements
+from pveforensics.incidents.recovery import Recoveries
+from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSeries
+from pveforensics.incidents.wall_clock import find_wall_clock
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    Case,
+    Event,
+    Evidence,
+    Finding,
+    GuestImpact,
+    Incident,
+    Interval,
+    working_things,
+)
+from pveforensics.span_index import SpanIndex, span_of_times
+from pveforensics.timebase import MINUTE, SECOND, Instant
+
+CURRENT_US = 15 * MINUTE
+"""A log that ends this close to the end of all logs is current. Nodes are collected one after another."""
+
+
+_SAME_TIME_US = 3 * SECOND // 2
+
+_TASK_RECORDS = ("task_log", "task_list", "grepped_tasks", "clusterlog")
+
+
+def _locations_of(finding: Finding) -> list[tuple[str, int]]:
+    return [(line.path, line.line) for line in (*finding.proof, *finding.evidence)]
+
+
+class CaseIndex:
+    """A case with its findings by id, its intervals and events by kind, and the span of its logs."""
+
+    def __init__(self, case: Case) -> None:
+        self.case = case
+        self.findings = {finding.id: finding for finding in case.findings}
+        self.nodes = {node.name: node for node in case.nodes}
+        self.clock = find_wall_clock(case.nodes)
+        self.ongoing = frozenset(case.at_end.ongoing)
+        self.guests_at_end = {state.guest: state for state in case.at_end.guests}
+        self.log_ends = {node.name: max(end for _, end in node.coverage) for node in case.nodes if node.coverage}
+        self.start = min((start for node in case.nodes for start, _ in node.coverage), default=None)
+        self.end = max(self.log_ends.values(), default=None)
+        self._logs = {source.path for source in case.sources if source.format}
+        self.has_logs = bool(self._logs)
+        self.source_kinds = {source.kind for source in case.sources}
+        self._node_series = {node.name: NodeSeries(node.boots, node.coverage) for node in case.nodes}
+        self._interval_series: dict[tuple[str, str], IntervalSeries] = {}
+        self._event_series: dict[tuple[str, str], EventSeries] = {}
+        self._returns: dict[str, SortedTimes] = {}
+        self._joins: dict[str, SpanIndex[tuple[Instant, Evidence]]] = {}
+
+    @cached_property
+    def size(self) -> ClusterSize:
+        """The number of nodes in the cluster."""
+        return find_cluster_size(self.case)
+
+    @cached_property
+    def working(self) -> Mapping[str, Interval]:
+        """The things that command output shows to be working."""
+        return working_things(self.case.history.intervals)
+
+    def intervals(self, subject: str, state: str) -> Sequence[Interval]:
+        """Return the intervals in which a subject, such as `node:pve1`, was in a state."""
+        return self._intervals.get((subject, state), ())
+
+    @cached_property
+    def _intervals(self) -> Mapping[tuple[str, str], Sequence[Interval]]:
+        return group_by_key(((interval.subject, interval.state), interval) for interval in self.case.history.intervals)
+
+    def series(self, subject: str, state: str) -> IntervalSeries:
+        """Return the same intervals for lookups by time or line."""
+        if (subject, state) not in self._interval_series:
+            self._interval_series[subject, state] = IntervalSeries(self.intervals(subject, state), self.time_of)
+        return self._interval_series[subject, state]
+
+    def node_series(self, node: str) -> NodeSeries:
+        """Return the boots and logs of a node for lookups by time. An unknown node has none."""
+        return self._node_series.get(node) or NodeSeries((), ())
+
+    def event_series(self, node: str, kind: str) -> EventSeries:
+        """Return a node's events of one kind for lookups by time or fields."""
+        if (node, kind) not in self._event_series:
+            self._event_series[node, kind] = EventSeries(self.events(node, kind))
+        return self._event_series[node, kind]
+
+    @cached_property
+    def lost_last_links(self) -> SpanIndex[Interval]:
+        """The outages of corosync links that left two nodes without a connection, by their starts."""
+        outages = (interval for interval in self.case.history.intervals if interval.subject.startswith("link:"))
+        last_links = (outage for outage in outages if outage.fields.get("last_link") == "yes")
+        return SpanIndex(last_links, lambda outage: span_of_times(outage.start))
+
+    @cached_property
+    def paused_guests(self) -> frozenset[str]:
+        """The guests that command output shows as paused on a storage that is still offline."""
+        offline = (interval for interval in self.case.history.intervals if interval.state == "offline")
+        lasting = (outage for outage in offline if outage.end is None)
+        return frozenset(guest for outage in lasting for guest in outage.fields.get("paused", "").split())
+
+    def network_losses_at(self, guest: str, start: Instant | None) -> Sequence[Interval]:
+        """Return the periods with this start in which a guest was running without a network, on any node."""
+        return self._network_losses.get((f"guest:{guest}", start), ())
+
+    @cached_property
+    def _network_losses(self) -> Mapping[tuple[str, Instant | None], Sequence[Interval]]:
+        losses = (interval for interval in self.case.history.intervals if interval.state == "no_network")
+        return group_by_key(((loss.subject.partition("@")[0], loss.start), loss) for loss in losses)
+
+    def findings_of_rules(self, rules: Iterable[str]) -> list[Finding]:
+        """Return the findings of these rules."""
+        return self.in_order(finding for rule in rules for finding in self._findings_by_rule.get(rule, ()))
+
+    @cached_property
+    def _findings_by_rule(self) -> Mapping[str, Sequence[Finding]]:
+        return group_by_key((finding.rule, finding) for finding in self.case.findings)
+
+    def failures_naming(self, guest: str) -> Sequence[Finding]:
+        """Return the failures that name a guest."""
+        return self._failures_by_guest.get(guest, ())
+
+    @cached_property
+    def _failures_by_guest(self) -> Mapping[str, Sequence[Finding]]:
+        failures = filter(is_failure, self.case.findings)
+        return group_by_key((guest, failure) for failure in failures for guest in set(failure.guests))
+
+    @cached_property
+    def dated_findings(self) -> SpanIndex[Finding]:
+        """The findings by their times. One that has only a start or an end is found at that time alone."""
+        return SpanIndex(self.case.findings, lambda finding: span_of_times(finding.start, finding.end))
+
+    def findings_of(self, incident: Incident) -> list[Finding]:
+        """Return the findings of an incident, without those that this case leaves out."""
+        return [self.findings[key] for key in incident.findings if key in self.findings]
+
+    def in_order(self, findings: Iterable[Finding]) -> list[Finding]:
+        """Return findings in the order that they have in the case."""
+        return sorted(findings, key=lambda finding: self._positions[finding.id])
+
+    @cached_property
+    def _positions(self) -> Mapping[str, int]:
+        return {key: position for position, key in enumerate(self.findings)}
+
+    def latest_like(self, finding: Finding, *, same_guests: bool) -> Finding | None:
+        """Return the counted finding with the same rule and nodes that began last."""
+        return self._latest_findings.get((finding.rule, finding.nodes, finding.guests if same_guests else None))
+
+    @cached_property
+    def _latest_findings(self) -> Mapping[tuple[object, ...], Finding]:
+        dated = [(finding.start, finding) for finding in self.case.counted_findings if finding.start]
+        latest: dict[tuple[object, ...], Finding] = {}
+        for _, finding in sorted(dated, key=itemgetter(0), reverse=True):
+            for guests in (finding.guests, None):
+                latest.setdefault((finding.rule, finding.nodes, guests), finding)
+        return latest
+
+    def hits_of(self, guest: str) -> Sequence[tuple[GuestImpact, Incident]]:
+        """Return the downtimes of a guest that belong to an incident, each with that incident."""
+        return self._hits.get(guest, ())
+
+    @cached_property
+    def _hits(self) -> Mapping[str, Sequence[tuple[GuestImpact, Incident]]]:
+        return group_by_key((hit.guest, (hit, incident)) for incident in self.case.incidents for hit in incident.guests)
+
+    def involvement(self, incident: str, guest: str) -> Involvement:
+        """Return what the incident with this id records about a guest."""
+        return self._involvements.get((incident, guest)) or Involvement()
+
+    @cached_property
+    def _involvements(self) -> Mapping[tuple[str, str], Involvement]:
+        return find_involvements(self.case, self.findings)
+
+    @cached_property
+    def guests(self) -> Mapping[str, GuestRecord]:
+        """The record of every known guest."""
+        return guest_records(self.case.history)
+
+    def record_of(self, guest: str) -> GuestRecord:
+        """Return the record of a guest, which is empty if only a finding or a message names it."""
+        return self.guests.get(guest) or GuestRecord(guest)
+
+    def events(self, node: str, *kinds: str) -> list[Event]:
+        """Return a node's events of the given kinds."""
+        return [event for kind in kinds for event in self._events.get((node, kind), ())]
+
+    @cached_property
+    def _events(self) -> Mapping[tuple[str, str], Sequence[Event]]:
+        return group_by_key(((event.node, event.kind), event) for event in self.case.events)
+
+    def events_cited_by(self, finding: Finding) -> list[Event]:
+        """Return the events that were read from the lines of one of the case's findings."""
+        return [event for location in _locations_of(finding) for event in self._cited_events.get(location, ())]
+
+    @cached_property
+    def _cited_events(self) -> Mapping[tuple[str, int], Sequence[Event]]:
+        # Most events of a large case are cited by no finding.
+        cited = {location for finding in self.case.findings for location in _locations_of(finding)}
+        return group_by_key(
+            (location, event)
+            for event in self.case.events
+            for line in event.evidence
+            if (location := (line.path, line.line)) in cited
+        )
+
+    @cached_property
+    def _recoveries(self) -> Recoveries:
+        boots = (boot for node in self.case.nodes for boot in node.boots)
+        return Recoveries(self.case.history.intervals, boots, self.case.at_end)
+
+    def has_recovered(self, finding: Finding) -> bool:
+        """Return whether there is positive evidence that a failure is over."""
+        is_dated = finding.start is not None or finding.end is not None
+        return self._recoveries.has_recovered(finding, None if is_dated else self.time_of_node_end(finding))
+
+    def returns_of(self, node: str) -> SortedTimes:
+        """Return when a node booted or rejoined."""
+        if node not in self._returns:
+            self._returns[node] = SortedTimes.build(self._recoveries.returns_of(node))
+        return self._returns[node]
+
+    def joins_of(self, node: str) -> SpanIndex[tuple[Instant, Evidence]]:
+        """Return the times and lines of the memberships in which other nodes saw a node join."""
+        if node not in self._joins:
+            self._joins[node] = SpanIndex(
+                self._find_joins(node), lambda join: span_of_times(join[0], self.time_of(join[1]))
+            )
+        return self._joins[node]
+
+    def join_lines_at(self, node: str, moment: Instant) -> tuple[Evidence, ...]:
+        """Return the lines in which other nodes saw a node join at a moment."""
+        return self.lines_at(moment, (line for _, line in self.joins_of(node).around(moment, _SAME_TIME_US)))
+
+    def _find_joins(self, node: str) -> list[tuple[Instant, Evidence]]:
+        number = ""
+        if info := self.nodes.get(node):
+            # A node that is known only by its corosync ID has that ID in its name.
+            number = node.removeprefix("node") if info.name_basis == "id" else str(info.nodeid)
+        rings = (ring for peer in self.nodes if peer != node for ring in self.events(peer, "totem_membership_changed"))
+        joins = (ring for ring in rings if number in ring.fields.get("joined", "").split())
+        return sorted(((ring.at, ring.evidence[0]) for ring in joins if ring.at and ring.evidence), key=itemgetter(0))
+
+    def has_current_log(self, node: str) -> bool:
+        """Return whether the node's log reaches the end of the logs."""
+        return self.end is not None and node in self.log_ends and self.end.us - self.log_ends[node].us < CURRENT_US
+
+    def is_from_logs(self, finding: Finding) -> bool:
+        """Return whether a finding cites a log, and not only command output or configuration."""
+        return any(line.path in self._logs for line in finding.evidence)
+
+    def nodes_with_task_logs(self) -> set[str]:
+        """Return the nodes that have task logs or task lists. These are read as documents, so they have no format."""
+        return {source.node for source in self.case.sources if source.kind in _TASK_RECORDS}
+
+    def time_of(self, line: Evidence) -> Instant | None:
+        """Return the time of a line on the common clock. The line itself has its node's time."""
+        node = self.nodes.get(line.node)
+        if line.at is None or node is None:
+            return line.at
+        offsets = [each.seconds for each in node.clock_offsets if each.start is None or each.start.us <= line.at.us]
+        return line.at.plus(-(offsets[-1] if offsets else node.clock_offset_s))
+
+    def lines_at(self, moment: Instant, lines: Iterable[Evidence]) -> tuple[Evidence, ...]:
+        """Return those lines that were written at a moment, in their given order."""
+        dated = ((line, self.time_of(line)) for line in dict.fromkeys(lines))
+        return tuple(line for line, at in dated if at is not None and abs(at.us - moment.us) <= _SAME_TIME_US)
+
+    def cited_lines_at(self, moment: Instant, subject: str, state: str) -> tuple[Evidence, ...]:
+        """Return the lines that were written at a moment, among those that the intervals of a subject and state cite."""
+        return tuple(dict.fromkeys(self.series(subject, state).lines.around(moment, _SAME_TIME_US)))
+
+    def time_of_node_end(self, finding: Finding) -> Instant | None:
+        """Return when a finding's node went down in its incident. A panic on a console often has no timestamp."""
+        members = (member for incident in self._incidents.get(finding.id, ()) for member in self.findings_of(incident))
+        ends = (each for each in members if each.class_ in NODE_ENDING_CLASSES and each.nodes == finding.nodes)
+        return min(filter(None, (each.start for each in ends)), default=None)
+
+    @cached_property
+    def _incidents(self) -> Mapping[str, Sequence[Incident]]:
+        return group_by_key((key, incident) for incident in self.case.incidents for key in incident.findings)
+
+    def last_line(self, name: str) -> tuple[Evidence, ...]:
+        """Return the node's last log line, or its last known message where a JSON report lacks that line."""
+        if line := self.nodes[name].last_line:
+            return (line,)
+        own = (event for event in self.case.events if event.node == name and event.at and event.evidence)
+        last = max(own, key=lambda event: event.at.us if event.at else 0, default=None)
+        return last.evidence[:1] if last else ()
+
+    def count_nodes(self) -> int:
+        """Return the size of the cluster, or 0 if it is unknown. No sentence may then speak of all nodes."""
+        return self.size.nodes if self.size.is_exact else 0

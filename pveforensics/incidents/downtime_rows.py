@@ -1,0 +1,218 @@
+"""One row for each downtime of a guest. The rows of a guest never overlap, so that their durations can be added."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from msgspec.structs import asdict, replace
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.guests import overlaps
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.downtime import row_of_hits, with_network_loss
+from pveforensics.incidents.exposed_guests import NodeOutage, find_node_outages
+from pveforensics.incidents.guest_outages import GuestOutage, OutageFinder
+from pveforensics.incidents.guests_at_end import find_state_of_guest
+from pveforensics.incidents.impact_rows import with_duration
+from pveforensics.model import Case, DowntimeRow, Evidence, Finding, ImpactRow
+from pveforensics.span_index import SpanIndex, open_span
+from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.wording import sort_names
+
+_UNAVAILABLE = ("down", "hung", "unreachable")
+"""The effects that count as downtime. Where two overlap, the time belongs to the first."""
+
+_MAY_STOP_GUESTS = ("fencing", "ha_failure", "resource_exhaustion", "storage_failure")
+"""The classes of failures after which a guest that they name may have been down, even if they state no effect."""
+
+_NodeOutages = Mapping[tuple[Evidence, ...], Sequence[NodeOutage]]
+"""The outages of nodes by the lines that show them."""
+
+
+class _Span(NamedTuple):
+    """A period that already has a row. It has no `end` if nothing shows that the guest came back."""
+
+    start: Instant
+    end: Instant | None
+    start_bound: str
+    end_bound: str
+
+
+def add_downtimes(case: Case) -> Case:
+    """Return a case that has its impact with the downtimes of all guests, sorted by guest and time."""
+    index = CaseIndex(case)
+    impact = group_by_key((row.guest, row) for row in case.impact)
+    guests = sort_names({*impact, *(guest for guest, record in index.guests.items() if record.downtimes)})
+    # The state at the end of the logs is otherwise known only for the guests of an incident.
+    index.guests_at_end = {guest: find_state_of_guest(index, guest) for guest in guests}
+    node_outages = group_by_key((outage.evidence, outage) for outage in find_node_outages(index))
+    finder = OutageFinder(index)
+    rows: list[DowntimeRow] = []
+    for guest in guests:
+        rows += _rows_of_guest(index, finder.find_outages(guest), impact[guest], node_outages)
+    return replace(case, downtimes=tuple(rows))
+
+
+def row_of_outage(index: CaseIndex, outage: GuestOutage) -> ImpactRow:
+    """Return the impact row of one downtime. It is that of the whole report, unless that joins several downtimes."""
+    hit, incident = outage.hit, outage.incident
+    row = replace(row_of_hits(index, outage.causes, [hit]), name=index.record_of(hit.guest).name or hit.name)
+    if incident is None:
+        return with_duration(row, index.end)
+    involvement = index.involvement(incident.id, hit.guest)
+    unplanned = [other for other in involvement.hits if not other.planned]
+    if len(unplanned) == 1 and (unplanned[0].down_from, unplanned[0].down_to) == (hit.down_from, hit.down_to):
+        for reported in involvement.rows:
+            if reported.effect == "down" and reported.restart != "doubled":
+                return replace(reported, name=row.name)
+    if not hit.planned:
+        row = with_network_loss(index, row, hit, outage.causes, incident.start)
+    backups = (backup.at for backup in involvement.backups if backup.age_s is not None)
+    return with_duration(replace(row, incident=incident.id, last_backup=next(backups, None)), index.end)
+
+
+def _rows_of_guest(
+    index: CaseIndex, outages: Sequence[GuestOutage], impact: Sequence[ImpactRow], node_outages: _NodeOutages
+) -> list[DowntimeRow]:
+    """Return the downtimes in the guest's record, and the rest of the time for which the report calls it unavailable."""
+    rows = [_row_of_recorded(index, outage) for outage in outages]
+    taken = SpanIndex(_spans_of_recorded(outages, rows), lambda span: open_span(span.start, span.end))
+    others = list(_without_recorded(index, impact, outages))
+    unavailable = (row for effect in _UNAVAILABLE for row in others if row.effect == effect)
+    for row in unavailable:
+        for part in _outside(_row_of_finding(index, row), taken):
+            rows.append(part)
+            if span := _span_of(part):
+                taken.add(span)
+    for row in others:
+        if row.effect == "unknown" and (doubt := _row_of_doubt(index, row, node_outages)):
+            rows += _outside(doubt, taken)
+    return sorted(rows, key=_order_of_time)
+
+
+def _order_of_time(row: DowntimeRow) -> tuple[bool, int]:
+    at = row.start or row.end
+    return at is None, at.us if at else 0
+
+
+def _row_of_recorded(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:
+    row, hit = row_of_outage(index, outage), outage.hit
+    return DowntimeRow(
+        **asdict(row),
+        planned=hit.planned,
+        node_before=hit.node_before,
+        node_after=hit.node_after if row.end else "",
+        finding=_cause_of(outage),
+    )
+
+
+def _cause_of(outage: GuestOutage) -> str:
+    """Return the id of what took a guest down. After a planned shutdown, the cause is what kept it down."""
+    if not outage.causes:
+        return ""
+    is_prolonged = outage.causes[0].class_ == "planned_shutdown" and not outage.hit.planned
+    return (outage.obstacles[0] if is_prolonged and outage.obstacles else outage.causes[0]).id
+
+
+def _spans_of_recorded(outages: Sequence[GuestOutage], rows: Sequence[DowntimeRow]) -> Iterator[_Span]:
+    """Yield the period of each recorded downtime. The record supplies the edges that are too uncertain to report."""
+    for outage, row in zip(outages, rows, strict=True):
+        if start := row.start or outage.interval.start:
+            start_bound = row.start_bound if row.start else "about"
+            yield _Span(start, outage.interval.end, start_bound, row.end_bound if row.end else "earliest")
+
+
+def _without_recorded(
+    index: CaseIndex, impact: Sequence[ImpactRow], outages: Sequence[GuestOutage]
+) -> Iterator[ImpactRow]:
+    """Yield the rows of the impact table that were not made from a recorded downtime, and show no part of one."""
+    by_incident = group_by_key((outage.incident.id, outage) for outage in outages if outage.incident)
+    by_time = SpanIndex(outages, lambda outage: open_span(outage.interval.start, outage.interval.end))
+    for row in impact:
+        of_incident = by_incident[row.incident]
+        is_made_from = any(not outage.hit.planned or row.evidence == outage.interval.evidence for outage in of_incident)
+        if row.effect not in ("down", "unknown") or not (is_made_from or _is_part_of_outage(index, row, by_time)):
+            yield row
+
+
+def _is_part_of_outage(index: CaseIndex, row: ImpactRow, outages: SpanIndex[GuestOutage]) -> bool:
+    """Return whether a row shows a part of a recorded downtime without its duration."""
+    if row.start is not None:
+        unplanned = (outage for outage in outages.around(row.start) if not outage.hit.planned)
+        return row.duration_s is None and any(overlaps(outage.interval, row.start, row.start) for outage in unplanned)
+    return any(
+        overlaps(outage.interval, failure.start, failure.end)
+        for failure in _failures_behind(index, row)
+        for outage in outages.touching(*open_span(failure.start, failure.end))
+    )
+
+
+def _failures_behind(index: CaseIndex, row: ImpactRow) -> list[Finding]:
+    """Return the failures of a row's incident that have its effect on its guest."""
+    naming = index.involvement(row.incident, row.guest).failures
+    return [finding for finding in naming if finding.impact.effect == row.effect] or naming
+
+
+def _row_of_finding(index: CaseIndex, row: ImpactRow) -> DowntimeRow:
+    """Return a row of the impact table that rests on a finding, such as a hang or a failed start."""
+    result = DowntimeRow(**asdict(row), planned=False, node_before=index.record_of(row.guest).node_at(row.start))
+    failure = next(iter(_failures_behind(index, row)), None)
+    if failure is None:
+        return result
+    only_node = failure.nodes[0] if len(failure.nodes) == 1 and failure.nodes[0] in index.nodes else ""
+    return replace(result, node_before=result.node_before or only_node, finding=failure.id)
+
+
+def _row_of_doubt(index: CaseIndex, row: ImpactRow, node_outages: _NodeOutages) -> DowntimeRow | None:
+    """Return a row without a duration for a guest that may have been down. A failed job alone raises no such doubt."""
+    known_node = index.record_of(row.guest).node_at
+    for outage in node_outages.get(row.evidence, ()):
+        # One line can report the loss of several nodes.
+        if known_node(outage.start) in ("", outage.node):
+            finding = next((finding.id for finding in outage.find_reports(index.dated_findings)), "")
+            dated = replace(row, start=outage.start, start_bound="about")
+            return DowntimeRow(**asdict(dated), planned=False, node_before=known_node(outage.start), finding=finding)
+    may_have_stopped = any(failure.class_ in _MAY_STOP_GUESTS for failure in _failures_behind(index, row))
+    return _row_of_finding(index, row) if may_have_stopped and row.restart != "doubled" else None
+
+
+def _span_of(row: DowntimeRow) -> _Span | None:
+    if row.start is None or (row.end is None and not row.ongoing):
+        return None
+    return _Span(row.start, row.end, row.start_bound, row.end_bound)
+
+
+def _outside(row: DowntimeRow, taken: SpanIndex[_Span]) -> list[DowntimeRow]:
+    """Return the parts of a row that no other row covers."""
+    if row.start is None:
+        near = taken.touching(FOREVER_US, FOREVER_US)
+    else:
+        near = taken.touching(*open_span(row.start, row.start.plus(row.duration_s or 0)))
+    parts = [row]
+    for span in near:
+        parts = [rest for part in parts for rest in _without(part, span)]
+    return parts
+
+
+def _without(row: DowntimeRow, span: _Span) -> Iterator[DowntimeRow]:
+    """Yield what is left of a row before and after a period. A row without a duration is kept or dropped whole."""
+    if row.start is None:
+        if not (row.ongoing and span.end is None):
+            yield row
+        return
+    last = row.start.plus(row.duration_s or 0)
+    begins_later = span.end is not None and span.end.us <= row.start.us
+    ends_earlier = row.start.us < span.start.us and last.us <= span.start.us
+    if begins_later or ends_earlier:
+        yield row
+        return
+    if row.start.us < span.start.us:
+        before = replace(row, end=span.start, end_bound=span.start_bound, ongoing=False)
+        yield _shortened(before, span.start.seconds_since(row.start), span.start_bound)
+    if span.end is not None and span.end.us < last.us:
+        after = replace(row, start=span.end, start_bound=span.end_bound)
+        yield _shortened(after, last.seconds_since(span.end), span.end_bound)
+
+
+def _shortened(row: DowntimeRow, seconds: float, bound_of_cut: str) -> DowntimeRow:
+    """Return a row with its remaining duration, which is only an estimate if the time of the cut is not exact."""
+    return replace(row, duration_s=seconds, bound=row.bound if bound_of_cut == "exact" else "about")

@@ -1,0 +1,72 @@
+"""Which findings are failures, and when each one happened."""
+
+from collections.abc import Sequence
+from typing import Protocol
+
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Finding
+from pveforensics.timebase import Instant
+
+HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss"})
+
+
+class Classified(Protocol):
+    """A finding of a case or of a JSON report."""
+
+    @property
+    def class_(self) -> str:
+        """The class of its rule."""
+
+    @property
+    def criticality(self) -> str:
+        """Its severity."""
+
+    @property
+    def course(self) -> str:
+        """How it develops over time."""
+
+    @property
+    def start(self) -> object:
+        """Its start, or None."""
+
+    @property
+    def end(self) -> object:
+        """Its end, or None."""
+
+
+def is_problem(finding: Classified) -> bool:
+    """Return whether a finding can lead an incident: it is a failure, or a guest that HA could not recover."""
+    return finding.class_ not in HARMLESS_CLASSES and finding.criticality != Criticality.INFO
+
+
+def is_risk(finding: Classified) -> bool:
+    """Return whether a finding describes a configuration that would cause or prolong an outage."""
+    # This class also has findings about a recovery that did fail. Only an undated state is a mere risk.
+    if finding.class_ == "ha_replication_mismatch":
+        return finding.start is None and finding.end is None and finding.course != Course.EVENT
+    return finding.class_ == "misconfiguration"
+
+
+def is_failure(finding: Classified) -> bool:
+    """Return whether something went wrong. Planned work, missing evidence, a risk and a near miss do not count."""
+    return is_problem(finding) and not is_risk(finding)
+
+
+def failure_time(finding: Finding) -> Instant | None:
+    """Return when the failure showed. A task runs normally from its start until it fails at its end."""
+    # A job that keeps failing is a fault, whose end is its next success.
+    if finding.class_ == "task_failure" and not finding.intermittent and finding.course is not Course.FAULT:
+        return finding.end or finding.start
+    return finding.start
+
+
+def confidence_word(confidence: float) -> str:
+    """Return `confirmed`, `likely` or `possible`."""
+    if confidence >= CONFIRMED:
+        return "confirmed"
+    return "likely" if confidence >= LIKELY else "possible"
+
+
+def nodes_of(group: Sequence[Finding]) -> list[str]:
+    """Return the named nodes of all findings in a group."""
+    return list(dict.fromkeys(node for finding in group for node in finding.nodes if node != UNKNOWN_NODE))

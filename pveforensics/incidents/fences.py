@@ -1,0 +1,186 @@
+"""Puts the tracked facts about a fence into words: its mechanism, the votes that were missing, and who stayed up."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.model import Case, Finding, Interval
+from pveforensics.resources import read_table
+from pveforensics.timebase import SECOND
+from pveforensics.wording import list_nodes
+
+_MECHANISMS: dict[str, dict[str, str]] = read_table(__file__, "fences.toml")
+_WITHOUT_QUORUM = ("no_quorum", "stalled_then_no_quorum")
+_RESET_NOTICED_WITHIN_US = 45 * SECOND
+"""A finding may be dated this long after the last line of the node, when its peers noticed the reset."""
+
+
+def add_mechanisms(case: Case) -> Case:
+    """Return the case with the mechanism and the surviving nodes in the summary of each fence."""
+    index = CaseIndex(case)
+
+    def extend(finding: Finding) -> Finding:
+        sentences = describe_mechanism(index, [finding])
+        return replace(finding, summary=f"{finding.summary} {sentences}") if sentences else finding
+
+    return replace(case, findings=tuple(map(extend, case.findings)))
+
+
+def describe_mechanism(index: CaseIndex, group: Sequence[Finding]) -> str:
+    """Return sentences on how the watchdogs of these fences came to expire, and on why other nodes stayed up."""
+    return " ".join((*describe_lost_locks(index, group), *describe_survivors(index, group)))
+
+
+def describe_lost_locks(index: CaseIndex, group: Sequence[Finding]) -> list[str]:
+    """Return a sentence for each way in which the watchdogs of these fences came to expire."""
+    known = (minute for minute in find_last_minutes(index, group) if minute.fields["mechanism"] in _MECHANISMS)
+    by_mechanism = group_by_key((minute.fields["mechanism"], minute) for minute in known)
+    return [_fill(_MECHANISMS[name]["sentence"], equals) for name, equals in by_mechanism.items()]
+
+
+def describe_survivors(index: CaseIndex, group: Sequence[Finding]) -> list[str]:
+    """Return sentences on the nodes that stayed up, if the mechanism of one of these fences is known."""
+    minutes = find_last_minutes(index, group)
+    has_mechanism = any(minute.fields["mechanism"] in _MECHANISMS for minute in minutes)
+    return list(_describe_survivors(index, minutes)) if has_mechanism else []
+
+
+def find_last_minutes(index: CaseIndex, group: Sequence[Finding]) -> list[Interval]:
+    """Return the record of the last minute before each of these fences."""
+    return [minute for finding in group for minute in _minutes_before_reset(index, finding)]
+
+
+def mechanism_clause(index: CaseIndex, group: Sequence[Finding], cause: str) -> str:
+    """Return a clause on why the watchdogs of the fenced nodes expired, as a more exact wording of `cause`.
+
+    The result is empty unless all fences in `group` had the same mechanism and fences.toml assigns it to `cause`. The
+    table may have a separate wording for fences that are all marked as `witnessed`.
+    """
+    minutes = find_last_minutes(index, group)
+    names = {each.fields["mechanism"] for each in minutes}
+    entry = _MECHANISMS.get(names.pop(), {}) if len(names) == 1 else {}
+    if entry.get("cause") != cause:
+        return ""
+    is_witnessed = all(each.fields["witnessed"] for each in minutes)
+    return _fill(entry.get("witnessed_clause", entry["clause"]) if is_witnessed else entry["clause"], minutes)
+
+
+def missing_votes_clause(index: CaseIndex, group: Sequence[Finding]) -> str:
+    """Return why the nodes lost quorum, such as `pve2 was rebooted while pve3 was unreachable`, or an empty string.
+
+    The result is empty if the network is known to have failed, or if the reason differs between the nodes of the group.
+    For a loss of quorum without a fence, it is also empty unless several faults combined.
+    """
+    losses = [_loss_of_votes(index, finding, node) for finding in group for node in finding.nodes]
+    clauses = {_describe_votes(each.fields) if each else "" for each in losses}
+    is_fence = group[0].class_ == "fencing"
+    is_compound = all(each and each.fields["faults"] == "several" for each in losses)
+    return clauses.pop() if len(clauses) == 1 and (is_fence or is_compound) else ""
+
+
+def describe_earlier_fault(index: CaseIndex, finding: Finding) -> str:
+    """Return a sentence on a vote that was already missing when a network failure cost a node its quorum.
+
+    An example is `At that time, pve3 was unreachable, which left no vote to spare.` The result is empty unless there
+    were several faults and the nodes that were lost last kept running, which indicates a network failure.
+    """
+    loss = _loss_of_votes(index, finding, finding.nodes[0]) if finding.nodes else None
+    if loss is None or loss.fields["how"] != "running" or loss.fields["faults"] != "several":
+        return ""
+    return f"At that time, {_earlier_faults(loss.fields)}, which left no vote to spare."
+
+
+def _minutes_before_reset(index: CaseIndex, finding: Finding) -> Iterator[Interval]:
+    """Yield, for each fenced node, the `lock_renewal` interval that covers the last minute before this reset.
+
+    Its fields state why the watchdog expired. Nothing is yielded unless the finding is a dated fence.
+    """
+    if finding.class_ != "fencing" or finding.start is None:
+        return
+    for node in finding.nodes:
+        for minute in index.series(f"node:{node}", "lock_renewal").spans.around(
+            finding.start, _RESET_NOTICED_WITHIN_US
+        ):
+            if (
+                minute.start
+                and minute.end
+                and minute.start.us <= finding.start.us <= minute.end.us + _RESET_NOTICED_WITHIN_US
+            ):
+                yield minute
+
+
+def _loss_of_votes(index: CaseIndex, finding: Finding, node: str) -> Interval | None:
+    """Return the loss of quorum that a finding reports, or that led to its fence.
+
+    A reported loss must begin within 3 s of the finding. One that led to a fence must begin in the node's last minute,
+    or up to 30 s before it.
+    """
+    losses = index.series(f"node:{node}", "votes_lost").starts
+    if finding.class_ == "quorum_loss" and finding.start is not None:
+        return next(iter(losses.around(finding.start, 3 * SECOND)), None)
+    for minute in _minutes_before_reset(index, finding):
+        if minute.node == node and minute.fields["mechanism"] in _WITHOUT_QUORUM and minute.start and minute.end:
+            return next(iter(losses.touching(minute.start.us - 30 * SECOND, minute.end.us)), None)
+    return None
+
+
+def _describe_votes(loss: Mapping[str, str]) -> str:
+    """Return a clause such as `pve2 was rebooted while pve3 was unreachable` for the fields of a loss of votes.
+
+    `how` is what happened to the nodes whose votes were lost last. The clause is empty if they kept running, which is a
+    network fault, or if nothing is known about them and no vote was missing before.
+    """
+    lost, earlier = loss["lost"].split(), _earlier_faults(loss)
+    if loss["how"] == "running" or (loss["how"] == "unknown" and not earlier):
+        return ""
+    verb = {"down": "went down unexpectedly", "unknown": "became unreachable"}.get(loss["how"])
+    if verb is None:
+        is_reboot = set(lost) <= set(loss["rebooted"].split())
+        verb = f"{_was(lost)} rebooted" if is_reboot else "left the cluster as planned"
+    last = f"{list_nodes(lost)} {verb}"
+    return f"{last} while {earlier}" if earlier else f"quorum was lost when {last}"
+
+
+def _earlier_faults(loss: Mapping[str, str]) -> str:
+    """Return a clause on the votes that were already missing, such as `pve3 was unreachable`, or an empty string.
+
+    `away` lists the nodes that had left as planned, and `absent` those that were unreachable.
+    """
+    away, absent = loss["away"].split(), loss["absent"].split()
+    state = "rebooting" if set(away) <= set(loss["rebooted"].split()) else "offline as planned"
+    faults = [
+        f"{list_nodes(away)} {_was(away)} {state}" if away else "",
+        f"{list_nodes(absent)} {_was(absent)} unreachable" if absent else "",
+        "the QDevice was unreachable" if loss["qdevice"] else "",
+    ]
+    return " and ".join(filter(None, faults))
+
+
+def _describe_survivors(index: CaseIndex, minutes: Sequence[Interval]) -> Iterator[str]:
+    """Yield sentences on the nodes that stayed up through all of these fences, with quorum or an unarmed watchdog."""
+    quorate, unarmed = (
+        sorted(set.intersection(*(set(each.fields[name].split()) for each in minutes)))
+        for name in ("quorate", "unarmed")
+    )
+    # A list that leaves a node out would suggest that this node did not stay up.
+    accounted_for = {*quorate, *unarmed, *(each.node for each in minutes)}
+    if quorate and accounted_for >= index.nodes.keys():
+        yield f"{list_nodes(quorate)} kept quorum and stayed up."
+    elif quorate:
+        yield f"At least {list_nodes(quorate)} kept quorum and stayed up."
+    if unarmed:
+        yield f"{list_nodes(unarmed)} stayed up because no active HA guest had armed the watchdog there."
+
+
+def _fill(template: str, minutes: Sequence[Interval]) -> str:
+    """Return a template of fences.toml with the fenced nodes, and with the HA daemon if it is the same for all."""
+    daemons = {each.fields["daemon"] for each in minutes}
+    daemon = daemons.pop() if len(daemons) == 1 else ""
+    nodes = list_nodes(list(dict.fromkeys(each.node for each in minutes)))
+    return template.format(nodes=nodes, daemon=f"the HA {daemon}" if daemon else "an HA service")
+
+
+def _was(nodes: Sequence[str]) -> str:
+    return "was" if len(nodes) == 1 else "were"

@@ -1,0 +1,111 @@
+"""The failures that do not name a guest, but can have kept it down, slowed it or cut it off."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from pveforensics.history.guests import GuestRecord, overlaps
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.guests_at_end import is_failed_start
+from pveforensics.model import Course, Criticality, Finding, Interval
+from pveforensics.span_index import SpanIndex, open_span
+from pveforensics.timebase import Instant
+
+_BLOCK_STARTS = ("ha_failure", "quorum_loss")
+_SERVICES_THAT_START_GUESTS = tuple(
+    f"service:{unit}@" for unit in ("corosync", "pve-cluster", "pve-guests", "pve-ha-lrm", "watchdog-mux")
+)
+_STATES_THAT_NEED_THE_MASTER = ("node", "fence", "recovery")
+
+
+def index_failures(index: CaseIndex, failures: Iterable[Finding]) -> SpanIndex[Finding]:
+    """Return failures by the period in which they may have lasted."""
+    return SpanIndex(failures, lambda failure: open_span(failure.start, _last_known_time(index, failure)))
+
+
+def may_block_any_guest(failure: Finding) -> bool:
+    """Return whether a failure matters to the start of guests that it does not name."""
+    if failure.guests:
+        return failure.class_ == "quorum_loss"
+    return _is_about_ha_master(failure) or _blocks_starts(failure)
+
+
+def find_obstacles(
+    index: CaseIndex, record: GuestRecord, down: Interval, candidates: Iterable[SpanIndex[Finding]]
+) -> Iterator[Finding]:
+    """Yield the failures among the candidates that name the guest or prevent a start on its nodes during a downtime."""
+    nodes = {down.fields.get("node_before"), down.fields.get("node_after")}
+    needs_master = down.fields.get("state") in _STATES_THAT_NEED_THE_MASTER
+    period = open_span(down.start, down.end)
+    near = {failure.id: failure for failures in candidates for failure in failures.touching(*period)}
+    failures = index.in_order(near.values())
+    during = [finding for finding in failures if overlaps(down, finding.start, _last_known_time(index, finding))]
+    if needs_master and _leaves_no_majority(index, during, down.fields.get("node_before", "")):
+        nodes.update(index.nodes)
+    for finding in during:
+        if finding.guests:
+            is_obstacle = record.guest in finding.guests
+        elif _is_about_ha_master(finding):
+            is_obstacle = needs_master or not nodes.isdisjoint(finding.nodes)
+        else:
+            is_obstacle = _blocks_starts(finding) and not nodes.isdisjoint(finding.nodes)
+        if is_obstacle:
+            yield finding
+
+
+def has_delayed_start(obstacle: Finding, down: Interval) -> bool:
+    """Return whether an obstacle can have delayed the restart, unlike the failures that led to the downtime."""
+    if obstacle.guests:
+        return has_failed_to_start(obstacle)
+    node_before = down.fields.get("node_before", "")
+    if obstacle.nodes != (node_before,):
+        return True
+    began_later = obstacle.start is not None and down.start is not None and obstacle.start.us > down.start.us
+    return began_later and down.fields.get("node_after", "") in ("", node_before)
+
+
+def has_failed_to_start(failure: Finding) -> bool:
+    """Return whether a failure that names a guest is its failed start, by itself or as one of all guests of a node."""
+    return is_failed_start(failure) or failure.rule == "bulk-action-failed-for-guest"
+
+
+def _leaves_no_majority(index: CaseIndex, failures: Sequence[Finding], lost_node: str) -> bool:
+    """Return whether so many nodes were lost or without quorum that none could be the HA master."""
+    losses = (failure for failure in failures if failure.class_ == "quorum_loss")
+    without_quorum = {node for loss in losses for node in loss.nodes} - {lost_node}
+    return bool(without_quorum) and 2 * (len(without_quorum) + 1) >= index.size.nodes
+
+
+def _is_about_ha_master(finding: Finding) -> bool:
+    return finding.rule == "master-dead" or finding.subject.startswith("service:pve-ha-crm@")
+
+
+def _blocks_starts(finding: Finding) -> bool:
+    return finding.class_ in _BLOCK_STARTS or finding.subject.startswith(_SERVICES_THAT_START_GUESTS)
+
+
+def _last_known_time(index: CaseIndex, finding: Finding) -> Instant | None:
+    """Return the end of a failure, or None if it may have lasted until the logs end."""
+    is_over = finding.course is Course.EVENT and finding.id not in index.ongoing
+    return finding.end or finding.recovered_by or (finding.start if is_over else None)
+
+
+def find_impairments(index: CaseIndex, record: GuestRecord) -> Iterator[Finding]:
+    """Yield the failures of the storage, memory or NICs of a node while the guest was there and not down."""
+    for finding in index.case.findings:
+        if not is_failure(finding) or finding.criticality.rank < Criticality.MEDIUM.rank:
+            continue
+        end = _last_known_time(index, finding)
+        is_on_its_node = not record.nodes_between(finding.start, end).isdisjoint(finding.nodes)
+        if is_on_its_node and _can_impair(finding, record) and not record.was_down_throughout(finding.start, end):
+            yield finding
+
+
+def _can_impair(finding: Finding, record: GuestRecord) -> bool:
+    """Return whether a failure on the node of a guest concerns something that the guest may depend on."""
+    if finding.class_ == "storage_failure" and finding.storages:
+        if record.storages is None:  # Its disks may be anywhere, so only a serious failure counts.
+            return finding.criticality.rank >= Criticality.HIGH.rank
+        return not set(record.storages).isdisjoint(finding.storages)
+    if finding.guests:
+        return False
+    return finding.class_ in ("storage_failure", "resource_exhaustion") or finding.subject.startswith("card:")

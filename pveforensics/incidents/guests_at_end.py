@@ -1,0 +1,126 @@
+"""The state at the end of the logs of each guest that an incident affected."""
+
+from collections.abc import Iterable
+
+from pveforensics.history.guests import EndOfLogs, GuestRecord
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_failure
+from pveforensics.model import Finding, GuestAtEnd, GuestState, NodeAtEnd
+from pveforensics.wording import sort_names
+
+_STATES_OF_EFFECTS = {"down": GuestState.DOWN, "hung": GuestState.HUNG}
+_RECENT_S = 3600.0
+"""A job that failed longer than this before the logs end raises no doubt about the state of its guest."""
+
+SPARE_RUNNING_GUESTS = ("replication_failure", "stuck_lock", "task_failure")
+"""The classes of failures that name a guest without suggesting that it was down."""
+
+RULES_ABOUT_COPIES = (
+    "backup-server-full",
+    "backup-server-damaged",
+    "backup-server-job-failed",
+    "zfs-send-diverged",
+    "zfs-send-failed",
+)
+"""The rules that concern only the backups or external replicas of a guest."""
+
+
+def find_guests_at_end(
+    index: CaseIndex, nodes: Iterable[NodeAtEnd], ongoing: Iterable[Finding]
+) -> tuple[GuestAtEnd, ...]:
+    """Return the state of every guest that was down in an incident or that a failure names."""
+    affected, in_doubt = _affected_guests(index)
+    end = _end_of_logs(index, nodes)
+    ongoing = tuple(ongoing)
+    impaired = {guest: each for each in ongoing if each.impact.effect in _STATES_OF_EFFECTS for guest in each.guests}
+    paused = _states_of_paused_guests(index, ongoing)
+    states = (
+        paused.get(guest) or _state_of_guest(index.record_of(guest), end, impaired.get(guest))
+        for guest in sort_names(affected)
+    )
+    return tuple(state for state in states if state.state is not GuestState.UNKNOWN or state.guest in in_doubt)
+
+
+def find_nodes_of_guests(index: CaseIndex, states: Iterable[GuestAtEnd]) -> dict[str, str]:
+    """Return the node of each guest according to its state at the end of the logs, or else to its record."""
+    nodes = {guest: record.last_node for guest, record in index.guests.items() if record.last_node}
+    return nodes | {state.guest: state.node for state in states if state.node}
+
+
+def _affected_guests(index: CaseIndex) -> tuple[set[str], set[str]]:
+    """Return the guests that were down or that a failure names, and those of them whose state matters if unknown."""
+    case = index.case
+    affected = {hit.guest for incident in case.incidents for hit in incident.guests if hit.planned is not True}
+    in_doubt = set(affected)
+    for failure in filter(is_failure, case.findings):
+        affected.update(failure.guests)
+        if _raises_doubt(index, failure):
+            in_doubt.update(failure.guests)
+    return affected, in_doubt
+
+
+def is_failed_start(failure: Finding) -> bool:
+    """Return whether a failure is over only once its guest is running."""
+    return any(thing.startswith("running:") for thing in failure.needs_working)
+
+
+def _raises_doubt(index: CaseIndex, failure: Finding) -> bool:
+    """Return whether a failure makes it worth saying that the state of its guests is unknown."""
+    if failure.rule in RULES_ABOUT_COPIES:
+        return False
+    if failure.class_ not in SPARE_RUNNING_GUESTS or failure.impact.effect != "unknown" or is_failed_start(failure):
+        return True
+    return failure.end is None or index.end is None or index.end.seconds_since(failure.end) <= _RECENT_S
+
+
+def _end_of_logs(index: CaseIndex, nodes: Iterable[NodeAtEnd]) -> EndOfLogs:
+    return EndOfLogs(index.end, {node.name: node for node in nodes}, index.has_logs)
+
+
+def find_state_of_guest(index: CaseIndex, guest: str) -> GuestAtEnd:
+    """Return the state of any guest in a case that has `at_end`, even if no incident affected it."""
+    affected = index.guests_at_end.get(guest)
+    return affected or _state_of_guest(index.record_of(guest), _end_of_logs(index, index.case.at_end.nodes), None)
+
+
+def _states_of_paused_guests(index: CaseIndex, ongoing: Iterable[Finding]) -> dict[str, GuestAtEnd]:
+    """Return the state `hung` for each guest that an ongoing storage failure has paused, by guest."""
+    return {
+        guest: GuestAtEnd(guest, GuestState.HUNG, evidence=each.proof or each.evidence[:1])
+        for each in ongoing
+        for guest in paused_guests(index, each)
+    }
+
+
+def paused_guests(index: CaseIndex, finding: Finding) -> frozenset[str]:
+    """Return the guests of an open storage failure that the command output shows as paused after an I/O error."""
+    if finding.class_ != "storage_failure" or finding.end is not None or not finding.guests:
+        return frozenset()
+    return index.paused_guests.intersection(finding.guests)
+
+
+def _state_of_guest(record: GuestRecord, end: EndOfLogs, ongoing: Finding | None) -> GuestAtEnd:
+    """Return a guest's state from its logged history, or else from command output; unknown without evidence.
+
+    `ongoing` is a persisting failure that stops or hangs the guest. Its effect overrides that state, unless the guest
+    is already known to be down, or has started or left the failed storage's node since the failure began.
+    """
+    if ongoing is not None and ongoing.class_ == "storage_failure" and record.has_left(ongoing.nodes, ongoing.start):
+        ongoing = None
+    state = record.logged_state(end)
+    listed = record.listed_state(end)
+    # A start in the logs does not outrank later output that shows the guest stopped.
+    is_stopped_since = state.state is GuestState.RUNNING and listed.state is GuestState.STOPPED
+    if (ongoing is None and state.state is GuestState.UNKNOWN) or is_stopped_since:
+        state = listed
+    if ongoing is not None and state.state is not GuestState.DOWN and not _has_started_since(state, ongoing):
+        lines = ongoing.proof or ongoing.evidence[:1]
+        state = GuestAtEnd(record.guest, _STATES_OF_EFFECTS[ongoing.impact.effect], state.node, ongoing.start, lines)
+    return state if state.evidence else GuestAtEnd(record.guest)
+
+
+def _has_started_since(state: GuestAtEnd, finding: Finding) -> bool:
+    """Return whether a guest is running and was started after the finding began."""
+    if state.state is not GuestState.RUNNING or state.since is None or finding.start is None:
+        return False
+    return state.since.us > finding.start.us

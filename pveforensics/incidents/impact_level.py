@@ -1,0 +1,201 @@
+"""Rates an incident by what it did to the guests. The severity of a finding only rates the kind of failure."""
+
+from collections.abc import Collection, Iterable, Sequence
+from typing import NamedTuple
+
+from pveforensics.findings.error_parts import UNRECOGNIZED_RULES
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import bounded_duration, duration_of, joint_duration
+from pveforensics.incidents.failures import is_failure, is_risk
+from pveforensics.model import Criticality, Finding, ImpactLevel, ImpactRow, NodeState, Status
+from pveforensics.resources import read_table
+from pveforensics.wording import count_words
+
+LONG_OUTAGE_S = 15 * 60
+_MANY_GUESTS = 5
+_STATES = {"down": "down", "hung": "not responding", "unreachable": "unreachable"}
+_MEANINGS = read_table(__file__, "impact_level.toml")
+_OPERATIONS = ("task_failure", "stuck_lock", "replication_failure")
+
+
+class ImpactRating(NamedTuple):
+    """An impact level and the sentence that justifies it."""
+
+    level: ImpactLevel
+    reason: str
+
+
+def rate_impact(
+    index: CaseIndex, findings: Sequence[Finding], rows: Sequence[ImpactRow], status: Status
+) -> ImpactRating:
+    """Return the highest level whose condition these findings and their impact rows meet."""
+    failures = list(filter(is_failure, findings))
+    ongoing = [failure for failure in failures if failure.id in index.ongoing]
+    outages = outage_rows(rows)
+    if reason := _critical_guests(failures, rows) or _critical_state(index, failures, ongoing):
+        return ImpactRating(ImpactLevel.CRITICAL, reason)
+    if not outages and _is_brief_backup_status_error(index, failures):
+        reason = "Backups cannot reach this server while it is unavailable. No failed backup is logged."
+        return ImpactRating(ImpactLevel.MINOR, reason)
+    if reason := _lost_writes(rows) or _large_outage(outages) or _lasting_interruption(ongoing):
+        return ImpactRating(ImpactLevel.MAJOR, reason)
+    if outages:
+        return _rate_small_outage(outages, status)
+    if status is Status.NO_FAILURE:
+        is_only_risk = bool(findings) and all(map(is_risk, findings))
+        reason = "This is a risk, not a failure." if is_only_risk else "No failure was found that affected a guest."
+        return ImpactRating(ImpactLevel.NONE, reason)
+    return _rate_without_downtime(index, failures, status)
+
+
+def outage_rows(rows: Iterable[ImpactRow]) -> list[ImpactRow]:
+    """Return the rows of guests that were down, hung or unreachable."""
+    return [row for row in rows if row.effect in _STATES]
+
+
+def _is_one_of(finding: Finding, names: Collection[str]) -> bool:
+    return finding.rule in names or finding.class_ in names or finding.subject.partition("@")[0] in names
+
+
+def _count_guests(rows: Iterable[ImpactRow], singular: str, plural: str) -> str:
+    """Return the number of guests with the verb that agrees, such as `2 guests were`."""
+    count = len({row.guest for row in rows})
+    return f"{count_words(count, 'guest')} {singular if count == 1 else plural}"
+
+
+def _critical_guests(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
+    """Return a sentence on the guests that ran twice or are still unavailable, or nothing."""
+    doubled = {row.guest for row in rows if row.restart == "doubled"}
+    doubled.update(guest for failure in failures if failure.rule in _MEANINGS["runs_twice"] for guest in failure.guests)
+    if doubled:
+        return f"{count_words(len(doubled), 'guest')} ran on two nodes at once."
+    lasting = [row for row in outage_rows(rows) if row.ongoing]
+    if not lasting:
+        return ""
+    states = {_STATES[row.effect] for row in lasting}
+    state = states.pop() if len(states) == 1 else "unavailable"
+    return f"{_count_guests(lasting, 'is', 'are')} {state} at the end of the logs."
+
+
+def find_threats_to_data(index: CaseIndex, findings: Iterable[Finding]) -> list[Finding]:
+    """Return the findings that put data at risk, because they cost data and persist at the end of the logs."""
+    ongoing = index.ongoing
+    return [finding for finding in findings if finding.impact.effect == "data_lost" and finding.id in ongoing]
+
+
+def _critical_state(index: CaseIndex, failures: Sequence[Finding], ongoing: Sequence[Finding]) -> str:
+    """Return a sentence on data that is damaged or in danger, or on a cluster without quorum, or nothing."""
+    if any(_is_one_of(threat, _MEANINGS["replication_overwrites"]) for threat in find_threats_to_data(index, ongoing)):
+        return "The newest data of a guest is at risk of being overwritten."
+    if any(failure.rule in _MEANINGS["damages_data"] and not index.has_recovered(failure) for failure in failures):
+        return "Stored data is damaged."
+    if any(failure.class_ == "quorum_loss" for failure in ongoing) and _is_quorum_lost_everywhere(index):
+        return "No node has quorum at the end of the logs."
+    return ""
+
+
+def _is_quorum_lost_everywhere(index: CaseIndex) -> bool:
+    """Return whether the nodes that are online or in an unknown state are too few to have quorum."""
+    states = [node.state for node in index.case.at_end.nodes]
+    if NodeState.ONLINE in states or NodeState.NO_QUORUM not in states or not index.size.is_exact:
+        return False
+    unknown = index.size.nodes - sum(state is not NodeState.UNKNOWN for state in states)
+    # A QDevice gives its vote to one half of the nodes.
+    has_deciding_vote = index.case.history.cluster.qdevice and unknown > 0
+    return 2 * unknown + bool(has_deciding_vote) <= index.size.nodes
+
+
+def _lost_writes(rows: Sequence[ImpactRow]) -> str:
+    """Return a sentence on the guests that were started from an older replica, or nothing."""
+    if aged := [row for row in rows if row.data_age_s]:
+        age = bounded_duration(max(row.data_age_s or 0 for row in aged), "at_most")
+        return f"{_count_guests(aged, 'was', 'were')} restarted with data that was {age} old."
+    if lost := [row for row in rows if row.effect == "data_lost"]:
+        return f"{_count_guests(lost, 'lost', 'lost')} data."
+    return ""
+
+
+def _large_outage(outages: Sequence[ImpactRow]) -> str:
+    """Return a sentence on an outage that was long or affected many guests, or nothing."""
+    is_long = any((row.duration_s or 0) >= LONG_OUTAGE_S for row in outages)
+    is_wide = len({row.guest for row in outages}) >= _MANY_GUESTS
+    return _describe_outages(outages) if is_long or is_wide else ""
+
+
+def _describe_outages(outages: Sequence[ImpactRow]) -> str:
+    """Return how many guests were unavailable and for how long. Without a common duration, the longest is given."""
+    statement = f"{_count_guests(outages, 'was', 'were')} unavailable"
+    longest = duration_of(max(outages, key=lambda row: row.duration_s or 0))
+    if len(outages) > 1 and len({row.guest for row in outages}) == 1:
+        return f"{statement} {len(outages)} times{f', once for {longest}' if longest else ''}."
+    if duration := joint_duration(outages):
+        return f"{statement} for {duration}."
+    return f"{statement}, one of them for {longest}." if longest else f"{statement}."
+
+
+def _interrupted_service(failures: Sequence[Finding]) -> str:
+    """Return the most important service that these failures interrupt, such as `replication`, or nothing."""
+    services = _MEANINGS["interrupts"].items()
+    # An unrecognized error shows that something is wrong with a service, but not that the service is interrupted.
+    known = [failure for failure in failures if not failure.rule.startswith(UNRECOGNIZED_RULES)]
+    # A small HA failure, such as one refused migration, leaves the guests under its protection.
+    known = [failure for failure in known if (failure.class_, failure.criticality) != ("ha_failure", Criticality.LOW)]
+    return next((name for name, kinds in services if any(_is_one_of(failure, kinds) for failure in known)), "")
+
+
+def _is_brief_backup_status_error(index: CaseIndex, failures: Sequence[Finding]) -> bool:
+    """Return whether only status queries of a backup server failed, briefly before the logs end, and no backup did."""
+    if not failures or not all(_is_one_of(failure, _MEANINGS["backup_status"]) for failure in failures):
+        return False
+    for failure in failures:
+        start, end = failure.start, index.end
+        if failure.end is not None or start is None or end is None or end.seconds_since(start) >= LONG_OUTAGE_S:
+            return False
+    others = (finding for finding in index.case.findings if not _is_one_of(finding, _MEANINGS["backup_status"]))
+    return not any(_is_one_of(finding, _MEANINGS["interrupts"]["backups"]) for finding in others)
+
+
+def _lasting_interruption(ongoing: Sequence[Finding]) -> str:
+    service = _interrupted_service(ongoing)
+    return f"The failure is still disrupting {service}." if service else ""
+
+
+def _rate_small_outage(outages: Sequence[ImpactRow], status: Status) -> ImpactRating:
+    """Return `minor`, unless a guest may have been unavailable for much longer than the logs show."""
+    endless = [row for row in outages if row.end is None and row.duration_s is None]
+    if endless and status is not Status.RECOVERED:
+        guests = _count_guests(endless, "was", "were")
+        return ImpactRating(ImpactLevel.UNKNOWN, f"{guests} unavailable, and the logs do not show for how long.")
+    return ImpactRating(ImpactLevel.MINOR, _describe_outages(outages))
+
+
+def _rate_without_downtime(index: CaseIndex, failures: Sequence[Finding], status: Status) -> ImpactRating:
+    """Rate failures for which no downtime is logged. That proves nothing if they are of a kind that stops guests."""
+    harmful = [failure for failure in failures if not _is_one_of(failure, _MEANINGS["spares_guests"])]
+    if failures and not harmful and status is Status.RECOVERED and _are_fully_logged(index, failures):
+        return ImpactRating(ImpactLevel.NONE, "The logs cover the failure and show no guest downtime.")
+    if harmful and all(_has_limited_effect(failure, status) for failure in harmful):
+        service = _interrupted_service(harmful)
+        effect = f"The failure disrupted {service}." if service else "An operation failed."
+        return ImpactRating(ImpactLevel.MINOR, f"{effect} No guest downtime is logged for this incident.")
+    return ImpactRating(ImpactLevel.UNKNOWN, "The logs do not show the effect on guests.")
+
+
+def _has_limited_effect(failure: Finding, status: Status) -> bool:
+    """Return whether a failure only stopped an operation or a service. One without an end may yet lead to a fence."""
+    if failure.class_ in _OPERATIONS:
+        return True
+    is_split_brain = failure.rule in _MEANINGS["split_brain"]
+    return status is Status.RECOVERED and not is_split_brain and bool(_interrupted_service([failure]))
+
+
+def _are_fully_logged(index: CaseIndex, failures: Sequence[Finding]) -> bool:
+    """Return whether each node of these failures has a log from before their start until after their end."""
+
+    def is_covered(name: str, failure: Finding) -> bool:
+        start, end = failure.start, failure.end or failure.start
+        if start is None or end is None:
+            return False
+        return any(first < start and end < last for first, last in index.node_series(name).coverage.around(start))
+
+    return all(failure.nodes and all(is_covered(name, failure) for name in failure.nodes) for failure in failures)

@@ -1,0 +1,245 @@
+"""The impact table: one row for each guest and incident."""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.downtime import (
+    has_kept_running,
+    row_of_downtime,
+)
+from pveforensics.incidents.durations import bound_of
+from pveforensics.incidents.exposed_guests import rows_of_exposed_guests
+from pveforensics.incidents.failures import failure_time, is_failure
+from pveforensics.incidents.guests_at_end import paused_guests
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.model import LAPSED_AT, Course, Ending, Finding, GuestImpact, GuestState, ImpactRow, Interval
+from pveforensics.span_index import open_span
+from pveforensics.timebase import Instant, Meaning
+from pveforensics.wording import name_guests, sort_names
+
+_EFFECTS = ("down", "data_lost", "hung", "unreachable", "unknown")
+"""The effects on a guest, the worst first."""
+
+_RULES_OF_SEVERAL_RUNS = ("backup-server-", "zfs-send-")
+
+_DEFAULT_TEXTS = {
+    "down": "Down",
+    "data_lost": "Data lost",
+    "hung": "Not responding",
+    "unreachable": "Unreachable",
+    "unknown": "Unknown",
+}
+
+
+def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
+    """Return the rows of one incident, sorted by guest. A guest's own downtime says more than a finding about it."""
+    downs = group_by_key((hit.guest, hit) for hit in view.guests if not has_kept_running(index, hit))
+    naming = group_by_key((guest, each) for each in view.findings if is_failure(each) for guest in each.guests)
+    left_stopped = {hit.guest: hit for hit in view.incident.guests if hit.planned and hit.down_to is None}
+    exposed = rows_of_exposed_guests(index, view)
+    rows = []
+    for guest in _guests_in_scope(index, [*downs, *naming, *exposed]):
+        if twice := _second_instances(index, guest, naming.get(guest, ())):
+            own = [_row_of_second_instance(index, view, guest, twice)]
+        elif guest in downs:
+            own = _rows_of_downtimes(index, view, downs[guest])
+        elif guest in naming:
+            own = [_row_of_named_guest(index, view, guest, naming[guest], left_stopped.get(guest))]
+        else:
+            own = [exposed[guest]]
+        rows += own
+    return _complete_rows(index, view, rows)
+
+
+def _complete_rows(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> list[ImpactRow]:
+    """Return the rows that have evidence, each with the name and last backup of its guest and with its duration."""
+    backups = {backup.guest: backup.at for backup in view.incident.backups if backup.age_s is not None}
+    named = (replace(row, name=row.name or index.record_of(row.guest).name) for row in rows if row.evidence)
+    with_backups = (replace(row, last_backup=backups.get(row.guest)) for row in named)
+    return [with_duration(row, _observed_until(index, row)) for row in with_backups]
+
+
+def _rows_of_downtimes(index: CaseIndex, view: IncidentView, hits: Sequence[GuestImpact]) -> list[ImpactRow]:
+    """Return one row for all downtimes of a guest in an incident. The report about that guest has one for each."""
+    if index.case.guest_story is None:
+        return [row_of_downtime(index, view, hits)]
+    return [row_of_downtime(index, view, [hit]) for hit in hits]
+
+
+def _guests_in_scope(index: CaseIndex, guests: Sequence[str]) -> list[str]:
+    """Return the guests sorted by name, or only the one that the report is about."""
+    story = index.case.guest_story
+    return [guest for guest in sort_names(guests) if story is None or guest == story.guest]
+
+
+def _second_instances(index: CaseIndex, guest: str, findings: Sequence[Finding]) -> list[tuple[Finding, Interval]]:
+    """Return each interval in which a guest ran on two nodes at once, paired with the finding that reports it.
+
+    Only a second instance that was started in a forced cluster split counts. Its interval must begin with the finding.
+    """
+    return [
+        (finding, each)
+        for finding in findings
+        for node in finding.nodes
+        for each in index.series(f"guest:{guest}@{node}", "doubled").starting_at(finding.start)
+        if each.fields["by"] == "forced"
+    ]
+
+
+def _row_of_second_instance(
+    index: CaseIndex, view: IncidentView, guest: str, twice: Sequence[tuple[Finding, Interval]]
+) -> ImpactRow:
+    """Return the impact row of a guest that ran on two nodes at once.
+
+    `twice` holds each interval in which it did, with its finding. The row takes its start and an approximate end from
+    the interval only if there is just one and it has ended. Otherwise, it keeps the times of the first finding.
+    """
+    finding, span = twice[0]
+    row = replace(_row_of_findings(index, view, guest, [finding]), restart="doubled")
+    if len(twice) > 1 or span.end is None:
+        return row
+    return replace(row, start=span.start, end=span.end, end_bound="about")
+
+
+def _row_of_named_guest(
+    index: CaseIndex, view: IncidentView, guest: str, findings: Sequence[Finding], stop: GuestImpact | None
+) -> ImpactRow:
+    """Return the impact row of a guest that findings name, but that has no unplanned downtime of its own.
+
+    The effect comes from the findings. If they state none, it comes from the log of a failed task, or else from a
+    planned `stop` during the incident after which the guest was not started again.
+    """
+    row = _row_of_findings(index, view, guest, findings)
+    if row.effect == "unknown":
+        row = _with_downtime_in_task(index, row, findings)
+    return row_of_downtime(index, view, [stop]) if stop and row.effect == "unknown" else row
+
+
+def _with_downtime_in_task(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding]) -> ImpactRow:
+    """Return the row marked as `down` if the log of a failed backup or migration shows that the guest stopped.
+
+    The findings must cite exactly one such task. A backup log states how long the guest was stopped, but not when. For
+    a migration, the end of the task is the latest possible start of the downtime.
+    """
+    vmid = row.guest.partition(":")[2]
+    nodes = {node for each in findings for node in each.nodes}
+    subjects = [f"task:{kind}:{vmid}@{node}" for kind in ("vzdump", "qmigrate") for node in nodes]
+    tasks: list[Interval] = []
+    for subject in subjects:
+        tasks += index.series(subject, "failed").citing(line for finding in findings for line in finding.evidence)
+    if len(tasks) != 1:
+        return row
+    down = replace(row, effect="down", start=None, start_bound="exact")
+    if seconds := tasks[0].fields.get("stopped_for_s"):
+        return replace(down, text="Stopped for a backup that failed", duration_s=float(seconds))
+    if tasks[0].fields.get("guest_stopped"):
+        return replace(down, text="Stopped running during the migration", start=tasks[0].end, start_bound="latest")
+    return row
+
+
+def _observed_until(index: CaseIndex, row: ImpactRow) -> Instant | None:
+    """Return up to when an ongoing effect is shown. Only the log that reports a hang can show that it persists."""
+    return index.log_ends.get(row.evidence[0].node) if row.effect == "hung" else index.end
+
+
+def with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
+    """Return the row with its duration. For an ongoing effect, that is a lower bound up to `end_of_logs`."""
+    if row.start is None:
+        return row
+    if row.end is not None:
+        return replace(row, duration_s=row.end.seconds_since(row.start))
+    if row.ongoing and row.effect != "unknown" and end_of_logs is not None and end_of_logs.us > row.start.us:
+        return replace(row, duration_s=end_of_logs.seconds_since(row.start), bound="at_least")
+    return row
+
+
+def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings: Sequence[Finding]) -> ImpactRow:
+    """Return the row for the worst effect that these findings have on a guest.
+
+    The row has times only if they apply to this guest: those of its own timeouts, or those of a logged finding.
+    """
+    finding = min(findings, key=_worst_effect_first)
+    effect = finding.impact.effect
+    row = ImpactRow(
+        guest=guest,
+        incident=view.incident.id,
+        effect=effect,
+        text=name_guests(finding.impact.text) or _DEFAULT_TEXTS[effect],
+        ongoing=effect != "unknown" and _is_still_affected(index, guest, finding),
+        evidence=finding.proof or finding.evidence[:3],
+    )
+    if any(guest in paused_guests(index, each) for each in findings):
+        return replace(row, effect="hung", text="Paused after an I/O error", ongoing=True)
+    if effect == "hung" and (own := _unresponsive_during(index, guest, finding)):
+        return _with_own_timeouts(row, own)
+    # A finding about several guests gives the span for each of them only if their common node or storage failed.
+    is_shared = len(finding.guests) > 1 and (finding.intermittent or finding.headline.about == "guests")
+    if is_shared or _gathers_guests_of_runs(finding) or not index.is_from_logs(finding):
+        return row
+    return _with_times_of(finding, row)
+
+
+def _worst_effect_first(finding: Finding) -> tuple[int, bool, bool]:
+    """Return a sort key. Among equal effects, a finding that has a text and the guest's own time comes first."""
+    return _EFFECTS.index(finding.impact.effect), not finding.impact.text, _gathers_guests_of_runs(finding)
+
+
+def _gathers_guests_of_runs(finding: Finding) -> bool:
+    """Return whether a finding has the guests of several tasks, of which only the first failed at its start."""
+    return len(finding.guests) > 1 and finding.rule.startswith(_RULES_OF_SEVERAL_RUNS)
+
+
+def _with_times_of(finding: Finding, row: ImpactRow) -> ImpactRow:
+    """Give the row the times of its finding, with the bounds that follow from the meaning of its start."""
+    start = failure_time(finding)
+    meaning = start.meaning if start else Meaning.ITSELF
+    row = replace(row, start=start, start_bound=bound_of(meaning))
+    # A span whose start is only the earliest possible one gives no lower bound.
+    if meaning.is_earliest:
+        return row
+    row = _with_span_of(finding, row)
+    return replace(row, bound="at_least") if meaning.is_latest and row.end else row
+
+
+def _with_own_timeouts(row: ImpactRow, timeouts: Interval) -> ImpactRow:
+    """Give the row the span from the first to the last timeout of its guest."""
+    last = timeouts.end
+    if last is None and timeouts.start is not None and LAPSED_AT in timeouts.fields:
+        last = replace(timeouts.start, us=int(timeouts.fields[LAPSED_AT]))
+    if timeouts.fields.get("sporadic") == "yes":
+        row = replace(row, text=f"{row.text}, with pauses between the timeouts")
+    row = replace(row, start_bound="latest", end_bound="earliest", bound="at_least")
+    return replace(row, start=timeouts.start, end=None if row.ongoing else last, evidence=timeouts.evidence[:3])
+
+
+def _with_span_of(finding: Finding, row: ImpactRow) -> ImpactRow:
+    """Give the row the end of its finding, if the effect is known and lasted for that whole span."""
+    is_continuous = finding.course is Course.OUTAGE and not finding.intermittent and finding.start != finding.end
+    if row.effect == "unknown" or not is_continuous or finding.end is None:
+        return row
+    if finding.ending is Ending.RECOVERY:
+        return replace(row, end=finding.end)
+    return replace(row, end=finding.end, end_bound="earliest", bound="at_least")
+
+
+def _unresponsive_during(index: CaseIndex, guest: str, finding: Finding) -> Interval | None:
+    """Return the one span in which a guest itself did not respond during a finding, if there is exactly one."""
+    start, end = finding.start, finding.end
+    if start is None:
+        return None
+    series = (index.series(f"guest:{guest}@{node}", "unresponsive") for node in set(finding.nodes))
+    hangs = (hang for of_node in series for hang in of_node.starts.touching(*open_span(start, end)))
+    during = [hang for hang in hangs if hang.start and start <= hang.start and not (end and end < hang.start)]
+    return during[0] if len(during) == 1 and during[0].start != during[0].end else None
+
+
+def _is_still_affected(index: CaseIndex, guest: str, finding: Finding) -> bool:
+    """Return whether a finding's known effect on a guest persists. `down` and `hung` must match its final state."""
+    if finding.id not in index.ongoing or finding.impact.effect == "unknown":
+        return False
+    if finding.impact.effect not in ("down", "hung"):
+        return True
+    return guest in index.guests_at_end and index.guests_at_end[guest].state in (GuestState.DOWN, GuestState.HUNG)

@@ -1,0 +1,235 @@
+"""An incident with its main failure, and how much each incident and finding deserves the headline."""
+
+from collections.abc import Collection, Iterable, Sequence
+from functools import cached_property
+
+from pveforensics.findings.time_order import start_us
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_problem
+from pveforensics.incidents.linking.links import reach
+from pveforensics.model import NODE_ENDING_CLASSES, Criticality, Finding, Incident
+from pveforensics.timebase import MINUTE
+
+_SIDE_EFFECTS = frozenset(
+    {"task_failure", "replication_failure", "service_failure", "storage_failure", "network_failure", "ha_failure"}
+)
+"""The classes of what fails while a node is down and resumes automatically when it is back."""
+
+_SETTLED_US = 10 * MINUTE
+
+_CLASS_WEIGHTS = {
+    "fencing": 96,
+    "unclean_boot": 90,
+    "kernel_crash": 88,
+    "node_lost": 80,
+    "ha_failure": 78,
+    "replication_divergence": 74,
+    "resource_exhaustion": 72,
+    "storage_failure": 70,
+    "ha_replication_mismatch": 62,
+    "hardware_error": 60,
+    "quorum_loss": 58,
+    "replication_failure": 46,
+    "service_failure": 44,
+    "network_failure": 40,
+    "stuck_lock": 38,
+    "clock_jump": 34,
+    "task_failure": 30,
+}
+"""How much harm each class does by itself. The following amounts are added or subtracted."""
+
+_WITHOUT_END = 30
+_LONGER_THAN_A_MINUTE = 14
+_AFFECTS_GUESTS = 12
+_PER_LEVEL_BELOW_HIGH = 25
+_PLANNED = 25
+
+
+class IncidentView:
+    """An incident with its findings, causes first.
+
+    `head` is the most important finding, and `group` holds it together with the findings of the same kind.
+    """
+
+    def __init__(self, incident: Incident, findings: Sequence[Finding]) -> None:
+        self.incident = incident
+        self.findings = findings
+        self._by_id = {finding.id: finding for finding in findings}
+        self.guests = [each for each in incident.guests if each.planned is not True]
+        self.problems = list(filter(is_problem, findings)) or list(findings[:1])
+        self.effects_of = group_by_key((link.cause, link.effect) for link in incident.links)
+        self.causes_of = group_by_key((link.effect, link.cause) for link in incident.links)
+        self.weights = {finding.id: self._weigh(finding) for finding in self.problems}
+        self.head = max(self.problems, key=lambda each: (self.weights[each.id], each.confidence, -start_us(each)))
+        self.group = [each for each in self.problems if is_same_failure(self.head, each)]
+        is_guest_missing = any(guest.down_to is None for guest in self.guests)
+        self.weight = self.weights[self.head.id] + _WITHOUT_END * is_guest_missing
+        self.start = min(filter(None, (each.start for each in self.problems)), default=None)
+        edges = (edge for each in self.problems for edge in (each.start, each.end))
+        self.end = max(filter(None, edges), default=None)
+
+    @property
+    def kind(self) -> tuple[str, frozenset[str]]:
+        """Return a key that is equal for incidents of the same kind on the same nodes."""
+        return self.head.rule, frozenset(self.head.nodes)
+
+    @cached_property
+    def _node_ends(self) -> list[Finding]:
+        return [problem for problem in self.problems if problem.class_ in NODE_ENDING_CLASSES]
+
+    def look_up(self, ids: Iterable[str]) -> list[Finding]:
+        """Return those findings with these ids that the view includes."""
+        return [self._by_id[key] for key in ids if key in self._by_id]
+
+    def _weigh(self, finding: Finding) -> int:
+        """Return how much a finding deserves the headline, given the guests and the node outages of this incident."""
+        # Only a failure without an end gets extra weight that the end of a node can withhold.
+        may_be_over = finding.end is None and self._may_be_over(finding)
+        return weigh_finding(finding, affects_guests=bool(self.guests), may_be_over=may_be_over)
+
+    def _may_be_over(self, finding: Finding) -> bool:
+        """Return whether nodes went down after a failure. Such a node could not log the end of that failure."""
+        if not self._node_ends:
+            return False
+        # Command output dates a cause after the end that it led to, so a link counts like an earlier start.
+        effects = reach(finding.id, self.effects_of) - {finding.id}
+        superseding = (end for end in self._node_ends if _supersedes(end, finding) or end.id in effects)
+        ended_nodes = {node for end in superseding for node in end.nodes}
+        # A service that stays down matters less than the other nodes that its failure took down.
+        ended_others = finding.class_ == "service_failure" and any(end.id in effects for end in self._node_ends)
+        return (bool(finding.nodes) and ended_nodes.issuperset(finding.nodes)) or ended_others
+
+
+def _supersedes(node_end: Finding, finding: Finding) -> bool:
+    """Return whether a node went down after a finding began, or in a way that explains a `node_lost` finding."""
+    explains_loss = finding.class_ == "node_lost" and node_end.class_ != "node_lost"
+    return explains_loss or start_us(node_end) > start_us(finding)
+
+
+def is_same_failure(one: Finding, other: Finding) -> bool:
+    """Return whether one sentence is true of both findings, once it names the nodes or guests of both."""
+    if one.id == other.id:
+        return True
+    first, second = one.headline, other.headline
+    if one.rule != other.rule or not first.says or (first.says, first.because) != (second.says, second.because):
+        return False
+    return first.about != "thing" or first.subject == second.subject
+
+
+def is_same_job(one: Finding, other: Finding) -> bool:
+    """Return whether two findings report that one replication job fails, such as its log and its status."""
+    return one.class_ == other.class_ == "replication_failure" and bool(one.jobs) and one.jobs == other.jobs
+
+
+def weigh_finding(finding: Finding, *, affects_guests: bool = False, may_be_over: bool = False) -> int:
+    """Return how much a finding deserves the headline; 0 if it is not a problem.
+
+    The weight of its class rises if the failure lasted long or affected guests, and falls if it was planned or its
+    severity is below high. `may_be_over` withholds the extra weight of a failure that has no end.
+    """
+    if not is_problem(finding):
+        return 0
+    weight = _CLASS_WEIGHTS.get(finding.class_, 30) + finding.headline.weight
+    weight += _weight_of_duration(finding, may_be_over=may_be_over)
+    if finding.end is not None and finding.causes and finding.causes[0].cause == "planned":
+        weight -= _PLANNED
+    blocks_all_guests = finding.class_ == "storage_failure" and finding.criticality is Criticality.CATASTROPHIC
+    if affects_guests or finding.guests or blocks_all_guests:
+        weight += _AFFECTS_GUESTS
+    levels_below_high = max(0, Criticality.HIGH.rank - finding.criticality.rank)
+    # The floor of an eighth keeps minor findings in order where the deduction would exceed their weight.
+    return max(1, weight // 8, weight - _PER_LEVEL_BELOW_HIGH * levels_below_high)
+
+
+def _weight_of_duration(finding: Finding, *, may_be_over: bool) -> int:
+    """Return the extra weight of a failure that has no end or lasted at least a minute. A crash or reset gets none."""
+    if finding.start is None or finding.class_ in ("fencing", "unclean_boot", "kernel_crash"):
+        return 0
+    if finding.end is None:
+        return 0 if may_be_over or finding.recovered_by else _WITHOUT_END
+    return _LONGER_THAN_A_MINUTE if finding.end.us - finding.start.us >= MINUTE else 0
+
+
+def view_alone(findings: Sequence[Finding]) -> IncidentView:
+    """Return the view of findings that belong to no incident."""
+    first = findings[0]
+    return IncidentView(Incident(first.title, first.id, tuple(each.id for each in findings)), findings)
+
+
+def view_incidents(index: CaseIndex) -> list[IncidentView]:
+    """Return every incident that has a problem, in order of time, and a view for each problem outside of one."""
+    unplaced = dict(index.findings)
+    views = []
+    for incident in index.case.incidents:
+        findings = [unplaced.pop(key) for key in dict.fromkeys(incident.findings) if key in unplaced]
+        if any(map(is_problem, findings)):
+            views.append(IncidentView(incident, findings))
+    views += [view_alone([finding]) for finding in unplaced.values() if is_problem(finding)]
+    return sorted(views, key=lambda view: (view.start is None, view.start.us if view.start else 0))
+
+
+def is_planned_work(view: IncidentView, ongoing: Collection[str]) -> bool:
+    """Return whether all problems were brief side effects of a planned shutdown that harmed no guest."""
+    stops = {each.id: each for each in view.findings if each.class_ == "planned_shutdown"}
+    if view.guests or not stops:
+        return False
+    explained = stops.keys() | {each.id for each in view.problems}
+    for problem in view.problems:
+        causes = set(view.causes_of.get(problem.id, ()))
+        if not causes or not causes <= explained or problem.id in ongoing:
+            return False
+        if not _is_side_effect(problem, [stops[cause] for cause in causes & stops.keys()]):
+            return False
+    return True
+
+
+def _is_side_effect(problem: Finding, stops: Iterable[Finding]) -> bool:
+    """Return whether a problem is minor, has ended, and fits the planned shutdowns that caused it.
+
+    If the end of those is known, the problem must begin before it and be over at most ten minutes after it.
+    """
+    is_minor = problem.class_ in _SIDE_EFFECTS and problem.criticality.rank <= Criticality.MEDIUM.rank
+    if not is_minor or problem.start is None or problem.end is None:
+        return False
+    returned_at = max(filter(None, (stop.end for stop in stops)), default=None)
+    return returned_at is None or (problem.start.us < returned_at.us and problem.end.us <= returned_at.us + _SETTLED_US)
+
+
+def choose_leading_incident(views: Sequence[IncidentView]) -> IncidentView | None:
+    """Return the worst incident, or the last of its kind if it happened again."""
+
+    def time_us(view: IncidentView) -> int:
+        moment = view.start or view.end
+        return moment.us if moment else 0
+
+    def weight(view: IncidentView) -> int:
+        """A rule adds weight for a problem that needs action, which a repaired one no longer does."""
+        return view.weight - (view.head.headline.weight if view.head.recovered_by else 0)
+
+    worst = max(views, key=lambda view: (weight(view), view.head.criticality.rank, time_us(view)), default=None)
+    if worst is None:
+        return None
+    # A repeat may weigh less by the bonus for affected guests. One that is lighter still, for example because it has
+    # ended and the worst one has not, does not take the lead.
+    repeats = [view for view in views if view.kind == worst.kind and view.weight >= worst.weight - _AFFECTS_GUESTS]
+    return max(repeats, key=time_us)
+
+
+def count_repeats(views: Iterable[IncidentView], lead: IncidentView) -> int:
+    """Return how many incidents at different times are of the same kind as this one, and about the same thing."""
+    subject = lead.head.headline.subject
+    alike = (view for view in views if view.kind == lead.kind and view.head.headline.subject == subject)
+    # Login records date a crash only by the boot that followed it.
+    return len({view.start or view.end for view in alike})
+
+
+def is_mirror(one: Finding, other: Finding) -> bool:
+    """Return whether two findings report the same lost connection from opposite sides (A lost B, and B lost A).
+
+    They then have the same rule and times and share a proof line, but their headlines differ.
+    """
+    if one.class_ != "network_failure" or (one.rule, one.start, one.end) != (other.rule, other.start, other.end):
+        return False
+    is_same_line = bool(set(one.proof) & set(other.proof))
+    return is_same_line and not is_same_failure(one, other)

@@ -1,0 +1,61 @@
+"""Groups findings into incidents, each with its root cause, its causal links, its trigger and the affected guests."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.findings.time_order import time_order
+from pveforensics.incidents.linking.grouping import group_findings
+from pveforensics.incidents.linking.impact import backups_by_guest, guests_hit, last_backups, lasting_losses
+from pveforensics.incidents.linking.links import find_links, related_pairs, surrounding_findings
+from pveforensics.incidents.linking.order import count_recurrences, make_incident
+from pveforensics.model import Criticality, Finding, History, Incident, Interval, Link
+from pveforensics.rulepack.clauses import CausalPath
+
+
+def order_incidents(findings: Sequence[Finding], history: History, paths: Sequence[CausalPath]) -> tuple[Incident, ...]:
+    """Return the incidents in order of time.
+
+    An incident is a group of related findings, or a single finding above `info`. Other `info` findings are attached to
+    an incident that they overlap.
+    """
+    by_id = {finding.id: finding for finding in sorted(findings, key=time_order)}
+    incidents = sorted(_make_incidents(tuple(by_id.values()), paths, history.intervals), key=_start_order)
+    guests = guests_hit(incidents, by_id, history.intervals)
+    backups = backups_by_guest(history.backups)
+    losses = lasting_losses(history)
+    incidents = [replace(each, guests=guests.get(each.id, ())) for each in incidents]
+    incidents = [replace(each, backups=last_backups(each, by_id, backups, losses)) for each in incidents]
+    return count_recurrences(incidents, by_id, {member.name for member in history.cluster.members})
+
+
+def _make_incidents(
+    findings: tuple[Finding, ...], paths: Sequence[CausalPath], intervals: Sequence[Interval]
+) -> list[Incident]:
+    """Return the incidents of findings that are in order of time, without their guests and backups."""
+    links = find_links(findings, paths, intervals)
+    links_to: dict[str, list[Link]] = defaultdict(list)
+    for link in links:
+        links_to[link.effect].append(link)
+
+    groups: list[list[Finding]] = []
+    loose: list[Finding] = []
+    pairs = [(link.cause, link.effect) for link in links] + related_pairs(findings, paths, intervals)
+    for group in group_findings(findings, pairs):
+        if len(group) == 1 and group[0].criticality is Criticality.INFO:
+            loose += group
+        else:
+            groups.append(group)
+
+    incidents = []
+    for group, context in zip(groups, surrounding_findings(groups, loose), strict=True):
+        own_links = [link for finding in group for link in links_to[finding.id]]
+        incidents.append(make_incident(group, context, own_links))
+    return incidents
+
+
+def _start_order(incident: Incident) -> tuple[bool, int, str]:
+    """Return the key that sorts incidents by their start, with the undated ones last."""
+    start_us = incident.start.us if incident.start else 0
+    return incident.start is None, start_us, incident.id

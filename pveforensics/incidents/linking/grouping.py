@@ -1,0 +1,214 @@
+"""Decides which findings form one incident: those that are linked, and those that describe the same failure."""
+
+from bisect import bisect_left, bisect_right
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cache, partial
+from itertools import product
+
+from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK, reach
+from pveforensics.model import Course, Criticality, Ending, Finding
+from pveforensics.timebase import DAY, SECOND
+
+OUTAGE_S = 120.0  # The kernel, pvestatd and other nodes report one storage outage up to this many seconds apart.
+SAME_TIME_S = 5.0  # Findings whose lines adjoin are one failure if they begin at most this far apart.
+ADJOINING_LINES = 3  # Lines of one file adjoin if their numbers differ by at most this much.
+SAME_DISK_US = 14 * DAY  # After a longer silence, the name of a disk may belong to its replacement.
+
+STORAGE_CLASSES = ("storage_failure", "hardware_error", "task_failure")
+"""The classes whose undated findings are one incident if they name the same storage or device on the same node."""
+
+NO_FAILURES = ("misconfiguration", "evidence_gap", "planned_shutdown")
+"""The classes that join an incident only through a link."""
+
+
+def group_findings(findings: Sequence[Finding], pairs: Iterable[tuple[str, str]]) -> list[list[Finding]]:
+    """Return the findings that `pairs` connect or that describe one failure as groups, each in order of time."""
+    failures = [
+        each for each in findings if each.class_ not in NO_FAILURES and each.criticality is not Criticality.INFO
+    ]
+    related: dict[str, set[str]] = defaultdict(set)
+    for one, other in (
+        *pairs,
+        *_on_several_nodes(findings),
+        *_same_storage(findings),
+        *_undated_on_same_storage(findings),
+        *_on_adjoining_lines([each for each in failures if not _is_status(each)]),
+        *_statuses_of_guests(failures),
+        *_statuses_of_open_failures(failures),
+        *_statuses_of_jobs(failures),
+        *_on_same_disk(failures),
+    ):
+        related[one].add(other)
+        related[other].add(one)
+    group_of: dict[str, list[Finding]] = {}
+    groups: list[list[Finding]] = []
+    for finding in findings:
+        if finding.id not in group_of:
+            groups.append([])
+            group_of.update(dict.fromkeys(reach(finding.id, related), groups[-1]))
+        group_of[finding.id].append(finding)
+    return groups
+
+
+def _on_adjoining_lines(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield the ids of pairs of failures that cite the same or neighboring log lines, and so are one incident.
+
+    A dated failure is paired with every such neighbor that began at the same time on the same node. An undated failure
+    is paired only with the nearest one, preferably a dated one, so that it cannot bridge two incidents that are days
+    apart.
+    """
+    # The findings of many guests can all cite the same line about their node.
+    neighbors_of = cache(partial(_neighbors, failures, _cited_lines(failures)))
+    for finding in failures:
+        by_rule = (item for line in finding.proof for item in neighbors_of(line.path, line.line).items())
+        of_other_rules = (neighbor for rule, neighbors in by_rule if rule != finding.rule for neighbor in neighbors)
+        near = (failures[index] for _, index in sorted(of_other_rules))
+        alike = [other for other in near if _can_be_one_failure(finding, other)]
+        yield from ((finding.id, other.id) for other in _choose_partners(finding, alike))
+
+
+def _choose_partners(finding: Finding, neighbors: Sequence[Finding]) -> Sequence[Finding]:
+    """Return the neighbors, which come nearest first, that form one incident with a finding."""
+    if finding.start is not None:
+        return [other for other in neighbors if _began_together(finding, other)]
+    dated = [other for other in neighbors if other.start is not None]
+    return (dated or neighbors)[:1]
+
+
+def _cited_lines(failures: Sequence[Finding]) -> dict[str, list[tuple[int, int]]]:
+    """Return for each file the sorted numbers of its cited lines, each with the index of the finding that cites it."""
+    cited: dict[str, list[tuple[int, int]]] = defaultdict(list)
+    for index, finding in enumerate(failures):
+        for line in finding.evidence:
+            cited[line.path].append((line.line, index))
+    for rows in cited.values():
+        rows.sort()
+    return cited
+
+
+def _is_status(finding: Finding) -> bool:
+    """Return whether a finding comes from command output, in which adjoining lines have nothing to do with each other."""
+    return finding.start is None and finding.end is None and bool(CLASSES.get(finding.class_, {}).get("has_status"))
+
+
+def _neighbors(
+    failures: Sequence[Finding], cited: dict[str, list[tuple[int, int]]], path: str, line: int
+) -> dict[str, list[tuple[int, int]]]:
+    """Return the distance in lines and the index of each finding that cites a line next to this one, by rule."""
+    rows = cited.get(path, [])
+    first = bisect_left(rows, line - ADJOINING_LINES, key=lambda row: row[0])
+    last = bisect_right(rows, line + ADJOINING_LINES, key=lambda row: row[0])
+    near = rows[first : min(last, first + LOOKED_BACK)]
+    return group_by_key((failures[index].rule, (abs(number - line), index)) for number, index in near)
+
+
+def _can_be_one_failure(one: Finding, other: Finding) -> bool:
+    """Return whether two findings are not about different guests or storages."""
+    subjects = ((one.guests, other.guests), (one.storages, other.storages))
+    return not any(ours and theirs and set(ours).isdisjoint(theirs) for ours, theirs in subjects)
+
+
+def _began_together(one: Finding, other: Finding) -> bool:
+    """Return whether two findings share a node and began within `SAME_TIME_S` of each other. `one` must be dated."""
+    is_close = other.start is not None and abs(start_us(one) - start_us(other)) <= SAME_TIME_S * SECOND
+    return is_close and not set(one.nodes).isdisjoint(other.nodes)
+
+
+def _statuses_of_guests(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids that join an undated failure of a guest to its latest dated failure of the same class.
+
+    The undated one is a status from command output, which shows that something is failing but not since when.
+    `failures` must be in time order, with the undated ones last.
+    """
+    latest: dict[tuple[str, str], Finding] = {}
+    for finding in (each for each in failures if CLASSES.get(each.class_, {}).get("has_status")):
+        keys = [(finding.class_, guest) for guest in finding.guests]
+        if finding.start is not None:
+            latest.update(dict.fromkeys(keys, finding))
+        elif known := [latest[key] for key in keys if key in latest]:
+            yield max(known, key=start_us).id, finding.id
+
+
+def _statuses_of_open_failures(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids that join an undated status to the latest logged failure of the same rule and subject.
+
+    A failure whose recovery is logged does not explain the status. `failures` must be in time order, with the undated
+    ones last.
+    """
+    latest: dict[tuple[str, str], Finding] = {}
+    for finding in failures:
+        if finding.course is Course.EVENT or not finding.subject:
+            continue
+        key = (finding.rule, finding.subject)
+        if finding.start is not None:
+            latest[key] = finding
+        elif finding.end is None and key in latest and latest[key].ending is not Ending.RECOVERY:
+            yield latest[key].id, finding.id
+
+
+def _statuses_of_jobs(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids that join the failing status of a replication job to the logged failures that it counts.
+
+    The status is dated by the last successful run, so these are all later runs of the job on that node.
+    """
+    runs = (finding for finding in failures if finding.rule == "job-failed" and finding.ending is not Ending.RECOVERY)
+    runs_by_job = group_by_key(((run.jobs, run.nodes), run) for run in runs)
+    for status in failures:
+        if status.rule != "job-failing-by-state":
+            continue
+        for run in runs_by_job[status.jobs, status.nodes]:
+            if end_us(run) >= start_us(status):
+                yield run.id, status.id
+
+
+def _on_same_disk(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids that chain the hardware errors of one disk, which can fail for weeks.
+
+    `failures` must be in time order, with the undated ones last. An undated SMART report thus joins the latest errors.
+    """
+    latest: dict[tuple[str, str], Finding] = {}
+    for finding in failures:
+        if finding.class_ != "hardware_error":
+            continue
+        disks = [device for device in finding.devices if device.startswith("disk:")]
+        for key in product(finding.nodes, disks):
+            before = latest.get(key)
+            if before is not None and (finding.start is None or start_us(finding) - end_us(before) <= SAME_DISK_US):
+                yield before.id, finding.id
+            latest[key] = finding
+
+
+def _on_several_nodes(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of findings of one class that began together on different nodes."""
+    recent: dict[str, list[Finding]] = defaultdict(list)
+    for finding in findings:
+        within_s = CLASSES.get(finding.class_, {}).get("together_s")
+        if within_s is not None and finding.start is not None:
+            near = [each for each in recent[finding.class_] if start_us(finding) - start_us(each) <= within_s * SECOND]
+            yield from ((each.id, finding.id) for each in near if set(each.nodes).isdisjoint(finding.nodes))
+            recent[finding.class_] = [*near[-LOOKED_BACK:], finding]
+
+
+def _same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of overlapping failures of one storage, such as the kernel's and pvestatd's view of one outage."""
+    latest: dict[str, Finding] = {}
+    for finding in findings:
+        for storage in finding.storages if finding.class_ == "storage_failure" and finding.start is not None else ():
+            before = latest.get(storage, finding)
+            if start_us(finding) <= end_us(before) + OUTAGE_S * SECOND:
+                yield before.id, finding.id
+            if end_us(finding) >= end_us(before):
+                latest[storage] = finding
+
+
+def _undated_on_same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of undated findings about one storage or device. Names such as `sdb` are unique only per node."""
+    first: dict[tuple[str, str], Finding] = {}
+    for finding in findings:
+        is_undated = finding.start is None and finding.end is None
+        if is_undated and finding.class_ in STORAGE_CLASSES and finding.criticality is not Criticality.INFO:
+            for key in product(finding.nodes or ("",), (*finding.storages, *finding.devices)):
+                yield first.setdefault(key, finding).id, finding.id

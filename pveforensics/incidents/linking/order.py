@@ -1,0 +1,184 @@
+"""Describes one incident: its root cause, its trigger, the order of its findings, its title and its recurrence."""
+
+import math
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.findings.counting import choose_head
+from pveforensics.findings.time_order import start_us, time_order
+from pveforensics.incidents.linking.links import reach, time_of_findings
+from pveforensics.model import Criticality, Finding, Incident, Link
+from pveforensics.timebase import SECOND, Instant, ordinal_word
+
+LASTING = ("misconfiguration", "resource_exhaustion", "hardware_error")
+"""Findings of these classes are standing conditions. They cause an incident only when something triggers it."""
+
+AFTERWARDS = ("unclean_boot", "node_lost")  # Findings of these classes are detected only from what followed them.
+TRIGGER_S = 10.0  # A line may be logged this long after the event. A pause, for example, is logged when it is over.
+TRIGGER_TEXT = 160  # A trigger quotes at most this many characters of its line.
+_SPANS = ((86_400, "day"), (3600, "hour"), (60, "minute"), (1, "second"))
+
+
+def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: Sequence[Link]) -> Incident:
+    """Return the incident of a group of findings, without its guests.
+
+    `context` has the findings that merely overlap it, and `links` has the links within the group.
+    """
+    causes: dict[str, set[str]] = defaultdict(set)
+    effects: dict[str, set[str]] = defaultdict(set)
+    for link in links:
+        causes[link.effect].add(link.cause)
+        effects[link.cause].add(link.effect)
+    by_id = {finding.id: finding for finding in group}
+
+    def consequences(name: str) -> list[Finding]:
+        return [by_id[effect] for effect in reach(name, effects) if effect != name]
+
+    # Only a finding without a cause can be the root.
+    consequences_of = {name: consequences(name) for name in by_id if name not in causes}
+    root = _choose_root_cause([by_id[name] for name in consequences_of], consequences_of)
+    order = _causal_order(group, causes, root)
+    places = {finding.id: index for index, finding in enumerate(order)}
+    start, end = time_of_findings(group)
+    later = [each for each in consequences_of[root.id] if _is_known_to_follow(root, each)]
+    worst = max(later, key=lambda each: (each.criticality.rank, start_us(each), each.id), default=None)
+    led_to = f". Consequence: {worst.title}" if worst and worst.criticality.rank >= root.criticality.rank else ""
+    return Incident(
+        title=f"{root.title}{led_to}",
+        root=root.id,
+        findings=tuple(finding.id for finding in (*order, *context)),
+        links=tuple(sorted(links, key=lambda link: (places[link.effect], places[link.cause]))),
+        start=start,
+        end=end,
+        trigger=_trigger(root, [by_id[name] for name in effects.get(root.id, ())], consequences_of, by_id),
+        head=choose_head(root.id, list(places), links, {each.id: each.criticality.rank for each in group}),
+    )
+
+
+def _is_known_to_follow(root: Finding, effect: Finding) -> bool:
+    """Return whether an effect is dated and does not precede its cause, as it does if the cause was logged late."""
+    return effect.start is not None and start_us(effect) >= start_us(root)
+
+
+def _choose_root_cause(free: Sequence[Finding], consequences_of: Mapping[str, Sequence[Finding]]) -> Finding:
+    """Return the root cause among the findings that have no cause themselves.
+
+    A finding with consequences precedes one without. Then the highest severity of the finding and its consequences
+    decides. In a tie, a standing condition wins, and then the earliest.
+    """
+
+    def key(finding: Finding) -> tuple[object, ...]:
+        worst = max(each.criticality.rank for each in (finding, *consequences_of[finding.id]))
+        return (not consequences_of[finding.id], -worst, finding.class_ not in LASTING, *time_order(finding))
+
+    return min(free, key=key)
+
+
+def _causal_order(group: Sequence[Finding], causes: Mapping[str, set[str]], root: Finding) -> list[Finding]:
+    """Return the findings with the root first and each one after its causes, but otherwise in order of time."""
+    waiting = sorted(group, key=lambda each: (each is not root, *time_order(each)))
+    placed: dict[str, Finding] = {}
+    while waiting:
+        finding = waiting.pop(next(k for k, each in enumerate(waiting) if causes.get(each.id, set()) <= placed.keys()))
+        placed[finding.id] = finding
+    return list(placed.values())
+
+
+def _trigger(
+    root: Finding,
+    effects: Sequence[Finding],
+    consequences_of: Mapping[str, Sequence[Finding]],
+    by_id: Mapping[str, Finding],
+) -> str:
+    """Return what triggered the incident, as the id of a finding or as a quoted line, or an empty string.
+
+    If an effect of the root also has other independent causes, the trigger is the last of these. It must not precede
+    the root, unless the root is a standing condition. Otherwise, `_own_trigger` decides.
+    """
+    for effect in sorted(effects, key=lambda each: (-each.criticality.rank, *time_order(each))):
+        other_causes = [
+            by_id[name]
+            for name, consequences in consequences_of.items()
+            if name != root.id and any(each is effect for each in consequences)
+        ]
+        later = [
+            each
+            for each in other_causes
+            if each.start is not None and (root.class_ in LASTING or start_us(each) >= start_us(root))
+        ]
+        if later:
+            return max(later, key=lambda each: (start_us(each), each.id)).id
+    return _own_trigger(root, consequences_of[root.id])
+
+
+def _own_trigger(root: Finding, consequences: Sequence[Finding]) -> str:
+    """Return the trigger of an incident that has no cause other than its root.
+
+    Normally, this is the quoted log line at the start of the root. An undated lasting condition, such as a
+    misconfiguration, has no such line. Its trigger is the id of the first failure that resulted from it, or an empty
+    string if there is none.
+    """
+    if root.class_ not in LASTING or root.start is not None:
+        return _event_text(root)
+    acute = [each for each in consequences if each.class_ not in LASTING]
+    return min(acute, key=time_order).id if acute else ""
+
+
+def _event_text(root: Finding) -> str:
+    """Return the line at the start of a finding with its node, or an empty string if it has only later lines."""
+    if root.start is None or root.class_ in AFTERWARDS:
+        return ""
+    begins = root.start.us - root.start.error_us - SECOND
+    ends = root.start.us + root.start.error_us + TRIGGER_S * SECOND
+    near = [line for line in root.evidence if line.at is not None and begins <= line.at.us <= ends]
+    if not near:
+        return ""
+    first = min(near, key=lambda line: (line.at.us if line.at else 0, line.path, line.line))
+    text = " ".join(first.text.split())
+    if len(text) > TRIGGER_TEXT:
+        text = f"{text[:TRIGGER_TEXT]}…"
+    return f"{first.node}: {text}"
+
+
+def count_recurrences(
+    incidents: Sequence[Incident], by_id: Mapping[str, Finding], members: Collection[str]
+) -> tuple[Incident, ...]:
+    """Return the incidents, with `recurrence` set and added to the title of those that happened more than once.
+
+    Undated incidents are not counted.
+    """
+    alike: dict[object, list[tuple[Instant, str]]] = defaultdict(list)
+    for incident in incidents:
+        if incident.start is not None:
+            alike[_fingerprint(incident, by_id, members)].append((incident.start, incident.id))
+    phrases: dict[str, str] = {}
+    for times in (sorted(times) for times in alike.values() if len(times) > 1):
+        seconds = times[-1][0].seconds_since(times[0][0])
+        size, unit = next((row for row in _SPANS if seconds >= row[0]), _SPANS[-1])
+        # The span is rounded up to whole days, hours, minutes or seconds.
+        amount = max(1, math.ceil(seconds / size))
+        span = f"{amount} {unit}{'' if amount == 1 else 's'}"
+        for index, (_, name) in enumerate(times, 1):
+            which = "time" if index == len(times) else f"of {len(times)} times"
+            phrases[name] = f"{ordinal_word(index)} {which} in {span}"
+    return tuple(
+        replace(each, recurrence=phrases[each.id], title=f"{each.title} ({phrases[each.id]})")
+        if each.id in phrases
+        else each
+        for each in incidents
+    )
+
+
+def _fingerprint(incident: Incident, by_id: Mapping[str, Finding], members: Collection[str]) -> tuple[object, ...]:
+    """Return a key that is equal for recurrences of one incident.
+
+    It has the rules of the root and of the severe findings, and their nodes unless these are the whole cluster.
+    """
+    findings = [by_id[name] for name in incident.findings]
+    grave = [finding for finding in findings if finding.criticality.rank >= Criticality.HIGH.rank]  # Minor ones vary.
+    main = grave or [finding for finding in findings if finding.criticality is not Criticality.INFO]
+    nodes = frozenset(node for finding in main for node in finding.nodes)
+    is_everywhere = len(members) > 1 and nodes.issuperset(members)
+    return by_id[incident.root].rule, frozenset(finding.rule for finding in main), None if is_everywhere else nodes

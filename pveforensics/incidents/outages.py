@@ -1,0 +1,100 @@
+"""Whether an incident is an outage or only a warning, how long it lasted, and what a chart calls it."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import duration_between, duration_of
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.impact_level import LONG_OUTAGE_S
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, Finding, ImpactRow, Status
+from pveforensics.timebase import MINUTE, Instant
+
+_LABELS = {
+    "fencing": "Fenced",
+    "unclean_boot": "Down",
+    "kernel_crash": "Crashed",
+    "node_lost": "Unreachable",
+    "quorum_loss": "No quorum",
+    "storage_failure": "Storage failure",
+    "network_failure": "Network failure",
+    "resource_exhaustion": "Out of resources",
+    "ha_failure": "HA failure",
+}
+
+
+class OutageLength(NamedTuple):
+    """How long an outage lasted. The text includes the bound, as in `up to 81 s`."""
+
+    seconds: float
+    text: str
+
+
+def is_outage(view: IncidentView, impact: Sequence[ImpactRow]) -> bool:
+    """Return whether a guest, a node, quorum or the storage of guests was lost."""
+    return any(row.effect != "unknown" for row in impact) or any(map(_is_loss, filter(is_failure, view.findings)))
+
+
+def _is_loss(failure: Finding) -> bool:
+    """Return whether a node went down, or was without quorum or an important storage for more than a moment."""
+    if failure.class_ in NODE_ENDING_CLASSES:
+        # A node survives an oops or a lockup, unless another finding shows its end.
+        return failure.class_ != "kernel_crash" or failure.rule == "kernel-panicked"
+    if failure.class_ not in ("quorum_loss", "storage_failure") or failure.course is not Course.OUTAGE:
+        return False
+    start, end = failure.start, failure.end
+    is_brief = (
+        failure.ending is Ending.RECOVERY and start is not None and end is not None and end.us - start.us < MINUTE
+    )
+    return failure.criticality.rank >= Criticality.HIGH.rank and not is_brief
+
+
+def outage_length(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow]) -> OutageLength | None:
+    """Return how long the main failure or the downtime of a guest lasted, whichever is longer; None if unknown."""
+    downtimes = [OutageLength(row.duration_s, duration_of(row)) for row in impact if row.duration_s]
+    return max(filter(None, (_length_of_failure(index, view), *downtimes)), default=None)
+
+
+def _length_of_failure(index: CaseIndex, view: IncidentView) -> OutageLength | None:
+    """Return the time from the main failure to its recovery, if both are known.
+
+    If the failure recurred within the incident, this is its longest period, because the time in between is no outage.
+    """
+    spans = []
+    for failure in view.group:
+        recovery = _recovery_of(index, failure)
+        if failure.start is None or recovery is None:
+            return None
+        spans.append((failure.start, recovery))
+    periods: list[tuple[Instant, Instant]] = []
+    for start, end in sorted(spans):
+        if periods and start <= periods[-1][1]:
+            periods[-1] = (periods[-1][0], max(periods[-1][1], end))
+        else:
+            periods.append((start, end))
+    start, end = max(periods, key=lambda period: period[1].us - period[0].us)
+    return OutageLength(end.seconds_since(start), duration_between(start, end))
+
+
+def _recovery_of(index: CaseIndex, failure: Finding) -> Instant | None:
+    """Return when the last node of a failure was back, or when the failure itself ended with a logged recovery."""
+    start = failure.start
+    if start is None:
+        return None
+    if failure.class_ in NODE_ENDING_CLASSES and _is_loss(failure):
+        returns = [index.returns_of(node).after(start.us) for node in failure.nodes]
+        return max(filter(None, returns), default=None) if all(returns) else None
+    is_continuous = failure.course is not Course.EVENT and not failure.intermittent
+    return failure.end if is_continuous and failure.ending is Ending.RECOVERY else None
+
+
+def chart_label(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow], status: Status) -> str:
+    """Return the few words that mark an outage or an ongoing failure in a chart; nothing for a warning."""
+    if not is_outage(view, impact):
+        return "Ongoing failure" if status is Status.ONGOING else ""
+    label = _LABELS.get(view.head.class_, "Guest outage")
+    if status is Status.ONGOING:
+        return f"{label}, ongoing"
+    length = _length_of_failure(index, view)
+    return f"{label}, {length.text}" if length and length.seconds >= LONG_OUTAGE_S else label

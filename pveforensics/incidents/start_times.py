@@ -1,0 +1,55 @@
+"""The starts that only the summary can qualify: those of fences, of undated states, and of earlier releases' findings."""
+
+from msgspec.structs import replace
+
+from pveforensics.findings.starts import FirstLines, is_open_state
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import failure_time
+from pveforensics.incidents.milestones import find_fence_by_peers
+from pveforensics.model import Case, Course, Finding
+from pveforensics.timebase import Instant, Meaning
+
+
+def mark_starts(case: Case) -> Case:
+    """Return the case with the meaning of each fence's start."""
+    index = CaseIndex(case)
+    findings = []
+    for finding in case.findings:
+        start = finding.start
+        if start and finding.class_ == "fencing" and finding.course is Course.EVENT:
+            findings.append(replace(finding, start=start.meant_as(_meaning_of_fence(index, finding, start))))
+        else:
+            findings.append(finding)
+    return replace(case, findings=tuple(findings))
+
+
+def mark_stored_starts(case: Case) -> Case:
+    """Return a case from the report of an earlier release, which stores no meanings, with those that its lines show."""
+    index = CaseIndex(case)
+    first_lines = FirstLines(case.events, ((node.name, start) for node in case.nodes for start, _ in node.coverage))
+    findings = []
+    for finding in case.findings:
+        start = finding.start
+        if start and index.is_from_logs(finding):
+            start = start.meant_as(first_lines.meaning_of(finding, start))
+        elif start and is_open_state(finding) and index.lines_at(start, finding.evidence):
+            start = start.meant_as(Meaning.OUTPUT)
+        findings.append(replace(finding, start=start))
+    return replace(case, findings=tuple(findings))
+
+
+def first_seen(index: CaseIndex, finding: Finding) -> Instant | None:
+    """Return when a failure showed. A state without a start is dated by the command output that proves it."""
+    if moment := failure_time(finding):
+        return moment
+    if not is_open_state(finding) or index.is_from_logs(finding):
+        return None
+    latest = max(filter(None, map(index.time_of, finding.proof)), default=None)
+    return latest.meant_as(Meaning.OUTPUT) if latest else None
+
+
+def _meaning_of_fence(index: CaseIndex, finding: Finding, start: Instant) -> Meaning:
+    """Return the meaning of the start of a fence. A reset leaves no line, but follows the last one within a minute."""
+    if start.meaning in (Meaning.PEER_REPORT, Meaning.FENCE_ORDER):
+        return start.meaning
+    return Meaning.PEER_REPORT if find_fence_by_peers(index, finding) else Meaning.LAST_LINE_BEFORE_LOSS

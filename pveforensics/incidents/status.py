@@ -1,0 +1,65 @@
+"""Whether the logs show the recovery from an incident, or from everything in the bundle."""
+
+from collections.abc import Iterable, Sequence
+
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.model import Ending, GuestState, ImpactRow, NodeState, Status
+from pveforensics.timebase import FOREVER_US
+
+
+def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> Status:
+    """Return the status of one incident. It has recovered if its main failure is over and its guests are back."""
+    if any(finding.id in index.ongoing for finding in view.findings):
+        return Status.ONGOING
+    if not any(map(is_failure, view.findings)):
+        return Status.NO_FAILURE
+    is_guest_missing = any(row.effect == "down" and row.end is None for row in impact)
+    # Without a sign of what became of a guest's newest data, a running guest is no reason for an all-clear.
+    is_data_in_doubt = any(
+        finding.impact.effect == "data_lost" and finding.ending is Ending.SILENCE for finding in view.findings
+    )
+    if is_guest_missing or is_data_in_doubt or not all(map(index.has_recovered, view.group)):
+        return Status.UNKNOWN
+    return Status.RECOVERED
+
+
+def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Status]) -> Status:
+    """Return the status of the report, given that of the matter that leads it and those of all incidents.
+
+    Any ongoing failure makes it ongoing, and a node or guest in a bad state makes it unknown. So does an incomplete
+    export. Otherwise, the leading matter decides. If that is not a failure, the other incidents do.
+    """
+    at_end = index.case.at_end
+    if at_end.ongoing:
+        return Status.ONGOING
+    has_bad_node = any(node.state in (NodeState.DOWN, NodeState.NO_QUORUM) for node in at_end.nodes)
+    has_bad_guest = any(guest.state in (GuestState.DOWN, GuestState.HUNG) for guest in at_end.guests)
+    if has_bad_node or has_bad_guest or _is_reset_node_missing(index):
+        return Status.UNKNOWN
+    if leading is not Status.ONGOING and rests_on_partial_export(index):
+        return Status.UNKNOWN
+    if leading is not Status.NO_FAILURE:
+        return leading
+    if not any(map(is_failure, index.case.findings)):
+        return Status.NO_FAILURE
+    return Status.UNKNOWN if Status.UNKNOWN in of_incidents else Status.RECOVERED
+
+
+def rests_on_partial_export(index: CaseIndex) -> bool:
+    """Return whether some node has an export that lacks lines, and no complete log that would make up for them."""
+    logs_of_nodes = (node.logs for node in index.nodes.values())
+    return any(any(log.lacks_records for log in logs) and not any(log.whole for log in logs) for logs in logs_of_nodes)
+
+
+def _is_reset_node_missing(index: CaseIndex) -> bool:
+    """Return whether a node was fenced, and the logs end before anything shows that it came back."""
+    unknown = {node.name for node in index.case.at_end.nodes if node.state is NodeState.UNKNOWN}
+    for finding in index.case.findings:
+        if finding.class_ != "fencing" or finding.start is None or not is_failure(finding):
+            continue
+        for name in unknown.intersection(finding.nodes):
+            if not index.returns_of(name).any_between(finding.start.us, FOREVER_US):
+                return True
+    return False
