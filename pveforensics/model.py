@@ -590,6 +590,8 @@ class Change(Struct, frozen=True):
     """The component, as in `ComponentVersion`, whose version changed from `old` to `new`."""
     old: str = ""
     new: str = ""
+    actor: str | None = None
+    """The user, API token, job or HA that the line of the change names."""
 
 
 class GoodBackup(Struct, frozen=True):
@@ -1105,6 +1107,8 @@ class ImpactRow(Struct, frozen=True):
     end_bound: str = "exact"
     restart: str = ""
     recovered_to: str = ""
+    actor: str | None = None
+    """The user, API token, job or HA that a line names as having stopped the guest."""
 
 
 class StoryRow(Struct, frozen=True, gc=False):
@@ -1207,8 +1211,42 @@ class FindingRole(Struct, frozen=True, gc=False):
     findings: tuple[str, ...]
 
 
+class IncidentCategory(enum.StrEnum):
+    """What kind of matter an incident is."""
+
+    WARNING = "warning"  # Something failed, but no guest, node, quorum or storage of guests was lost.
+    OUTAGE = "outage"
+    RISK = "risk"  # Nothing has failed yet.
+    PLANNED = "planned"  # It is requested work with its side effects.
+
+
+class CauseBasis(enum.StrEnum):
+    """How the cause of an incident is known."""
+
+    UNKNOWN = "unknown"
+    STATED = "stated"  # The lines of the main failure give the reason.
+    WEIGHED = "weighed"  # The evidence for and against several causes was weighed.
+    LINKED = "linked"  # Another finding led to the main failure.
+
+
+class IncidentCause(Struct, frozen=True, gc=False):
+    """The cause of an incident in full sentences (`text`) and in a few words (`brief`, which is empty if it is unknown).
+
+    `finding` is the id of the first finding in the chain, which is the main failure if nothing else led to that.
+    """
+
+    text: str = ""
+    brief: str = ""
+    basis: CauseBasis = CauseBasis.UNKNOWN
+    confidence: float | None = None
+    finding: str = ""
+
+
 class IncidentSummary(Struct, frozen=True, gc=False):
-    """One incident with a failure. `title` and `start` describe the finding `head`; equal incidents share a `kind`."""
+    """One incident. `title` and `start` describe its main failure `head`, and equal incidents share a `kind`.
+
+    `rank` is 1 for the incident that matters most.
+    """
 
     incident: str
     title: str
@@ -1226,6 +1264,18 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     impact_reason: str = ""
     chart_label: str = ""
     narrative: tuple[NarrativeSentence, ...] = ()
+    headline: str = ""
+    cause: IncidentCause = IncidentCause()
+    category: IncidentCategory = IncidentCategory.WARNING
+    rank: int = 0
+
+
+class OtherProblem(Struct, frozen=True):
+    """Something that is wrong at the end of the logs, apart from the subject of the headline."""
+
+    text: str
+    incident: str = ""
+    findings: tuple[str, ...] = ()
 
 
 class OverviewRow(Struct, frozen=True):
@@ -1279,6 +1329,9 @@ class Summary(Struct, frozen=True):
     facts: tuple[KeyFact, ...] = ()
     incidents: tuple[IncidentSummary, ...] = ()
     overview: Overview = Overview()
+    other_problems: tuple[OtherProblem, ...] = ()
+    selection: str = ""
+    """The sentence that says which incident `--at` selected."""
 
 
 class DowntimeRow(ImpactRow, frozen=True):
@@ -1342,6 +1395,8 @@ class Options(Struct, frozen=True):
     """Whether `timezones` and `clock_offsets` may name nodes of other bundles, as they do for a fleet."""
     logs: bool = True
     """Whether the case gets log excerpts."""
+    at: str | None = None
+    """The time whose incident leads the report. Once the logs are dated, it is in RFC 3339 form."""
     lead: tuple[NodeEndQuery, ...] = ()
     """The incident of the first of these ends that the logs show leads the report, even if another one is worse."""
 

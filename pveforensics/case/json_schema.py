@@ -23,6 +23,8 @@ _ENUMERATIONS: Mapping[str, Iterable[str]] = {
     "IncidentSummary.severity": model.Criticality,
     "Summary.impact_level": model.ImpactLevel,
     "IncidentSummary.impact_level": model.ImpactLevel,
+    "IncidentSummary.category": model.IncidentCategory,
+    "IncidentCause.basis": model.CauseBasis,
     "OverviewRow.impact_level": model.ImpactLevel,
     "OverviewRow.status": model.Status,
     "IncidentSummary.status": model.Status,

@@ -209,6 +209,7 @@ class Change(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     component: str = ""
     old: str = ""
     new: str = ""
+    actor: str | None = None
 
 
 class Reason(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -446,6 +447,7 @@ class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     end_bound: str = "exact"
     restart: str = ""
     recovered_to: str = ""
+    actor: str | None = None
 
 
 class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -499,6 +501,14 @@ class NarrativeSentence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
 
 
+class IncidentCause(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    text: str = ""
+    brief: str = ""
+    basis: str = "unknown"
+    confidence: float | None = None
+    finding: str = ""
+
+
 class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     incident: str
     title: str = ""
@@ -516,6 +526,16 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     impact_reason: str = ""
     chart_label: str = ""
     narrative: list[NarrativeSentence] = []
+    headline: str = ""
+    cause: IncidentCause = IncidentCause()
+    category: str = "warning"
+    rank: int = 0  # It is 0 in the report of an earlier release.
+
+
+class OtherProblem(msgspec.Struct, frozen=True, kw_only=True):
+    text: str
+    incident: str = ""
+    findings: list[str] = []
 
 
 class OverviewRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -555,6 +575,8 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     facts: list[KeyFact] = []
     incidents: list[IncidentSummary] = []
     overview: Overview = Overview()
+    other_problems: list[OtherProblem] = []
+    selection: str = ""
 
 
 class DowntimeRow(ImpactRow, frozen=True, kw_only=True, gc=False):

@@ -7,6 +7,7 @@ from unittest import mock
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.linking import impact, links
 from pveforensics.model import Criticality, Finding, Incident, Interval, Link
 from pveforensics.rulepack import load_pack
@@ -49,7 +50,7 @@ FINDINGS = st.lists(
         st.sampled_from([(), ("vm:1",), ("vm:1", "vm:2")]),
     ),
     max_size=25,
-).map(lambda rows: sorted((built(number, *row) for number, row in enumerate(rows)), key=links.time_order))
+).map(lambda rows: sorted((built(number, *row) for number, row in enumerate(rows)), key=time_order))
 
 
 def every_pair(findings, most):
