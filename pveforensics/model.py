@@ -889,6 +889,10 @@ class Finding(Struct, frozen=True, dict=True):
     recovery_proof: tuple[Evidence, ...] = ()
     published_rule: str = ""
     """The id of the rule in the finished case, if a user's rule and a built-in one share an id."""
+    omitted_repeats: int = 0
+    """How many findings of its rule a limit left out. All findings of the rule have the same number."""
+    reading: bool = False
+    """True for a mere measurement, such as a high load. It can explain a failure, but is none by itself."""
 
     @functools.cached_property
     def id(self) -> str:

@@ -301,6 +301,8 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     recovered_by: Time = None
     recovery_proof: list[str] = []
     start_meaning: str = "itself"
+    omitted_repeats: int = 0
+    reading: bool = False
 
     @property
     def claim(self) -> str:

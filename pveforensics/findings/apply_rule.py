@@ -107,6 +107,7 @@ def _draft_finding(
         end=end,
         ending=ending,
         intermittent=is_intermittent(rule, primary),
+        reading=rule.reading,
         evidence=tuple(dict.fromkeys(lines)),
         proof=choose_proof(rule, found),
         causes=causes,

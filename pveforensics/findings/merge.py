@@ -51,6 +51,8 @@ def write_findings(
         by_id.setdefault(draft.finding.id, _led_by_worst(rule, draft))
     chosen = _newest_and_worst(list(by_id.values()), most)
     findings = (_write_finding(rule, draft, without_zone, dated=dated) for draft in chosen)
+    if omitted := len(by_id) - len(chosen):
+        findings = (replace(finding, omitted_repeats=omitted) for finding in findings)
     return list(_share_equal_parts(findings)), len(by_id)
 
 

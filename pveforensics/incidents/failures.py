@@ -26,6 +26,10 @@ class Classified(Protocol):
         """How it develops over time."""
 
     @property
+    def reading(self) -> bool:
+        """Whether it is a mere measurement."""
+
+    @property
     def start(self) -> object:
         """Its start, or None."""
 
@@ -40,7 +44,9 @@ def is_problem(finding: Classified) -> bool:
 
 
 def is_risk(finding: Classified) -> bool:
-    """Return whether a finding describes a configuration that would cause or prolong an outage."""
+    """Return whether a finding describes a configuration or a load that could cause or prolong an outage."""
+    if finding.reading:
+        return True
     # This class also has findings about a recovery that did fail. Only an undated state is a mere risk.
     if finding.class_ == "ha_replication_mismatch":
         return finding.start is None and finding.end is None and finding.course != Course.EVENT

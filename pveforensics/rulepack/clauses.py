@@ -375,6 +375,7 @@ class Rule(Struct, frozen=True):
     course: Course | None = None
     kind: FindingKind | None = None
     intermittent: Where | None = None
+    reading: bool = False
     severity_reason: str = ""
     impact: GuestEffect = GuestEffect()
     proof: tuple[str, ...] = ()

@@ -478,6 +478,7 @@ _RULE: Table = {
     "course": lambda value, origin: Course(fields.parse_one_of(tuple(Course))(value, origin)),
     "kind": lambda value, origin: FindingKind(fields.parse_one_of(tuple(FindingKind))(value, origin)),
     "intermittent": _intermittent,
+    "reading": fields.parse_flag,
     "severity_reason": fields.parse_sentence,
     "impact": lambda value, origin: GuestEffect(**fields.parse_mapping(_IMPACT, value, origin)),
     "proof": fields.parse_one_or_more(fields.parse_text),

@@ -5,6 +5,7 @@ summary: "Tasks[[ on {node}]] were waiting for {stall.fields.resource} for {stal
 check: "CPU, memory and I/O pressure in /proc/pressure"
 course: fault
 kind: state
+reading: true
 headline:
   says: "had high {stall.fields.resource} pressure ({stall.fields.percent}%)"
   many: "had high resource pressure"
