@@ -165,6 +165,7 @@ states:
   guest:
     down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to unseen_on, seen_by: any, start_is_bound: true}
     running: {fields: node basis, seen_by: any}
+    not_started: {fields: node, seen_by: any}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}
     listed: {fields: node status, seen_by: any}

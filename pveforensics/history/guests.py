@@ -45,6 +45,7 @@ class GuestRecord(Struct, frozen=True):
     hangs: Sequence[Interval] = ()
     runs: Sequence[Interval] = ()
     listings: Sequence[Interval] = ()
+    before_first_start: Sequence[Interval] = ()
 
     @property
     def migrations(self) -> list[Interval]:
@@ -124,6 +125,21 @@ class GuestRecord(Struct, frozen=True):
     def downtime_at(self, at: Instant) -> Interval | None:
         """Return the downtime that includes a time. None does not mean that the guest was running."""
         return next(iter(_overlapping(self.downtimes, at, at)), None)
+
+    def was_running_at(self, at: Instant) -> bool | None:
+        """Return whether the guest was running just before a time, or None if the bundle does not show that."""
+        before = Instant(at.us - 1)
+        if self.is_template or _overlapping(self.before_first_start, before, before):
+            return False
+        if down := self.downtime_at(before):
+            is_edge_unknown = down.start is None or (down.end is None and down is not self.open_downtime)
+            return None if is_edge_unknown or down.fields.get("unseen_on") else False
+        if down := self.downtime_at(at):
+            return None if down.fields.get("presumed") == "yes" else True
+        if _count_begun(self.downtimes, before) or _count_begun(self.runs, before):
+            return True
+        stays = _overlapping(self.stays, before, before)
+        return True if any(stay.fields["arrived_by"] == "start" for stay in stays) else None
 
     def was_down_throughout(self, start: Instant | None, end: Instant | None) -> bool:
         """Return whether one downtime covers a whole period, so that nothing in it can have slowed the guest."""
@@ -243,6 +259,7 @@ def guest_records(history: History) -> dict[str, GuestRecord]:
             hangs=by_state.get((guest, "unresponsive"), ()),
             runs=by_state.get((guest, "running"), ()),
             listings=by_state.get((guest, "listed"), ()),
+            before_first_start=by_state.get((guest, "not_started"), ()),
         )
         for guest in guests
     }

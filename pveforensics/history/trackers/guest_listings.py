@@ -88,6 +88,11 @@ def _listed_as_running(view: TimelineIndex) -> Mapping[tuple[str, str], tuple[Sn
     return found
 
 
+def guests_listed_as_running(view: TimelineIndex) -> set[str]:
+    """Return the guests that any command output shows running."""
+    return {guest for guest, _ in _listed_as_running(view)}
+
+
 def confirm_by_listing(view: TimelineIndex, run: Interval, downtimes: Sequence[Interval]) -> Interval:
     """Give a running guest the basis `listed` if command output from after its start shows it running on that node."""
     node = run.fields["node"]

@@ -41,6 +41,7 @@ from pveforensics.history.trackers.quorum import windows_by_span
 from pveforensics.history.trackers.recorded_starts import recorded_changes
 from pveforensics.history.trackers.running_guests import find_stays, last_migrations, listed_at_end, running_at_end
 from pveforensics.history.trackers.second_copies import remaining_starts, without_second_copies
+from pveforensics.history.trackers.unstarted_guests import find_unstarted
 from pveforensics.model import BootManner, ClosedBy, Evidence, Interval, Snapshot, join_names
 from pveforensics.span_index import SpanIndex
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
@@ -255,8 +256,10 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
     arrivals = last_migrations(changes) | remaining_starts(view, changes)
     starts += [start for name, start in arrivals.items() if not guests[name].found]
+    homes = {name: dump.fields.get("node", "") for name, dump in configured.items()}
     return (
         *found,
+        *find_unstarted(view, changes, homes),
         *frozen,
         *find_stays(changes),
         *(confirm_by_listing(view, run, found) for run in running_at_end(view, starts, changes)),

@@ -1,0 +1,27 @@
+"""Reads who requested a task or an HA action from its log line."""
+
+import re
+
+from pveforensics.model import Evidence
+
+HA = "HA"
+SCHEDULER = "a scheduled job"
+
+_USER_OF_TASK = re.compile(r"UPID:[\w.-]+:(?:[0-9A-Fa-f]{8,9}:){3}[^:\s]+:[^:\s]*:(?P<user>[^:\s]+@[^:\s]+):")
+_USER_OF_REQUEST = re.compile(r"\]: <(?P<user>[^>\s]+@[^>\s]+)> ")
+_USER_OF_SUDO = re.compile(r"\bsudo(?:\[\d+\])?: +(?P<user>[a-z_][\w.-]*) : .*\bCOMMAND=")
+_SERVICE = re.compile(r'\b(?P<name>pve-ha-lrm|pve-ha-crm|pvescheduler|pve-guests)(?:\[\d+\]:|: |")')
+_ACTORS_OF_SERVICES = {"pve-ha-lrm": HA, "pve-ha-crm": HA, "pvescheduler": SCHEDULER, "pve-guests": None}
+"""These services run their tasks as root@pam, although no user asked. pve-guests only follows its node's shutdown."""
+
+
+def actor_of(*lines: Evidence) -> str | None:
+    """Return the user, API token, `SCHEDULER` or `HA` that the lines of one action name, or None."""
+    for line in lines:
+        if service := _SERVICE.search(line.text):
+            return _ACTORS_OF_SERVICES[service["name"]]
+    for line in lines:
+        for pattern in (_USER_OF_TASK, _USER_OF_REQUEST, _USER_OF_SUDO):
+            if found := pattern.search(line.text):
+                return found["user"]
+    return None
