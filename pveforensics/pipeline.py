@@ -25,6 +25,7 @@ from pveforensics.case.schema import Document
 from pveforensics.clocks import DatedEvents, date_alarming_lines, date_events
 from pveforensics.clocks.align import apply_manual_offsets
 from pveforensics.clocks.dating import date_stamps
+from pveforensics.clocks.dating.window import check_incident_time, parse_incident_time
 from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.errors import InputError
 from pveforensics.excerpts.assemble import make_excerpts
@@ -40,6 +41,7 @@ from pveforensics.history.tracker_runs import attempt
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.downtime_rows import add_downtimes
 from pveforensics.incidents.linking import order_incidents
+from pveforensics.incidents.wall_clock import find_wall_clock
 from pveforensics.known_secrets import KnownSecrets
 from pveforensics.masking import collect_secrets, mask_texts
 from pveforensics.model import Case, Event, Facts, Finding, History, Options, Timeline, Verdicts
@@ -93,6 +95,7 @@ def analyze(
     that is read, and `show_bytes` the amount of input read so far.
     """
     entries = _load_accepted(options, pack)  # A mistake in the file must not wait for a long analysis.
+    check_incident_time(options.at)
     # No variable holds the sources here, so that `make_case` can free the parts that it has used.
     case = make_case(
         _read_bundles(paths, pack, options, limits, progress, redactor, show_bytes), pack, options, entries, redactor
@@ -198,12 +201,20 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     history = reconstruction.history
     case = _find_incidents(given, history, pack, options)
     case = add_state_at_end(case)
+    case = _date_incident_time(case)
     case = accept_findings(case, entries)
     findings, steps = give_advice(drop_node_steps(case.findings, history.backup_servers), history, case.at_end)
     advised = add_downtimes(add_summary(replace(case, findings=findings, steps=steps)))
     if options.guest is not None:
         return restrict_to_guest(advised, case, options.guest)
     return _add_next_failure(advised, reconstruction)
+
+
+def _date_incident_time(case: Case) -> Case:
+    """Return the case with an absolute time in place of a value such as `--at -2h`."""
+    text = case.options.at
+    at = parse_incident_time(text, case.at_end.at, find_wall_clock(case.nodes)).iso() if text else None
+    return replace(case, options=replace(case.options, at=at))
 
 
 def _find_incidents(given: _DatedInput, history: History, pack: RulePack, options: Options) -> Case:

@@ -120,3 +120,11 @@ def is_same_day(one: Instant, other: Instant, clock: WallClock) -> bool:
 def without_parentheses(text: str) -> str:
     """Return a text without its remarks in parentheses, for a label that has little space."""
     return re.sub(r" \([^()]*\)", "", text)
+
+
+def with_actor(change: str, actor: str | None) -> str:
+    """Return the description of a change with who made it, unless that is unknown or already named."""
+    if not actor or actor in change:
+        return change
+    ending = "." if change.endswith(".") else ""
+    return f"{change.removesuffix('.')} (by {actor}){ending}"

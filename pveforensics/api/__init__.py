@@ -27,6 +27,7 @@ def analyze(
     *bundles: AnyPath | Sequence[AnyPath],
     since: str | datetime | None = None,
     until: str | datetime | None = None,
+    at: str | datetime | None = None,
     timezone: str | None = None,
     year: int | None = None,
     rules: AnyPath | Sequence[AnyPath] = (),
@@ -52,6 +53,7 @@ def analyze(
     options = Options(
         since=arguments.window_edge("since", since),
         until=arguments.window_edge("until", until),
+        at=arguments.window_edge("at", at),
         timezone=timezone,
         year=year,
         rules=arguments.path_list(rules),

@@ -41,7 +41,7 @@ def bundle_paths(bundles: Iterable[AnyPath | Iterable[AnyPath]]) -> list[str]:
 
 
 def window_edge(name: str, time: object) -> str | None:
-    """Return `since` or `until` as text. Like a text without a UTC offset, a naive datetime is in the cluster's zone."""
+    """Return `since`, `until` or `at` as text. Like a text without an offset, a naive datetime is in the cluster's zone."""
     if time is None or isinstance(time, str):
         return time
     if isinstance(time, date):

@@ -36,6 +36,7 @@ def analyze(
     ] = None,
     since: arguments.Since = None,
     until: arguments.Until = None,
+    at: arguments.At = None,
     timezone: arguments.Timezones = None,
     clock_offset: arguments.ClockOffsets = None,
     year: arguments.Year = None,
@@ -96,6 +97,7 @@ def analyze(
     options = Options(
         since,
         until,
+        at=at,
         year=year,
         rules=tuple(rules or ()),
         now=now,

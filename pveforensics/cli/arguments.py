@@ -122,6 +122,14 @@ Since = Annotated[
     ),
 ]
 Until = Annotated[str | None, typer.Option(metavar="T", help="End of the time range, in the same formats as --since.")]
+At = Annotated[
+    str | None,
+    typer.Option(
+        metavar="T",
+        help="Lead with the incident that was in progress at T, or else the nearest one. "
+        "Examples: -2h, 'yesterday 22:00', 2026-11-22T09:00Z. No evidence is discarded.",
+    ),
+]
 Now = Annotated[
     str | None,
     typer.Option(

@@ -171,15 +171,20 @@ def announce_archive(plan: PlannedCollection | None, *, is_stdout_taken: bool) -
 
 def _collection_start(options: "Options") -> int | None:
     """Return the time from which logs are needed, or None for the script's default. Raises UsageError."""
-    if not options.since and not options.until:
+    if not options.since and not options.until and not options.at:
         return None
-    from pveforensics.clocks.dating.window import check_window, parse_window
+    from pveforensics.clocks.dating.window import check_incident_time, check_window, parse_incident_time, parse_window
     from pveforensics.model import Options
     from pveforensics.timebase import Instant
 
     check_window(options)
+    check_incident_time(options.at)
     # On a running node, the last log line is about as old as the present.
     now = Instant.of_datetime(datetime.datetime.fromisoformat(arguments.run_stamp(None)))
+    if options.at and not options.since and not options.until:
+        needed_from = parse_incident_time(options.at, now).plus(-_MARGIN_S)
+        is_covered_by_default = now.seconds_since(needed_from) <= _DEFAULT_SPAN_S
+        return None if is_covered_by_default else max(0, int(needed_from.as_datetime().timestamp()))
     edge, _ = parse_window(Options(since=options.since or options.until), now)
     if edge is None:
         return 0  # The time is before any log.

@@ -8,7 +8,7 @@ from pveforensics.compare.reports import ComparedReport, moment_of
 from pveforensics.compare.schema import Difference
 from pveforensics.compare.visibility import GUEST_CONFIGURATION, is_shared
 from pveforensics.grouping import group_by_key
-from pveforensics.wording import sort_names
+from pveforensics.wording import sort_names, with_actor
 
 _COMPONENT_NAMES = {
     "kernel": "Kernel",
@@ -44,7 +44,13 @@ def _other_logged_changes(logged: list[Change], differences: list[Difference], n
     """Return the logged changes, except for those that already date a difference."""
     dated = {(item.node, item.at, item.new) for item in differences if item.at}
     return [
-        Difference(what=each.what, node=each.node, at=each.at, kind="logged", evidence=new.lines(each.evidence[:1]))
+        Difference(
+            what=with_actor(each.what, each.actor),
+            node=each.node,
+            at=each.at,
+            kind="logged",
+            evidence=new.lines(each.evidence[:1]),
+        )
         for each in logged
         if (each.node, each.at, each.new) not in dated
     ]

@@ -9,7 +9,7 @@ from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure
-from pveforensics.model import FindingRole, Phrase, Purpose, Status, join_names
+from pveforensics.model import FindingRole, IncidentCategory, Phrase, Purpose, Status, join_names
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
@@ -125,6 +125,14 @@ class ReportContent:
         """Return the parts of the headline."""
         return self.summary.headline_parts or [Phrase(self.summary.headline)]
 
+    def other_problems(self, most: int) -> list[schema.OtherProblem]:
+        """Return what else is wrong now. A last item counts the problems beyond the first `most`."""
+        problems = self.summary.other_problems
+        if len(problems) <= most + 1:
+            return problems
+        omitted = count_words(len(problems) - most, "more problem")
+        return [*problems[:most], schema.OtherProblem(text=f"The full report lists {omitted}.")]
+
     @property
     def paragraphs(self) -> list[Paragraph]:
         """Return the narrative of the leading incident."""
@@ -140,9 +148,12 @@ class ReportContent:
     @property
     def story_title(self) -> str:
         """Return the heading of the narrative and the key facts."""
+        is_risk = self.lead is not None and self.lead.category == IncidentCategory.RISK
+        if is_risk or not self.summary.narrative:
+            return "Summary"
         start = time_us(self.lead.start) if self.lead and self.summary.overview.rows else None
         when = "" if start is None else f" on {self.clock.date(start)} at {self.clock.time(start)}"
-        return f"What happened{when}" if self.summary.narrative else "Summary"
+        return f"What happened{when}"
 
     @property
     def has_accepted_failure(self) -> bool:

@@ -16,7 +16,7 @@ from pveforensics.report.impact_table import impact_sentence, start_of_finding
 from pveforensics.report.labels import BOOT_ENDS, CLASSES, PLACEMENTS, label_of
 from pveforensics.report.phrases import as_sentence, capitalize, size_in_decimal, time_us
 from pveforensics.timebase import duration_words
-from pveforensics.wording import count_words, guest_label, sort_names
+from pveforensics.wording import count_words, guest_label, sort_names, with_actor
 
 MOST_ROWS = 200
 _NOT_CHANGES = frozenset({"login", "routine"})
@@ -211,7 +211,8 @@ def _is_recent_change(report: ReportContent, change: schema.Change) -> bool:
 def _change_rows(changes: Iterable[schema.Change]) -> list[Row]:
     newest_first = sorted(changes, key=lambda each: each.at or "", reverse=True)
     return [
-        Row(_when_and_where(each.at, each.node), as_sentence(each.what), lines=each.evidence) for each in newest_first
+        Row(_when_and_where(each.at, each.node), as_sentence(with_actor(each.what, each.actor)), lines=each.evidence)
+        for each in newest_first
     ]
 
 

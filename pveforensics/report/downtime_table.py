@@ -44,6 +44,7 @@ class DowntimeCells(Struct, frozen=True, kw_only=True):
     description: str
     cause: str
     incident: str
+    actor: str
 
 
 def downtime_cells(report: ReportContent) -> list[DowntimeCells]:
@@ -70,6 +71,7 @@ def _cells_of(row: schema.DowntimeRow, cause: str) -> DowntimeCells:
         description=row.text,
         cause=cause,
         incident=row.incident,
+        actor=row.actor or "",
     )
 
 

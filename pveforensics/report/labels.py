@@ -6,6 +6,8 @@ from pveforensics.report.phrases import capitalize
 
 STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown", "no_failure": "No failure"}
 
+OTHER_PROBLEMS = "Also wrong now"
+
 TOPICS = {
     "root_cause": "Root cause",
     "recurrence": "Risk of recurrence",

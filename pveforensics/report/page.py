@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
+from pveforensics.case import schema
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Criticality
 from pveforensics.report import details
@@ -103,6 +104,12 @@ class Page:
     def target(self, finding: str) -> str:
         """Return the anchor that a link to a finding leads to; empty if the finding is not on the page."""
         return self._targets.get(finding, "")
+
+    def target_of_problem(self, problem: schema.OtherProblem) -> str:
+        """Return the anchor of the incident or else the finding that explains a problem; empty if there is none."""
+        if problem.incident and problem.incident != self._report.lead_id and self.has_incident(problem.incident):
+            return problem.incident
+        return next(filter(None, map(self.target, problem.findings)), "")
 
     def anchor(self, finding: str) -> str | None:
         """Return the id for a finding's first place on the page. A risk may appear in several incidents."""

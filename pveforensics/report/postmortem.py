@@ -19,7 +19,7 @@ from pveforensics.report.content import (
 )
 from pveforensics.report.details import accepted_findings
 from pveforensics.report.impact_table import impact_sentence
-from pveforensics.report.labels import STATUSES, TOPICS, label_of
+from pveforensics.report.labels import OTHER_PROBLEMS, STATUSES, TOPICS, label_of
 from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.overview import listed_outages, outage_sentences
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
@@ -121,6 +121,7 @@ class _Postmortem:
     def _summary(self) -> Iterator[str]:
         report, outline = self.report, self.outline
         yield self._prose(report.summary.headline)
+        yield self._prose(report.summary.selection)
         outages, _ = listed_outages(report, len(report.summary.overview.rows))
         yield _bullets(self._prose(outage_sentences(self.clock, outage)) for outage in outages)
         yield f"The rest of this summary is about incident {outline.lead.number}." if outages and outline.lead else ""
@@ -272,6 +273,9 @@ class _Postmortem:
         at_end, end = self.report.doc.at_end, self.report.end_of_logs
         when = "" if end is None else f", {self.clock.with_utc(end)}"
         yield _labeled(f"Status at end of logs{when}", self._prose(f"{at_end.statement} {at_end.detail}", end))
+        if problems := self.report.summary.other_problems:
+            yield f"**{OTHER_PROBLEMS}:**"
+            yield _bullets(self._prose(problem.text, self.report.near(problem.findings)) for problem in problems)
         yield _todo("What was done to restore service, by whom, and when was the recovery confirmed?")
 
     def _outcome(self, chapter: Chapter) -> str:

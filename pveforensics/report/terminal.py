@@ -6,7 +6,7 @@ from pveforensics.model import join_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.impact_table import impact_sentence
-from pveforensics.report.labels import TOPICS, label_of
+from pveforensics.report.labels import OTHER_PROBLEMS, TOPICS, label_of
 from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
@@ -17,6 +17,7 @@ from pveforensics.wording import count_words
 WIDTH = 80
 _MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 5, 3
 _MOST_OUTAGES, _MOST_RULES = 5, 8
+_MOST_PROBLEMS = 5
 _LONGEST_LINE = 220
 VERBATIM = " " * 5  # The indentation of commands and log lines. Commands are never wrapped, so that they can be copied.
 BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
@@ -46,7 +47,7 @@ def terminal_summary(
         "UNRECOGNIZED ERRORS": list(screen.unrecognized_errors()),
     }
     blocks = ["\n".join((title, *lines)) for title, lines in sections.items() if lines]
-    return "\n\n".join((headline, f"{status}\n{context}", *blocks, *screen.rule_ids()))
+    return "\n\n".join((headline, *screen.below_headline(), f"{status}\n{context}", *blocks, *screen.rule_ids()))
 
 
 class _Screen:
@@ -68,6 +69,15 @@ class _Screen:
         """Return a sentence in lines, indented behind its label."""
         plain = plain_prose(text, self.report.clock, near)
         return "\n".join(wrap_lines(plain, self.width, label, " " * len(label)))
+
+    def below_headline(self) -> Iterator[str]:
+        """Yield the paragraphs that say why this incident leads, and what else is wrong."""
+        report = self.report
+        if report.summary.selection:
+            yield self.wrap(report.summary.selection)
+        if problems := report.other_problems(_MOST_PROBLEMS):
+            items = (self.wrap(problem.text, "-  ", report.near(problem.findings)) for problem in problems)
+            yield "\n".join((f"{OTHER_PROBLEMS}:", *items))
 
     def status(self) -> Iterator[str]:
         report, at_end, end = self.report, self.report.doc.at_end, self.report.end_of_logs

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent, describe_occurrences, location_of
 from pveforensics.report.impact_table import impact_sentence
-from pveforensics.report.labels import TOPICS, label_of
+from pveforensics.report.labels import OTHER_PROBLEMS, TOPICS, label_of
 from pveforensics.report.markup import TextMarkup
 from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
@@ -28,6 +28,7 @@ class _Extent(NamedTuple):
     errors: int
     has_next_failure: bool = True
     outages: int = 4
+    problems: int = 5
 
 
 _EXTENTS = (
@@ -35,7 +36,7 @@ _EXTENTS = (
     _Extent(guests=3, has_timeline=True, lines=4, errors=1),
     _Extent(guests=1, has_timeline=True, lines=2, errors=1),
     _Extent(guests=3, has_timeline=False, lines=3, errors=1, outages=2),
-    _Extent(guests=0, has_timeline=False, lines=1, errors=0, has_next_failure=False, outages=0),
+    _Extent(guests=0, has_timeline=False, lines=1, errors=0, has_next_failure=False, outages=0, problems=2),
 )
 
 
@@ -75,6 +76,8 @@ class _Ticket:
         impact = bold(f"Impact: {self._plain(report.summary.impact_level, 20)}.")
         blocks = (
             self._headline(),
+            self._prose(report.summary.selection),
+            self._other_problems(extent.problems),
             f"{status} {impact} {self._prose(report.impact_reason)}".rstrip(),
             self._status_line(),
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
@@ -111,6 +114,11 @@ class _Ticket:
             before, after = " " * joined.startswith(" "), " " * joined.endswith(" ")
             marked += before + (self.markup.bold(text) if is_strong and text else text) + after
         return " ".join(marked.split())
+
+    def _other_problems(self, most: int) -> str:
+        report = self.report
+        items = [self._prose(problem.text, report.near(problem.findings)) for problem in report.other_problems(most)]
+        return "\n".join((self.markup.bold(f"{OTHER_PROBLEMS}:"), "", *self._list(items))) if items else ""
 
     def _status_line(self) -> str:
         at_end, end = self.report.doc.at_end, self.report.end_of_logs

@@ -130,6 +130,7 @@ def _make_options(chosen: CaseOptions) -> Options:
         guest=chosen.guest,
         since=chosen.logs_since,
         until=chosen.logs_until,
+        at=chosen.at,
         accept=ACCEPT_FILE if chosen.accept else None,
         accept_text=chosen.accept,
     )

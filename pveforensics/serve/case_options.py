@@ -5,7 +5,7 @@ from http import HTTPStatus
 
 from msgspec.structs import replace
 
-from pveforensics.clocks.dating.window import check_window
+from pveforensics.clocks.dating.window import check_incident_time, check_window
 from pveforensics.errors import UsageError
 from pveforensics.model import Options
 from pveforensics.report.phrases import as_sentence, capitalize
@@ -23,6 +23,7 @@ LABELS = {
     "guest": "guest",
     "logs_since": "start time",
     "logs_until": "end time",
+    "at": "incident time",
     "accept": "accept file",
 }
 
@@ -39,14 +40,16 @@ def read_options(fields: Mapping[str, object], current: CaseOptions = CaseOption
             raise _invalid(f'The time zone "{zone}" is unknown. Use a name such as Europe/Berlin.')
     try:
         check_window(Options(since=options.logs_since, until=options.logs_until))
+        check_incident_time(options.at)
     except UsageError as error:
         raise _invalid(describe_window_error(error)) from None
     return options
 
 
 def describe_window_error(error: UsageError) -> str:
-    """Return an error about `--since` or `--until` in the terms of the form."""
+    """Return an error about `--since`, `--until` or `--at` in the terms of the form."""
     reason = str(error).replace("--since", "the start time").replace("--until", "the end time")
+    reason = reason.replace("--at", "the incident time")
     return as_sentence(capitalize(reason))
 
 

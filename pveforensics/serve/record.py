@@ -65,6 +65,7 @@ class CaseOptions(Struct, frozen=True, kw_only=True):
     logs_since: str | None = None
     logs_until: str | None = None
     accept: str | None = None
+    at: str | None = None
 
 
 class OutsideLink(Struct, frozen=True):

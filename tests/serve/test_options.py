@@ -16,6 +16,7 @@ CHOSEN = {
     "guest": "105",
     "logs_since": "-2h",
     "logs_until": "2026-03-14 03:00",
+    "at": "02:15",
     "accept": "- rule: one-corosync-link\n  reason: Known",
 }
 UPLOADS = {
@@ -48,6 +49,7 @@ def test_an_invalid_option_is_refused_and_nothing_is_stored(client, data):
         ({"ticket_number": "7" * 501}, "The ticket number is longer than 500 characters."),
         ({"ticket_number": "7" * 5000}, "The ticket number is longer than 500 characters."),
         ({"guest": "a\x1bb"}, "The guest contains a control character."),
+        ({"at": "soon"}, "The incident time soon: expected a time such as"),
         ({"logs_since": "soon"}, "The start time soon: expected a time such as"),
         (
             {"logs_since": "2026-03-15 10:00", "logs_until": "2026-03-14 10:00"},

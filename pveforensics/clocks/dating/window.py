@@ -1,4 +1,4 @@
-"""Handles `--since` and `--until`, which limit the part of the timeline that is analyzed."""
+"""Handles `--since` and `--until`, which limit the part of the timeline that is analyzed, and `--at`."""
 
 import datetime as dt
 import re
@@ -9,8 +9,8 @@ from msgspec.structs import replace
 
 from pveforensics.errors import UsageError
 from pveforensics.lazy_pattern import LazyPattern
-from pveforensics.model import Coverage, NodeClock, Options
-from pveforensics.timebase import Instant, find_main_zone, load_zone
+from pveforensics.model import Coverage, NodeClock, Options, WallClock
+from pveforensics.timebase import DAY, Instant, find_main_zone, load_zone
 from pveforensics.wording import full_time_words
 
 _BACK = LazyPattern(r"-?\s*(?P<count>\d+(?:\.\d+)?|an?|one)\s*(?P<unit>[a-z]+?)s?(?:\s+ago)?", re.IGNORECASE)
@@ -23,6 +23,9 @@ _SECONDS = {
 }
 _DAY_WORDS = LazyPattern(r"(?P<day>today|yesterday)\s*(?:at\s+)?(?P<rest>.*)", re.IGNORECASE)
 _FORMS = "-2h, '2 hours ago', 'yesterday 22:00', 09:00, 'Nov 22 09:00' or 2026-11-22T09:00:00Z"
+_EARLIEST_END = Instant.of_datetime(dt.datetime(1990, 1, 2, tzinfo=dt.UTC))
+_LATEST_END = Instant.of_datetime(dt.datetime(2196, 12, 30, tzinfo=dt.UTC))
+_ROUGH_TIME_S = 3600
 
 
 def parse_window(
@@ -39,8 +42,7 @@ def parse_window(
         return since, until
     # If the logs end within a range such as 02:10 to 02:30, its end does not mean the day before.
     if last is not None and _seconds_back((options.until or "").strip()) is None:
-        end_of_day = last.as_datetime().astimezone(zone).replace(hour=23, minute=59, second=59)
-        until = _parse_window_option("--until", options.until, Instant.of_datetime(end_of_day), zone) or until
+        until = _parse_window_option("--until", options.until, _end_of_day(last, zone), zone) or until
     if since > until:
         raise UsageError(f"--since {options.since} is later than --until {options.until}")
     return since, until
@@ -49,9 +51,36 @@ def parse_window(
 def check_window(options: Options) -> None:
     """Raise UsageError if `--since` or `--until` is invalid for every bundle, whenever its logs end."""
     try:
-        parse_window(options, Instant.of_datetime(dt.datetime(1990, 1, 2, tzinfo=dt.UTC)))
+        parse_window(options, _EARLIEST_END)
     except UsageError:
-        parse_window(options, Instant.of_datetime(dt.datetime(2196, 12, 30, tzinfo=dt.UTC)))
+        parse_window(options, _LATEST_END)
+
+
+def check_incident_time(text: str | None) -> None:
+    """Raise UsageError if `--at` is invalid for every bundle, whenever its logs end."""
+    if text:
+        parse_incident_time(text, _LATEST_END)
+
+
+def parse_incident_time(text: str, last: Instant | None, clock: WallClock = WallClock()) -> Instant:
+    """Return the time of `--at` for logs that end at `last`. Raises UsageError if it is invalid or cannot be dated."""
+    if last is None:
+        moment = parse_incident_time(text, _LATEST_END, clock)
+        if moment != parse_incident_time(text, _EARLIEST_END, clock):
+            raise UsageError(f"--at {text}: expected a complete date, because the input has no dated log line")
+        return moment
+    zone = load_zone(clock.zone) or dt.UTC
+    if _seconds_back(text.strip()) is None:
+        # People round. If the logs end at 10:07, then 10:15 does not mean the day before.
+        last = min(last.plus(_ROUGH_TIME_S), _end_of_day(last, zone))
+    parsed = _parse_window_option("--at", text, last, zone)
+    if parsed is None or not 0 <= parsed.us <= _LATEST_END.us + 2 * DAY:
+        raise UsageError(f"--at {text}: expected a time such as {_FORMS}")
+    return parsed
+
+
+def _end_of_day(moment: Instant, zone: dt.tzinfo) -> Instant:
+    return Instant.of_datetime(moment.as_datetime().astimezone(zone).replace(hour=23, minute=59, second=59))
 
 
 def zone_of_cluster(clocks: Mapping[str, NodeClock]) -> dt.tzinfo:
@@ -67,7 +96,7 @@ def window_note(since: Instant | None, until: Instant | None, zone: dt.tzinfo) -
 
 
 def _parse_window_option(option: str, text: str | None, last: Instant | None, zone: dt.tzinfo) -> Instant | None:
-    """Parse `text`, the value of `--since` or `--until`. The result is None if the option is not set.
+    """Parse `text`, the value of `--since`, `--until` or `--at`. The result is None if the option is not set.
 
     A relative time such as `2 hours ago` counts back from `last`, the time of the newest log line, and gives None if
     there is no such line. Raises UsageError, which names the `option`, if the text is not a time.
