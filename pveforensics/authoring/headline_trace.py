@@ -2,21 +2,19 @@
 
 import inspect
 import sys
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from types import FrameType
 
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.errors import InputError, UsageError
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.incident_view import IncidentView, is_planned_work
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Finding, Options, Phrase
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import RulePack
 from pveforensics.summary import assemble
-from pveforensics.summary.assessment import IncidentAssessment
 from pveforensics.summary.headline import plain_text
-from pveforensics.summary.leading_incident import choose_lead
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import Opening
 from pveforensics.wording import name_guests
@@ -64,14 +62,12 @@ def trace_headline(case: Case) -> list[str]:
     """Return the lines that explain the headline of a finished case, whose summary is written again for this."""
     lines: list[str] = []
 
-    def choose_and_describe(
-        index: CaseIndex, times: TimePhrases, assessments: Mapping[IncidentView, IncidentAssessment]
-    ) -> Opening:
+    def choose_and_describe(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
         authors = _Authors()
         with authors.watching_calls():
-            opening = assemble.choose_opening(index, times, assessments)
+            opening = assemble.choose_opening(index, times, incidents)
         lines.extend((f"  {plain_text(opening.headline)}", f"  Chosen by {authors.function_for(opening)}"))
-        lines.extend(_describe_lead(index, opening, assessments))
+        lines.extend(_describe_lead(opening, incidents))
         lines.extend(_describe_parts(index, opening, authors))
         return opening
 
@@ -123,38 +119,33 @@ class _Authors:
                 self._functions.setdefault(id(part), (part, f"{function} in {path}.py"))
 
 
-def _describe_lead(
-    index: CaseIndex, opening: Opening, assessments: Mapping[IncidentView, IncidentAssessment]
-) -> Iterator[str]:
-    """Yield why an incident leads, and then all incidents with the weights of their findings."""
-    failures = [view for view in assessments if not is_planned_work(view, index.case.at_end.ongoing)]
-    lead = choose_lead(index, failures, assessments)
-    if lead is None:
-        yield "  No incident leads, because none is a failure."
-    elif lead.view is opening.view:
-        yield f"  The finding of {lead.view.head.rule} has the highest weight in the incident that leads."
-        yield f"  That incident leads because {lead.reason}."
+def _describe_lead(opening: Opening, incidents: Sequence[AssessedIncident]) -> Iterator[str]:
+    """Yield why an incident leads, and then all incidents by rank, with the weights of their findings."""
+    if opening.incident is None:
+        yield "  No incident leads, because none is a recent failure."
     else:
-        yield f"  That function takes precedence over the incident of {lead.view.head.rule}."
+        yield f"  The finding of {opening.incident.view.head.rule} has the highest weight in the incident that leads."
+        yield "  Incidents are ranked by standing, then by whether they are the latest, and then by weight."
     for finding in opening.findings:
         yield f"  Based on {finding.rule}: {finding.title}"
-    for view in sorted(assessments, key=lambda view: (view is not opening.view, -view.weight)):
-        yield from _describe_incident(assessments[view], is_leading=view is opening.view, is_failure=view in failures)
+    for incident in sorted(incidents, key=lambda incident: incident.rank):
+        yield from _describe_incident(incident, is_leading=incident is opening.incident)
 
 
-def _describe_incident(assessment: IncidentAssessment, *, is_leading: bool, is_failure: bool) -> Iterator[str]:
-    view = assessment.view
+def _describe_incident(incident: AssessedIncident, *, is_leading: bool) -> Iterator[str]:
+    view = incident.view
     facts = (
-        f"weight {view.weight}",
-        f"status {assessment.status.value}",
-        f"impact {assessment.rating.level.value}",
-        "outage" if assessment.is_outage else "",
-        "" if is_failure else "planned work",
+        f"standing {incident.priority.standing.name.lower()}",
+        "latest" if incident.priority.is_latest else "",
+        f"weight {incident.priority.weight}",
+        f"status {incident.status.value}",
+        f"impact {incident.rating.level.value}",
+        incident.category.value,
     )
-    when = f" at {assessment.at.iso()}" if assessment.at else ""
+    when = f" at {incident.at.iso()}" if incident.at else ""
     yield f"  {'Leading' if is_leading else 'Other'} incident{when}: {', '.join(filter(None, facts))}"
     for finding in sorted(view.problems, key=lambda finding: (finding is not view.head, -view.weights[finding.id])):
-        is_reason = assessment.explanation is not None and assessment.explanation.finding is finding
+        is_reason = incident.cause.reason is not None and incident.cause.reason.finding is finding
         yield f"    {view.weights[finding.id]:4} {finding.rule}{' (reason)' if is_reason else ''}: {finding.title}"
 
 

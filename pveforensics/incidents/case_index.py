@@ -16,6 +16,7 @@ from pveforensics.incidents.wall_clock import find_wall_clock
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     Case,
+    Ending,
     Event,
     Evidence,
     Finding,
@@ -250,6 +251,31 @@ class CaseIndex:
         rings = (ring for peer in self.nodes if peer != node for ring in self.events(peer, "totem_membership_changed"))
         joins = (ring for ring in rings if number in ring.fields.get("joined", "").split())
         return sorted(((ring.at, ring.evidence[0]) for ring in joins if ring.at and ring.evidence), key=itemgetter(0))
+
+    def has_rejoined_at_once(self, finding: Finding) -> bool:
+        """Return whether a lost node was logged as joining again too soon for the outage to have a duration."""
+        start, end = finding.start, finding.end
+        if finding.class_ != "node_lost" or finding.ending is not Ending.RECOVERY or start is None or end is None:
+            return False
+        joins = (at.us for node in finding.nodes for at, _ in self.joins_of(node).around(end))
+        return end.us - start.us < SECOND and end.us in joins
+
+    def fence_by_peers(self, finding: Finding) -> Interval | None:
+        """Return the interval in which the HA manager fenced a node, if the finding rests on that report alone.
+
+        Such a finding starts when the node was lost, not when it was reset.
+        """
+        if finding.class_ != "fencing" or any(line.node in finding.nodes for line in finding.proof):
+            return None
+        series = (self.series(f"node:{node}", "fence_claimed") for node in finding.nodes)
+        claims = (claim for of_node in series for claim in of_node.citing(finding.proof))
+        cited = (claim for claim in claims if not set(claim.evidence).isdisjoint(finding.proof))
+        return next((claim for claim in cited if claim.fields.get("own_log") == "no"), None)
+
+    def fence_confirmed_at(self, finding: Finding) -> Instant | None:
+        """Return when the HA manager confirmed a fence that only it reports. It has no end while its node is down."""
+        claim = self.fence_by_peers(finding)
+        return (finding.end or claim.end) if claim else None
 
     def has_current_log(self, node: str) -> bool:
         """Return whether the node's log reaches the end of the logs."""

@@ -1,7 +1,8 @@
 """Puts the tracked facts about a fence into words: its mechanism, the votes that were missing, and who stayed up."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
@@ -17,37 +18,49 @@ _RESET_NOTICED_WITHIN_US = 45 * SECOND
 """A finding may be dated this long after the last line of the node, when its peers noticed the reset."""
 
 
+class FenceFacts(Struct, frozen=True):
+    """The last minute before each of some fences, and the loss of votes that cost the first node its quorum."""
+
+    last_minutes: Sequence[Interval] = ()
+    lost_votes: Interval | None = None
+
+
+def find_fence_facts(index: CaseIndex, group: Sequence[Finding], head: Finding) -> FenceFacts:
+    """Return what is tracked about a group of equal findings, of which `head` is the most important."""
+    lost_votes = _loss_of_votes(index, head, head.nodes[0]) if head.nodes else None
+    return FenceFacts(_last_minutes(index, group), lost_votes)
+
+
 def add_mechanisms(case: Case) -> Case:
     """Return the case with the mechanism and the surviving nodes in the summary of each fence."""
     index = CaseIndex(case)
 
     def extend(finding: Finding) -> Finding:
-        sentences = describe_mechanism(index, [finding])
+        sentences = describe_mechanism(_last_minutes(index, [finding]), index.nodes)
         return replace(finding, summary=f"{finding.summary} {sentences}") if sentences else finding
 
     return replace(case, findings=tuple(map(extend, case.findings)))
 
 
-def describe_mechanism(index: CaseIndex, group: Sequence[Finding]) -> str:
+def describe_mechanism(minutes: Sequence[Interval], nodes: Collection[str]) -> str:
     """Return sentences on how the watchdogs of these fences came to expire, and on why other nodes stayed up."""
-    return " ".join((*describe_lost_locks(index, group), *describe_survivors(index, group)))
+    return " ".join((*describe_lost_locks(minutes), *describe_survivors(minutes, nodes)))
 
 
-def describe_lost_locks(index: CaseIndex, group: Sequence[Finding]) -> list[str]:
+def describe_lost_locks(minutes: Sequence[Interval]) -> list[str]:
     """Return a sentence for each way in which the watchdogs of these fences came to expire."""
-    known = (minute for minute in find_last_minutes(index, group) if minute.fields["mechanism"] in _MECHANISMS)
+    known = (minute for minute in minutes if minute.fields["mechanism"] in _MECHANISMS)
     by_mechanism = group_by_key((minute.fields["mechanism"], minute) for minute in known)
     return [_fill(_MECHANISMS[name]["sentence"], equals) for name, equals in by_mechanism.items()]
 
 
-def describe_survivors(index: CaseIndex, group: Sequence[Finding]) -> list[str]:
+def describe_survivors(minutes: Sequence[Interval], nodes: Collection[str]) -> list[str]:
     """Return sentences on the nodes that stayed up, if the mechanism of one of these fences is known."""
-    minutes = find_last_minutes(index, group)
     has_mechanism = any(minute.fields["mechanism"] in _MECHANISMS for minute in minutes)
-    return list(_describe_survivors(index, minutes)) if has_mechanism else []
+    return list(_describe_survivors(minutes, nodes)) if has_mechanism else []
 
 
-def find_last_minutes(index: CaseIndex, group: Sequence[Finding]) -> list[Interval]:
+def _last_minutes(index: CaseIndex, group: Sequence[Finding]) -> list[Interval]:
     """Return the record of the last minute before each of these fences."""
     return [minute for finding in group for minute in _minutes_before_reset(index, finding)]
 
@@ -58,7 +71,7 @@ def mechanism_clause(index: CaseIndex, group: Sequence[Finding], cause: str) -> 
     The result is empty unless all fences in `group` had the same mechanism and fences.toml assigns it to `cause`. The
     table may have a separate wording for fences that are all marked as `witnessed`.
     """
-    minutes = find_last_minutes(index, group)
+    minutes = _last_minutes(index, group)
     names = {each.fields["mechanism"] for each in minutes}
     entry = _MECHANISMS.get(names.pop(), {}) if len(names) == 1 else {}
     if entry.get("cause") != cause:
@@ -80,13 +93,12 @@ def missing_votes_clause(index: CaseIndex, group: Sequence[Finding]) -> str:
     return clauses.pop() if len(clauses) == 1 and (is_fence or is_compound) else ""
 
 
-def describe_earlier_fault(index: CaseIndex, finding: Finding) -> str:
+def describe_earlier_fault(loss: Interval | None) -> str:
     """Return a sentence on a vote that was already missing when a network failure cost a node its quorum.
 
     An example is `At that time, pve3 was unreachable, which left no vote to spare.` The result is empty unless there
     were several faults and the nodes that were lost last kept running, which indicates a network failure.
     """
-    loss = _loss_of_votes(index, finding, finding.nodes[0]) if finding.nodes else None
     if loss is None or loss.fields["how"] != "running" or loss.fields["faults"] != "several":
         return ""
     return f"At that time, {_earlier_faults(loss.fields)}, which left no vote to spare."
@@ -158,7 +170,7 @@ def _earlier_faults(loss: Mapping[str, str]) -> str:
     return " and ".join(filter(None, faults))
 
 
-def _describe_survivors(index: CaseIndex, minutes: Sequence[Interval]) -> Iterator[str]:
+def _describe_survivors(minutes: Sequence[Interval], nodes: Collection[str]) -> Iterator[str]:
     """Yield sentences on the nodes that stayed up through all of these fences, with quorum or an unarmed watchdog."""
     quorate, unarmed = (
         sorted(set.intersection(*(set(each.fields[name].split()) for each in minutes)))
@@ -166,7 +178,7 @@ def _describe_survivors(index: CaseIndex, minutes: Sequence[Interval]) -> Iterat
     )
     # A list that leaves a node out would suggest that this node did not stay up.
     accounted_for = {*quorate, *unarmed, *(each.node for each in minutes)}
-    if quorate and accounted_for >= index.nodes.keys():
+    if quorate and accounted_for.issuperset(nodes):
         yield f"{list_nodes(quorate)} kept quorum and stayed up."
     elif quorate:
         yield f"At least {list_nodes(quorate)} kept quorum and stayed up."

@@ -77,15 +77,14 @@ def _critical_guests(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> 
     return f"{_count_guests(lasting, 'is', 'are')} {state} at the end of the logs."
 
 
-def find_threats_to_data(index: CaseIndex, findings: Iterable[Finding]) -> list[Finding]:
-    """Return the findings that put data at risk, because they cost data and persist at the end of the logs."""
-    ongoing = index.ongoing
-    return [finding for finding in findings if finding.impact.effect == "data_lost" and finding.id in ongoing]
+def find_threats_to_data(ongoing: Iterable[Finding]) -> list[Finding]:
+    """Return the ongoing findings that put data at risk."""
+    return [finding for finding in ongoing if finding.impact.effect == "data_lost"]
 
 
 def _critical_state(index: CaseIndex, failures: Sequence[Finding], ongoing: Sequence[Finding]) -> str:
     """Return a sentence on data that is damaged or in danger, or on a cluster without quorum, or nothing."""
-    if any(_is_one_of(threat, _MEANINGS["replication_overwrites"]) for threat in find_threats_to_data(index, ongoing)):
+    if any(_is_one_of(threat, _MEANINGS["replication_overwrites"]) for threat in find_threats_to_data(ongoing)):
         return "The newest data of a guest is at risk of being overwritten."
     if any(failure.rule in _MEANINGS["damages_data"] and not index.has_recovered(failure) for failure in failures):
         return "Stored data is damaged."
@@ -152,7 +151,12 @@ def _is_brief_backup_status_error(index: CaseIndex, failures: Sequence[Finding])
         if failure.end is not None or start is None or end is None or end.seconds_since(start) >= LONG_OUTAGE_S:
             return False
     others = (finding for finding in index.case.findings if not _is_one_of(finding, _MEANINGS["backup_status"]))
-    return not any(_is_one_of(finding, _MEANINGS["interrupts"]["backups"]) for finding in others)
+    return not any(map(interrupts_backups, others))
+
+
+def interrupts_backups(finding: Finding) -> bool:
+    """Return whether a finding is a failed backup, or a failure that makes backups fail."""
+    return _is_one_of(finding, _MEANINGS["interrupts"]["backups"])
 
 
 def _lasting_interruption(ongoing: Sequence[Finding]) -> str:

@@ -216,14 +216,6 @@ def choose_leading_incident(views: Sequence[IncidentView]) -> IncidentView | Non
     return max(repeats, key=time_us)
 
 
-def count_repeats(views: Iterable[IncidentView], lead: IncidentView) -> int:
-    """Return how many incidents at different times are of the same kind as this one, and about the same thing."""
-    subject = lead.head.headline.subject
-    alike = (view for view in views if view.kind == lead.kind and view.head.headline.subject == subject)
-    # Login records date a crash only by the boot that followed it.
-    return len({view.start or view.end for view in alike})
-
-
 def is_mirror(one: Finding, other: Finding) -> bool:
     """Return whether two findings report the same lost connection from opposite sides (A lost B, and B lost A).
 

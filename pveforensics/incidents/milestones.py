@@ -65,26 +65,6 @@ def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]
     yield from _space_warnings(index, view)
 
 
-def find_fence_by_peers(index: CaseIndex, finding: Finding) -> Interval | None:
-    """Return the interval in which the HA manager fenced a node, if the finding rests on that report alone.
-
-    The result is None if the finding is not a fence, or if the fenced node's own log shows the fence. A finding that
-    rests on the manager alone starts when the node was lost, not when it was reset.
-    """
-    if finding.class_ != "fencing" or any(line.node in finding.nodes for line in finding.proof):
-        return None
-    series = (index.series(f"node:{node}", "fence_claimed") for node in finding.nodes)
-    claims = (claim for of_node in series for claim in of_node.citing(finding.proof))
-    cited = (claim for claim in claims if not set(claim.evidence).isdisjoint(finding.proof))
-    return next((claim for claim in cited if claim.fields.get("own_log") == "no"), None)
-
-
-def find_fence_confirmation(index: CaseIndex, finding: Finding) -> Instant | None:
-    """Return when the HA manager confirmed a fence that only it reports. A finding has no end while its node is down."""
-    claim = find_fence_by_peers(index, finding)
-    return (finding.end or claim.end) if claim else None
-
-
 def _guest_network_losses(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
     """Yield when each guest lost its network before it went down."""
     for hit in view.guests:
@@ -124,7 +104,7 @@ class _NodeSteps:
                 yield from self._near_reset(event.at, sentences, event.evidence)
         for event in self._manager_events("node_fence_acknowledged"):
             yield from self._milestone_at(event.at, _FENCE_CONFIRMED, event.evidence)
-        if find_fence_by_peers(self.index, self.finding) is None:
+        if self.index.fence_by_peers(self.finding) is None:
             return
         yield from self._lost_links()
         for event in self._manager_events("crm_node_state_changed"):
@@ -155,7 +135,7 @@ class _NodeSteps:
         Events count for five minutes. If only the manager reports the fence, they count up to the end of its record of
         that fence instead, because a manager without quorum may act much later.
         """
-        claim = find_fence_by_peers(self.index, self.finding)
+        claim = self.index.fence_by_peers(self.finding)
         last_us = claim.end.us if claim and claim.end else self.ended.us + _FENCE_WINDOW_US
         for name in self.index.nodes:
             for event in self.index.event_series(name, kind).by_time.touching(self.ended.us, last_us):

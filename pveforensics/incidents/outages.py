@@ -1,27 +1,14 @@
-"""Whether an incident is an outage or only a warning, how long it lasted, and what a chart calls it."""
+"""Whether an incident is an outage or only a warning, and how long it lasted."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import duration_between, duration_of
+from pveforensics.incidents.durations import duration_between
 from pveforensics.incidents.failures import is_failure
-from pveforensics.incidents.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, Finding, ImpactRow, Status
+from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, Finding, ImpactRow
 from pveforensics.timebase import MINUTE, Instant
-
-_LABELS = {
-    "fencing": "Fenced",
-    "unclean_boot": "Down",
-    "kernel_crash": "Crashed",
-    "node_lost": "Unreachable",
-    "quorum_loss": "No quorum",
-    "storage_failure": "Storage failure",
-    "network_failure": "Network failure",
-    "resource_exhaustion": "Out of resources",
-    "ha_failure": "HA failure",
-}
 
 
 class OutageLength(NamedTuple):
@@ -50,13 +37,7 @@ def _is_loss(failure: Finding) -> bool:
     return failure.criticality.rank >= Criticality.HIGH.rank and not is_brief
 
 
-def outage_length(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow]) -> OutageLength | None:
-    """Return how long the main failure or the downtime of a guest lasted, whichever is longer; None if unknown."""
-    downtimes = [OutageLength(row.duration_s, duration_of(row)) for row in impact if row.duration_s]
-    return max(filter(None, (_length_of_failure(index, view), *downtimes)), default=None)
-
-
-def _length_of_failure(index: CaseIndex, view: IncidentView) -> OutageLength | None:
+def length_of_failure(index: CaseIndex, view: IncidentView) -> OutageLength | None:
     """Return the time from the main failure to its recovery, if both are known.
 
     If the failure recurred within the incident, this is its longest period, because the time in between is no outage.
@@ -87,14 +68,3 @@ def _recovery_of(index: CaseIndex, failure: Finding) -> Instant | None:
         return max(filter(None, returns), default=None) if all(returns) else None
     is_continuous = failure.course is not Course.EVENT and not failure.intermittent
     return failure.end if is_continuous and failure.ending is Ending.RECOVERY else None
-
-
-def chart_label(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow], status: Status) -> str:
-    """Return the few words that mark an outage or an ongoing failure in a chart; nothing for a warning."""
-    if not is_outage(view, impact):
-        return "Ongoing failure" if status is Status.ONGOING else ""
-    label = _LABELS.get(view.head.class_, "Guest outage")
-    if status is Status.ONGOING:
-        return f"{label}, ongoing"
-    length = _length_of_failure(index, view)
-    return f"{label}, {length.text}" if length and length.seconds >= LONG_OUTAGE_S else label

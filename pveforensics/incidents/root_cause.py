@@ -17,6 +17,7 @@ from pveforensics.model import (
     NODE_ENDING_CLASSES,
     POSSIBLE,
     Cause,
+    CauseBasis,
     Course,
     Criticality,
     Ending,
@@ -55,12 +56,47 @@ class Explanation(Struct, frozen=True):
         return ", likely because" if self.confidence >= LIKELY else ", possibly because"
 
 
+class RootCause(Struct, frozen=True):
+    """Why the main failure happened. `finding` begins the chain, and is that failure itself if nothing led to it.
+
+    `reason` is the step of the chain that explains the failure best, which need not be the first.
+    """
+
+    finding: Finding
+    basis: CauseBasis
+    confidence: float | None = None
+    reason: Explanation | None = None
+
+
+def decide_cause(index: CaseIndex, view: IncidentView) -> RootCause:
+    """Return the cause of an incident's main failure, with how it is known and how certain it is."""
+    head = view.head
+    root = _find_root(view)
+    reason = _explain(index, view)
+    if reason is not None and reason.is_complete:
+        return RootCause(root, CauseBasis.STATED, head.confidence, reason)
+    if root.id != head.id:
+        return RootCause(root, CauseBasis.LINKED, _certainty_of_root(head, root, reason), reason)
+    if reason is not None:
+        basis = CauseBasis.STATED if head.headline.because else CauseBasis.WEIGHED
+        return RootCause(root, basis, _certainty_of_reason(head, reason), reason)
+    if causes := claimed_causes(head):
+        return RootCause(root, CauseBasis.WEIGHED, causes[0].confidence)
+    return RootCause(root, CauseBasis.UNKNOWN)
+
+
+def _certainty_of_reason(head: Finding, reason: Explanation) -> float:
+    """Return the confidence of a reason. One that a line states is in doubt only if its finding is."""
+    confidence = reason.confidence or _limit_of_link(head, reason.finding or head)
+    return confidence if head.confidence >= LIKELY else min(confidence, head.confidence)
+
+
 def cause_name(cause: str) -> str:
     """Return the display name of a cause."""
     return str(CAUSES.get(cause, {}).get("name", cause.replace("_", " ")))
 
 
-def find_root(view: IncidentView) -> Finding:
+def _find_root(view: IncidentView) -> Finding:
     """Return the first link in the chain that led to the main failure; the failure itself if nothing led to it."""
     ancestors = find_ancestors(view)
     if crash := _crash_during_planned_work(view, ancestors):
@@ -87,7 +123,7 @@ def _crash_during_planned_work(view: IncidentView, ancestors: Sequence[Finding])
     return next((each for each in crashes if set(each.nodes).isdisjoint(view.head.nodes)), None)
 
 
-def explain(index: CaseIndex, view: IncidentView) -> Explanation | None:
+def _explain(index: CaseIndex, view: IncidentView) -> Explanation | None:
     """Return the best reason for the main failure: the one that it states, a linked finding, or its weighed cause."""
     head = view.head
     if head.headline.because:
@@ -193,7 +229,7 @@ def _linked_reason(view: IncidentView, weighed: Cause | None) -> Finding | None:
     returned unless some candidate is about that cause. Such a candidate also replaces a best one that is not a problem,
     such as planned work.
     """
-    root = find_root(view)
+    root = _find_root(view)
     candidates = [each for each in find_ancestors(view) if each.headline.reason]
     candidates.sort(key=lambda each: (_was_over(each, view.head), each.id != root.id))
     if weighed is None or not CAUSES.get(weighed.cause, {}).get("clause"):
@@ -256,7 +292,7 @@ def _confidence_of_link(head: Finding, cause: Finding, weighed: Cause | None) ->
     failed = failure_time(head)
     if cause.start is None or failed is None or certainty_as_cause(cause) < LIKELY:
         return ONLY_POSSIBLE
-    return None if cause.start.us <= failed.us else limit_of_link(head, cause)
+    return None if cause.start.us <= failed.us else _limit_of_link(head, cause)
 
 
 def _was_stopped_on_request(cause: Finding) -> bool:
@@ -265,7 +301,7 @@ def _was_stopped_on_request(cause: Finding) -> bool:
     return cause.class_ == "service_failure" and bool(cause.headline.because) and is_requested
 
 
-def limit_of_link(head: Finding, cause: Finding) -> float:
+def _limit_of_link(head: Finding, cause: Finding) -> float:
     """Return how certain a finding can be as the cause of the main failure, if only a link connects the two."""
     weights = [each.confidence for each in claimed_causes(head) if _describes(cause, each)]
     return min(LIKELY, head.confidence, certainty_as_cause(cause), max(weights, default=LIKELY))
@@ -281,17 +317,17 @@ def _reason_clause(view: IncidentView, cause: Finding) -> str:
     return cause.headline.reason_elsewhere or cause.headline.reason
 
 
-def certainty_of_root(head: Finding, root: Finding, explanation: Explanation | None) -> float:
+def _certainty_of_root(head: Finding, root: Finding, explanation: Explanation | None) -> float:
     """Return how certain it is that the finding `root` caused the main failure `head`.
 
     If the reason in the headline (`explanation`) is that same finding, its confidence applies. Otherwise, only a causal
     link connects the two, which is at most likely, and no more certain than another finding that the headline cites.
     """
     if explanation is None or explanation.confidence is None or explanation.finding is None:
-        return limit_of_link(head, root)
+        return _limit_of_link(head, root)
     if explanation.finding.id == root.id:
         return explanation.confidence
-    return min(explanation.confidence, limit_of_link(head, root))
+    return min(explanation.confidence, _limit_of_link(head, root))
 
 
 def find_risks(index: CaseIndex, view: IncidentView) -> list[Finding]:

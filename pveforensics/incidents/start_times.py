@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from pveforensics.findings.starts import FirstLines, is_open_state
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time
-from pveforensics.incidents.milestones import find_fence_by_peers
+from pveforensics.incidents.log_context import LogContext
 from pveforensics.model import Case, Course, Finding
 from pveforensics.timebase import Instant, Meaning
 
@@ -38,13 +38,13 @@ def mark_stored_starts(case: Case) -> Case:
     return replace(case, findings=tuple(findings))
 
 
-def first_seen(index: CaseIndex, finding: Finding) -> Instant | None:
+def first_seen(logs: LogContext, finding: Finding) -> Instant | None:
     """Return when a failure showed. A state without a start is dated by the command output that proves it."""
     if moment := failure_time(finding):
         return moment
-    if not is_open_state(finding) or index.is_from_logs(finding):
+    if not is_open_state(finding) or logs.is_from_logs(finding):
         return None
-    latest = max(filter(None, map(index.time_of, finding.proof)), default=None)
+    latest = max(filter(None, map(logs.time_of, finding.proof)), default=None)
     return latest.meant_as(Meaning.OUTPUT) if latest else None
 
 
@@ -52,4 +52,4 @@ def _meaning_of_fence(index: CaseIndex, finding: Finding, start: Instant) -> Mea
     """Return the meaning of the start of a fence. A reset leaves no line, but follows the last one within a minute."""
     if start.meaning in (Meaning.PEER_REPORT, Meaning.FENCE_ORDER):
         return start.meaning
-    return Meaning.PEER_REPORT if find_fence_by_peers(index, finding) else Meaning.LAST_LINE_BEFORE_LOSS
+    return Meaning.PEER_REPORT if index.fence_by_peers(finding) else Meaning.LAST_LINE_BEFORE_LOSS

@@ -13,7 +13,9 @@ def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[Im
     """Return the status of one incident. It has recovered if its main failure is over and its guests are back."""
     if any(finding.id in index.ongoing for finding in view.findings):
         return Status.ONGOING
-    if not any(map(is_failure, view.findings)):
+    # A logged misconfiguration or an irregular shutdown did go wrong, although its class is not a failure.
+    is_mishap = view.head.class_ in ("misconfiguration", "planned_shutdown") and index.is_from_logs(view.head)
+    if not is_mishap and not any(map(is_failure, view.findings)):
         return Status.NO_FAILURE
     is_guest_missing = any(row.effect == "down" and row.end is None for row in impact)
     # Without a sign of what became of a guest's newest data, a running guest is no reason for an all-clear.

@@ -1,12 +1,27 @@
 """What the bundle cannot show: missing and damaged logs, and the evidence that would settle a cause."""
 
+from collections.abc import Sequence
+
 from pveforensics.advice.pacemaker import is_pacemaker_cluster
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import claimed_causes
+from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.root_cause import is_cause_settled
-from pveforensics.model import CONFIRMED, LIKELY, LIMIT, Finding, join_names
-from pveforensics.wording import count_words, list_nodes, sort_names
+from pveforensics.model import (
+    CONFIRMED,
+    LIKELY,
+    LIMIT,
+    Finding,
+    NarrativeRole,
+    NarrativeSentence,
+    join_names,
+)
+from pveforensics.wording import (
+    count_words,
+    list_nodes,
+    sort_names,
+)
 
 
 def describe_gaps(index: CaseIndex) -> list[str]:
@@ -95,3 +110,13 @@ def _deciding_evidence(finding: Finding) -> str:
     if best in claimed_causes(finding) or (best.cause != "unknown" and best.confidence >= LIKELY):
         return best.decided_by if best.confidence < CONFIRMED else ""
     return next((each.decided_by for each in finding.causes if each.decided_by), "")
+
+
+def add_gaps(index: CaseIndex, narrative: Sequence[NarrativeSentence]) -> tuple[NarrativeSentence, ...]:
+    """Return the narrative of the leading incident with the gaps that concern the whole bundle."""
+    gaps = describe_gaps(index)
+    names_an_unknown = any(sentence.role is NarrativeRole.UNKNOWN for sentence in narrative)
+    if not names_an_unknown and lacks_logs(index):
+        has_failed = any(map(is_failure, index.case.findings))
+        gaps.insert(0, "Whether anything else failed at that time." if has_failed else "Whether anything has failed.")
+    return (*narrative, *(NarrativeSentence(NarrativeRole.UNKNOWN, gap) for gap in gaps))

@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import doubt_about
 from pveforensics.incidents.durations import duration_between
-from pveforensics.incidents.failures import failure_time, is_failure, nodes_of
+from pveforensics.incidents.failures import failure_time, is_failure
 from pveforensics.incidents.impact_level import find_threats_to_data
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
-from pveforensics.incidents.milestones import find_fence_confirmation
-from pveforensics.incidents.root_cause import Explanation, find_node_loss
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.root_cause import Explanation
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
     CONFIRMED,
@@ -134,19 +134,10 @@ def _when_it_lasted(
         return (*start, Phrase(f" for {duration_between(starts[0], ends[-1])}", strong=True))
     if starts[0].meaning is Meaning.LOG_START:
         return start
-    if all(_has_rejoined_at_once(index, each) for each in group) and starts[0].us == starts[-1].us:
+    if all(map(index.has_rejoined_at_once, group)) and starts[0].us == starts[-1].us:
         return (*start, Phrase(" and rejoined within a second", strong=True))
     is_repeated = any(each.intermittent for each in group)
     return times.between(starts[0], max([*starts, *ends]) if is_repeated else starts[-1])
-
-
-def _has_rejoined_at_once(index: CaseIndex, finding: Finding) -> bool:
-    """Return whether a lost node was logged as joining again too soon for the outage to have a duration."""
-    start, end = finding.start, finding.end
-    if finding.class_ != "node_lost" or finding.ending is not Ending.RECOVERY or start is None or end is None:
-        return False
-    joins = (at.us for node in finding.nodes for at, _ in index.joins_of(node).around(end))
-    return end.us - start.us < SECOND and end.us in joins
 
 
 def _when_node_ended(
@@ -174,7 +165,7 @@ def _when_peers_fenced(index: CaseIndex, group: Sequence[Finding], lost: Instant
     The span runs from the loss of the node (`lost`) to the last confirmation of a fence. The result is empty unless
     every finding of the group is such a fence and was confirmed.
     """
-    confirmations = [at for fence in group if (at := find_fence_confirmation(index, fence))]
+    confirmations = [at for fence in group if (at := index.fence_confirmed_at(fence))]
     if len(confirmations) < len(group):
         return ()
     # The start is only HA's order to fence, which came after the loss, so it is no lower bound.
@@ -197,50 +188,45 @@ def _is_one_outage(group: Sequence[Finding]) -> bool:
 
 
 def write_headline(
-    index: CaseIndex,
-    view: IncidentView,
-    times: TimePhrases,
-    explanation: Explanation | None = None,
-    impact: Sequence[ImpactRow] = (),
-    repeats: int = 1,
+    index: CaseIndex, incident: AssessedIncident, times: TimePhrases, repeats: str = "", most_words: int = MOST_WORDS
 ) -> Sentence:
-    """Return the fullest headline that has at most `MOST_WORDS` words.
+    """Return the fullest headline that has at most `most_words` words. `repeats` says how often this happened.
 
     The preferred form is the failure with its reason, followed by one sentence on the impact or another detail. If both
-    do not fit, the second sentence is dropped. The reason is dropped instead if that makes room to say that guests are
-    still down or lost data. The last resort is the failure alone.
+    do not fit, the second sentence is dropped. The reason is shortened or dropped instead if that makes room to say that
+    guests are still down or lost data. The last resort is the failure alone.
     """
-    if after_loss := _after_node_loss(index, view, times):
+    if after_loss := _after_node_loss(index, incident, times):
         return after_loss
-    failure = state_failure(index, view.group, times)
-    if qualifier := doubt_about(view.head):
-        failure = (Phrase(qualifier), *failure)
-    short = (*failure, Phrase("."))
-    full = short if explanation is None else _with_reason(failure, explanation, qualifier)
+    view, impact = incident.view, incident.impact
+    forms = _forms_of_failure(index, incident, times)
+    full = _first_that_fits(forms, most_words)
     # Why HA left a guest down says more than that it is down.
     on_guests = [*_why_guests_are_down(index, view, impact), *_impact_options(index, view, impact)]
-    on_nodes = list(_absent_nodes(index, view))
-    on_others = list(_other_ongoing_failure(index, view, explanation))
+    on_remainder = list(_remaining_failure(index, incident))
     urgent = list(on_guests) if any(map(_is_grave, impact)) else []
     # Data that can still be saved matters more than a downtime that is over.
-    if find_threats_to_data(index, index.case.findings) and not _has_old_data(impact):
-        urgent += on_others
-    impacts = [*on_guests, *on_nodes, *on_others]
+    if find_threats_to_data(incident.ongoing) and not _has_old_data(impact):
+        urgent += on_remainder
     extras = list(_ha_failure(index, view))
-    extras += _other_second_sentences(view, explanation, repeats, MOST_WORDS - count_headline_words(full))
-    extras += _failed_operation(index, view, explanation)
-    extras += _later_planned_work(index, view)
-    options = [(*first, second) for first in (full, short) for second in urgent]
-    options += [(*full, second) for second in impacts]
+    extras += _other_second_sentences(view, incident.cause.reason, repeats, most_words - count_headline_words(full))
+    extras += _failed_operation(index, incident)
+    options = [(*first, second) for first in forms for second in urgent]
+    options += [(*full, second) for second in (*on_guests, *_absent_nodes(incident), *on_remainder)]
     extra_options = [(*full, second) for second in extras]
-    # The log's own words and a known bug explain more than a guest that the first sentence already names.
-    options = options + extra_options if not view.head.headline.known else extra_options + options
-    return next((each for each in (*options, full) if count_headline_words(each) <= MOST_WORDS), short)
+    # A known bug explains more than a guest that the first sentence already names.
+    options = extra_options + options if view.head.headline.known else options + extra_options
+    return _first_that_fits([*options, full], most_words)
 
 
-def _after_node_loss(index: CaseIndex, view: IncidentView, times: TimePhrases) -> Sentence:
+def _first_that_fits(options: Sequence[Sentence], most_words: int) -> Sentence:
+    """Return the first option with at most this many words, or else the last one."""
+    return next((option for option in options if count_headline_words(option) <= most_words), options[-1])
+
+
+def _after_node_loss(index: CaseIndex, incident: AssessedIncident, times: TimePhrases) -> Sentence:
     """Return the loss of a node, followed by why HA could not start its guests; empty if that is not the incident."""
-    losses = find_node_loss(view)
+    view, losses = incident.view, incident.node_loss
     if not losses or doubt_about(view.head):
         return ()
     reason = f" because {view.head.headline.because}" if view.head.headline.because else ""
@@ -258,13 +244,16 @@ def _has_old_data(impact: Sequence[ImpactRow]) -> bool:
     return any((row.data_age_s or 0) >= _OLD_DATA_S for row in impact)
 
 
-def _with_reason(failure: Sentence, explanation: Explanation, qualifier: str) -> Sentence:
-    """Return the failure with its reason, in the brief form if the full one is too long for a headline."""
-    conjunction = _conjunction(explanation, qualifier)
-    full = (*failure, Phrase(f"{conjunction} {name_guests(explanation.clause)}."))
-    if count_headline_words(full) <= MOST_WORDS or not explanation.brief:
-        return full
-    return (*failure, Phrase(f"{conjunction} {explanation.brief}."))
+def _forms_of_failure(index: CaseIndex, incident: AssessedIncident, times: TimePhrases) -> list[Sentence]:
+    """Return the first sentence with its full reason, with a brief one and without any, as far as these exist."""
+    failure = state_failure(index, incident.view.group, times)
+    if qualifier := doubt_about(incident.view.head):
+        failure = (Phrase(qualifier), *failure)
+    endings = []
+    if reason := incident.cause.reason:
+        conjunction = _conjunction(reason, qualifier)
+        endings = [f"{conjunction} {name_guests(clause)}." for clause in (reason.clause, reason.brief) if clause]
+    return [(*failure, Phrase(ending)) for ending in (*endings, ".")]
 
 
 def _conjunction(explanation: Explanation, qualifier: str) -> str:
@@ -286,12 +275,12 @@ def _impact_options(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactR
         yield Phrase(f" {list_guests(row.guest for row in rows)} restarted from {source}.", strong=True)
 
 
-def _absent_nodes(index: CaseIndex, view: IncidentView) -> Iterator[Phrase]:
+def _absent_nodes(incident: AssessedIncident) -> Iterator[Phrase]:
     """Yield the sentence on the nodes that went down and have not returned."""
-    absent = [node.name for node in index.case.at_end.nodes if node.absent and node.name in nodes_of(view.group)]
-    if absent and view.head.class_ in NODE_ENDING_CLASSES and view.head.course is Course.EVENT:
-        verb = "has" if len(absent) == 1 else "have"
-        yield Phrase(f" {list_nodes(absent)} {verb} not rejoined the cluster.", strong=True)
+    head = incident.view.head
+    if incident.absent_nodes and head.class_ in NODE_ENDING_CLASSES and head.course is Course.EVENT:
+        verb = "has" if len(incident.absent_nodes) == 1 else "have"
+        yield Phrase(f" {list_nodes(incident.absent_nodes)} {verb} not rejoined the cluster.", strong=True)
 
 
 def _ha_failures(view: IncidentView) -> list[Finding]:
@@ -327,12 +316,12 @@ def _ha_failure(index: CaseIndex, view: IncidentView) -> Iterator[Phrase]:
         yield Phrase(f" {as_sentence(describe(group, index.count_nodes()))}", strong=True)
 
 
-def _other_ongoing_failure(index: CaseIndex, view: IncidentView, explanation: Explanation | None) -> Iterator[Phrase]:
+def _remaining_failure(index: CaseIndex, incident: AssessedIncident) -> Iterator[Phrase]:
     """Yield the worst failure that persists, where the first sentence is about one that does not."""
-    if any(finding.id in index.ongoing for finding in view.group):
+    if any(finding.id in index.ongoing for finding in incident.view.group):
         return
-    reason = explanation.finding if explanation else None
-    others = [index.findings[key] for key in index.case.at_end.ongoing if reason is None or key != reason.id]
+    reason = incident.cause.reason
+    others = [failure for failure in incident.ongoing if reason is None or failure is not reason.finding]
     worst = max(others, key=weigh_finding, default=None)
     if worst is not None and worst.criticality.rank >= Criticality.MEDIUM.rank:
         group = [each for each in others if is_same_failure(worst, each)]
@@ -389,29 +378,12 @@ def _useful_quote(detail: str, spare: int, *, has_reason: bool) -> Iterator[Phra
         yield quote
 
 
-def _failed_operation(index: CaseIndex, view: IncidentView, explanation: Explanation | None) -> Iterator[Phrase]:
-    """Yield a second sentence for the headline that names the task that failed, such as a backup.
-
-    This happens only if exactly one failed task is related to the incident and is confirmed, and if the first sentence
-    neither is about a task nor gives a reason.
-    """
-    # Without times, a task for the same guest does not become part of the incident.
-    undated = [each for each in index.findings.values() if each.start is None and view.head.start is None]
-    related = [each for each in undated if each.guests and each.guests == view.head.guests]
-    tasks = list({each.id: each for each in (*view.problems, *related) if each.class_ == "task_failure"}.values())
-    is_explained = view.head.class_ == "task_failure" or explanation is not None or bool(view.head.headline.because)
+def _failed_operation(index: CaseIndex, incident: AssessedIncident) -> Iterator[Phrase]:
+    """Yield the incident's only failed task, such as a backup, unless the first sentence has a task or a reason."""
+    tasks = [problem for problem in incident.view.problems if problem.class_ == "task_failure"]
+    is_explained = incident.view.head.class_ == "task_failure" or incident.cause.reason is not None
     if len(tasks) == 1 and not is_explained and tasks[0].confidence >= CONFIRMED:
         yield Phrase(f" {as_sentence(describe(tasks, index.count_nodes()))}")
-
-
-def _later_planned_work(index: CaseIndex, view: IncidentView) -> Iterator[Phrase]:
-    """Yield the last planned shutdown after a minor failure, because the reader may be asking about that shutdown."""
-    if view.end is None or view.head.criticality.rank > Criticality.LOW.rank or view.head.course is not Course.EVENT:
-        return
-    planned = (finding for finding in index.case.findings if finding.class_ == "planned_shutdown")
-    later = [finding for finding in planned if finding.start and finding.start.us > view.end.us]
-    if later:
-        yield Phrase(f" Later, {describe(later[-1:], index.count_nodes())}.")
 
 
 def _why_service_failed(explanation: Explanation, spare: int) -> Iterator[Phrase]:
@@ -426,7 +398,7 @@ def _why_service_failed(explanation: Explanation, spare: int) -> Iterator[Phrase
 
 
 def _other_second_sentences(
-    view: IncidentView, explanation: Explanation | None, repeats: int, spare: int
+    view: IncidentView, explanation: Explanation | None, repeats: str, spare: int
 ) -> Iterator[Phrase]:
     """Yield the candidates for the headline's second sentence that are not about the impact, the best first.
 
@@ -441,8 +413,8 @@ def _other_second_sentences(
         yield from _useful_quote(headline.detail, spare, has_reason=bool(headline.because))
     if explanation is not None and not headline.detail:
         yield from _why_service_failed(explanation, spare)
-    if repeats > 1:
-        yield Phrase(f" This happened {repeats} times in these logs.")
+    if repeats:
+        yield Phrase(f" This happened {repeats} in these logs.")
     # A consequence that names one node would be read as that of the whole group.
     if headline.consequence and all(other.headline.consequence == headline.consequence for other in view.group):
         yield Phrase(f" {as_sentence(headline.consequence)}")

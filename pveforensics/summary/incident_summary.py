@@ -1,47 +1,85 @@
-"""One incident in brief: its title, severity and status, and the part that each of its findings plays."""
+"""One incident in brief: its record in the words and keys of the JSON report."""
 
 from collections.abc import Sequence
 
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import failure_time, is_failure, is_risk, nodes_of
-from pveforensics.incidents.impact_level import ImpactRating
+from pveforensics.incidents.failures import nodes_of
+from pveforensics.incidents.impact_level import LONG_OUTAGE_S, ImpactRating
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.incidents.root_cause import find_node_loss, find_risks
-from pveforensics.model import Criticality, Finding, FindingRole, ImpactLevel, ImpactRow, IncidentSummary, Status
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import (
+    Finding,
+    ImpactLevel,
+    ImpactRow,
+    IncidentSummary,
+    Status,
+)
+from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.clauses import describe, title_of, write_clause
+from pveforensics.summary.headline import plain_text, write_headline
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_without_guests
+from pveforensics.summary.narrative import write_narrative
+from pveforensics.summary.times import TimePhrases
 from pveforensics.wording import sort_names
 
-_ROLES_OF_CLASSES = {"planned_shutdown": "planned", "evidence_gap": "evidence_gap"}
+_LABELS = {
+    "fencing": "Fenced",
+    "unclean_boot": "Down",
+    "kernel_crash": "Crashed",
+    "node_lost": "Unreachable",
+    "quorum_loss": "No quorum",
+    "storage_failure": "Storage failure",
+    "network_failure": "Network failure",
+    "resource_exhaustion": "Out of resources",
+    "ha_failure": "HA failure",
+}
 
 
-def summarize_incident(
-    index: CaseIndex, view: IncidentView, root: Finding, status: Status, impact: str
-) -> IncidentSummary:
-    """Return the summary of one incident."""
+def summarize_incident(index: CaseIndex, incident: AssessedIncident, times: TimePhrases) -> IncidentSummary:
+    """Return the summary of one incident, which is the same whether or not it leads the report."""
+    view = incident.view
     title = describe(view.group, index.count_nodes())
     return IncidentSummary(
-        incident=view.incident.id,
-        title=_with_ongoing_failure(index, view, title),
+        incident=incident.id,
+        title=_with_ongoing_failure(index, incident, title),
         head=view.head.id,
         kind=view.head.rule,
         kind_title=f"{title}, and similar incidents",
         severity=most_severe(view.problems, view.head).criticality,
-        status=status,
-        start=min(filter(None, map(failure_time, find_node_loss(view) or view.group)), default=view.start),
+        status=incident.status,
+        start=incident.at if view.start else None,
         end=view.end,
         nodes=tuple(sort_names(nodes_of(view.group))),
-        roles=_assign_roles(index, view, root),
-        impact=impact,
+        roles=incident.roles,
+        impact=summarize_impact(index, view, incident.impact, incident.rating),
+        impact_level=incident.rating.level,
+        impact_reason=incident.rating.reason,
+        chart_label=_chart_label(incident),
+        narrative=write_narrative(index, incident),
+        headline=plain_text(write_headline(index, incident, times)),
+        cause=summarize_cause(index, incident),
+        category=incident.category,
+        rank=incident.rank,
     )
 
 
-def _with_ongoing_failure(index: CaseIndex, view: IncidentView, title: str) -> str:
+def _chart_label(incident: AssessedIncident) -> str:
+    """Return the few words that mark an outage or an ongoing failure in a chart; nothing for a warning."""
+    is_ongoing = incident.status is Status.ONGOING
+    if not incident.is_outage:
+        return "Ongoing failure" if is_ongoing else ""
+    label = _LABELS.get(incident.view.head.class_, "Guest outage")
+    if is_ongoing:
+        return f"{label}, ongoing"
+    length = incident.length
+    return f"{label}, {length.text}" if length and length.seconds >= LONG_OUTAGE_S else label
+
+
+def _with_ongoing_failure(index: CaseIndex, incident: AssessedIncident, title: str) -> str:
     """Add what makes the incident ongoing, if that is not the failure in its title."""
-    ongoing = [each for each in view.findings if each.id in index.ongoing]
-    if not ongoing or any(each in view.group for each in ongoing):
+    ongoing = incident.ongoing
+    if not ongoing or any(failure in incident.view.group for failure in ongoing):
         return title
     return f"{title}. {write_clause(ongoing[:1], 'present', index.count_nodes()) or title_of(ongoing[0])}"
 
@@ -57,30 +95,3 @@ def summarize_impact(index: CaseIndex, view: IncidentView, rows: Sequence[Impact
         return rating.reason
     sentences = [*describe_impact(index, rows), *describe_unproven_effects(index, view.findings, rows)]
     return " ".join(sentences) or describe_without_guests(index, view.findings)
-
-
-def _assign_roles(index: CaseIndex, view: IncidentView, root: Finding) -> tuple[FindingRole, ...]:
-    """Return the findings by rule and role: the root cause first, and risks last."""
-    relevant = [each for each in view.findings if not is_risk(each) or each.criticality is not Criticality.INFO]
-    findings = {each.id: each for each in (root, *relevant, *find_risks(index, view)[:1])}
-    effects = {link.effect for link in view.incident.links}
-    groups = group_by_key(((each.rule, _role(view, each, root, effects)), each.id) for each in findings.values())
-    roles = [FindingRole(role, tuple(ids)) for (_, role), ids in groups.items()]
-    return tuple(sorted(roles, key=lambda each: each.role in ("risk", "evidence_gap")))
-
-
-def _role(view: IncidentView, finding: Finding, root: Finding, effects: set[str]) -> str:
-    """Return the part that a finding plays in its incident. `effects` holds the ids of findings with a linked cause.
-
-    There is a `root_cause` only if another finding led to the main failure. Findings of the root's rule share that role
-    unless they have a cause themselves. If nothing led to the main failure, its role is `failure`.
-    """
-    if root.id != view.head.id and finding.rule == root.rule and (finding.id == root.id or finding.id not in effects):
-        return "root_cause"
-    if is_risk(finding):
-        return "risk"
-    if finding.class_ in _ROLES_OF_CLASSES:
-        return _ROLES_OF_CLASSES[finding.class_]
-    if finding.rule == view.head.rule and root.id == view.head.id and is_failure(finding):
-        return "failure"
-    return "consequence" if finding.id in effects else "related"

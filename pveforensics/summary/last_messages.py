@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.series import EventSeries
 from pveforensics.model import Course, Ending, Event, Finding
 from pveforensics.summary.clauses import as_sentence, describe
@@ -40,34 +40,19 @@ def seconds_of_silence(index: CaseIndex, findings: Sequence[Finding]) -> float |
     return silence_us / SECOND if silence_us >= _LEAST_SILENCE_US else None
 
 
-def recurs_until_end(index: CaseIndex, finding: Finding) -> bool:
+def recurs_until_end(logs: LogContext, finding: Finding) -> bool:
     """Return whether the message of a lasting failure repeats up to the last line of the logs."""
     start, end = finding.start, finding.end
-    if start is None or end is None or index.end is None or finding.course is Course.EVENT:
+    if start is None or end is None or logs.end is None or finding.course is Course.EVENT:
         return False
     is_repeated = finding.ending is Ending.LAST_MESSAGE and start.us < end.us
-    return is_repeated and index.end.us - end.us <= SECOND
+    return is_repeated and logs.end.us - end.us <= SECOND
 
 
-def describe_recurrence_after(index: CaseIndex, findings: Sequence[Finding]) -> tuple[str, Finding] | None:
-    """Return a sentence on the last repetition of these events on their nodes, and the finding that shows it."""
-    events = [finding for finding in findings if finding.course is Course.EVENT and is_failure(finding)]
-    last = max((finding.start for finding in findings if finding.start), default=None)
-    if last is None:
-        return None
-    others = index.in_order(filter(None, (_last_repetition(index, event) for event in events)))
-    repeats = [(other.start, other) for other in others if other.start and other.start > last]
-    if not repeats:
-        return None
-    at, latest = max(repeats, key=lambda repeat: repeat[0])
-    return as_sentence(f"{describe([latest], index.count_nodes())} again {sentence_time(at)}"), latest
-
-
-def _last_repetition(index: CaseIndex, event: Finding) -> Finding | None:
-    """Return the last time that a node had the same shortage. Other events differ in their task, device or cause."""
-    if event.class_ != "resource_exhaustion":
-        return None
-    return index.latest_like(event, same_guests=event.headline.about != "nodes")
+def describe_repetition(logs: LogContext, repetition: Finding) -> str:
+    """Return a sentence on a failure that happened again."""
+    when = f" {sentence_time(repetition.start)}" if repetition.start else ""
+    return as_sentence(f"{describe([repetition], logs.count_nodes())} again{when}")
 
 
 def _ends_with_message(finding: Finding) -> bool:

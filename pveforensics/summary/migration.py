@@ -14,6 +14,7 @@ from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.grouping import group_by_key
 from pveforensics.history.node_periods import join_periods
 from pveforensics.incidents.at_end import add_state_at_end
+from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime_rows import add_downtimes
 from pveforensics.incidents.start_times import mark_stored_starts
 from pveforensics.model import (
@@ -33,8 +34,10 @@ from pveforensics.model import (
     PeriodBasis,
     Remedy,
 )
-from pveforensics.summary.assemble import add_summary
-from pveforensics.summary.older_summaries import extend_summary
+from pveforensics.summary.accepted_findings import without_accepted
+from pveforensics.summary.assemble import add_summary, choose_opening, write_first_screen
+from pveforensics.summary.older_summaries import assess_stored_incidents, extend_summary
+from pveforensics.summary.times import TimePhrases
 from pveforensics.timebase import SECOND, Instant, Meaning
 
 _FIRST_RELEASE_HEADLINES = {
@@ -55,7 +58,8 @@ _IMPERATIVES = ("Look ", "See ", "Check ", "Compare ", "Ask ", "Run ")
 def complete_document(document: schema.Document) -> schema.Document:
     """Return the report with the parts of its summary and the periods of its nodes that it lacks."""
     has_periods = any(node.periods for node in document.nodes)
-    is_current = bool(document.summary.headline and document.summary.impact_level)
+    has_impact_levels = bool(document.summary.headline and document.summary.impact_level)
+    is_current = has_impact_levels and all(incident.rank for incident in document.summary.incidents)
     if is_current and has_periods:
         return document
     case = restore_case(document)
@@ -66,9 +70,21 @@ def complete_document(document: schema.Document) -> schema.Document:
     if is_current:
         return document
     if document.summary.headline:
-        case = restore_summary(_mark_starts(case), document)
-        return replace_summary(document, extend_summary(case))
+        case = restore_summary(case if has_impact_levels else _mark_starts(case), document)
+        return replace_summary(document, extend_summary(case, has_impact_levels=has_impact_levels))
     return replace_summary(document, _derive_summary(document, case, intervals))
+
+
+def lead_with_time(document: schema.Document, at: str) -> schema.Document:
+    """Return a stored report with the incident at a time (RFC 3339) as its subject. Its incidents stay as they are."""
+    document = complete_document(document)
+    case = restore_summary(restore_case(document), document)
+    case = replace(case, options=replace(case.options, at=at))
+    index = CaseIndex(without_accepted(case))
+    incidents = assess_stored_incidents(index)
+    opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)
+    generator = replace(document.generator, options={**document.generator.options, "at": at})
+    return replace_summary(replace(document, generator=generator), write_first_screen(case, index, incidents, opening))
 
 
 def complete_downtimes(document: schema.Document) -> schema.Document:

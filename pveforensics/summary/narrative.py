@@ -4,7 +4,6 @@ A logged event is stated as a fact. Only the step from one event to the next is 
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import islice
 
 from msgspec.structs import replace
 
@@ -17,24 +16,20 @@ from pveforensics.incidents.fences import (
     describe_earlier_fault,
     describe_lost_locks,
     describe_survivors,
-    find_last_minutes,
 )
 from pveforensics.incidents.incident_view import (
-    IncidentView,
     is_mirror,
     is_same_failure,
     is_same_job,
     weigh_finding,
 )
 from pveforensics.incidents.linking.links import reach_all
-from pveforensics.incidents.milestones import Milestone, find_fence_confirmation
+from pveforensics.incidents.milestones import Milestone
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.root_cause import (
-    Explanation,
     cause_name,
-    certainty_of_root,
     find_ancestors,
     find_lead_up,
-    find_risks,
 )
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
@@ -52,10 +47,10 @@ from pveforensics.model import (
 )
 from pveforensics.summary.accepted_findings import mark_if_accepted
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of, write_clause
-from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps, lacks_logs
+from pveforensics.summary.gaps import describe_deciding_evidence
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.impact import describe_impact
-from pveforensics.summary.last_messages import describe_recurrence_after, recurs_until_end
+from pveforensics.summary.last_messages import describe_repetition, recurs_until_end
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning, duration_words
 from pveforensics.wording import guest_label, list_guests, list_nodes, name_guests, repeats_error, start_with_nodes
@@ -66,7 +61,6 @@ _MOST_IMPACT_SENTENCES = 2
 _MOST_LINES = 3
 _QUOTED_WORDS = 30
 _LEAD_UP_US = 5 * MINUTE
-_OUTAGE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss"}
 _SIGNS_OF_LOST_NODE = frozenset({"network_failure", "quorum_loss", "node_lost"})
 
 _Group = Sequence[Finding]
@@ -74,48 +68,33 @@ _DatedSentence = tuple[Instant, NarrativeSentence]
 _Sentences = Iterator[NarrativeSentence]
 
 
-def write_narrative(
-    index: CaseIndex,
-    view: IncidentView,
-    root: Finding,
-    explanation: Explanation | None,
-    impact: Sequence[ImpactRow],
-    milestones: Sequence[Milestone],
-) -> tuple[NarrativeSentence, ...]:
+def write_narrative(index: CaseIndex, incident: AssessedIncident) -> tuple[NarrativeSentence, ...]:
     """Return the sentences about one incident in reading order. A statement without a line behind it is left out."""
-    narrator = _Narrator(index, view, root, explanation)
+    narrator = _Narrator(index, incident)
     sentences = [
         *narrator.tell_chain(),
-        *narrator.tell_aftermath(impact, milestones),
+        *narrator.tell_aftermath(incident.impact, incident.milestones),
         *narrator.tell_recurrence(),
         *narrator.tell_similar_tasks(),
-        *narrator.tell_contributing(impact),
+        *narrator.tell_contributing(),
         *narrator.tell_unknown(),
     ]
     proven = (sentence for sentence in sentences if sentence.evidence or sentence.role is NarrativeRole.UNKNOWN)
     return tuple({sentence.text: sentence for sentence in proven}.values())
 
 
-def add_gaps(index: CaseIndex, narrative: Sequence[NarrativeSentence]) -> tuple[NarrativeSentence, ...]:
-    """Return the narrative of the leading incident with the gaps that concern the whole bundle."""
-    gaps = describe_gaps(index)
-    names_an_unknown = any(sentence.role is NarrativeRole.UNKNOWN for sentence in narrative)
-    if not names_an_unknown and lacks_logs(index):
-        has_failed = any(map(is_failure, index.case.findings))
-        gaps.insert(0, "Whether anything else failed at that time." if has_failed else "Whether anything has failed.")
-    return (*narrative, *(NarrativeSentence(NarrativeRole.UNKNOWN, gap) for gap in gaps))
-
-
 class _Narrator:
     """Writes the parts of one narrative. Each sentence may date itself relative to the one before it."""
 
-    def __init__(self, index: CaseIndex, view: IncidentView, root: Finding, explanation: Explanation | None) -> None:
+    def __init__(self, index: CaseIndex, incident: AssessedIncident) -> None:
         self._index = index
-        self._view = view
-        self._root = root
-        self._explanation = explanation
-        self._has_earlier_cause = root not in view.group
-        self._cause_ids = {finding.id for finding in find_ancestors(view)}
+        self._incident = incident
+        self._view = incident.view
+        self._root = incident.cause.finding
+        self._explanation = incident.cause.reason
+        self._last_minutes = incident.fence.last_minutes
+        self._has_earlier_cause = self._root not in self._view.group
+        self._cause_ids = {finding.id for finding in find_ancestors(self._view)}
         self._mentioned: list[Finding] = []
         self._previous_time: Instant | None = None
 
@@ -126,7 +105,7 @@ class _Narrator:
             yield self._state(view.group, NarrativeRole.TRIGGER, self._reason_of_main_failure())
             yield from self._quote(view.head)
             yield from self._tell_repeats(view.group)
-            yield from self._about_fence(describe_lost_locks(self._index, view.group), NarrativeRole.MECHANISM)
+            yield from self._about_fence(describe_lost_locks(self._last_minutes), NarrativeRole.MECHANISM)
             return
         yield self._state(self._equals(self._root), NarrativeRole.TRIGGER, _stated_reason(self._root))
         yield from self._quote(self._root)
@@ -134,7 +113,7 @@ class _Narrator:
         for finding in self._steps_between():
             yield self._state(self._equals(finding), NarrativeRole.MECHANISM, _stated_reason(finding))
             yield from self._tell_repeats(self._equals(finding), NarrativeRole.MECHANISM)
-        yield from self._about_fence(describe_lost_locks(self._index, view.group), NarrativeRole.MECHANISM)
+        yield from self._about_fence(describe_lost_locks(self._last_minutes), NarrativeRole.MECHANISM)
         # The reader looks for the time of the main failure, so it is never given relative to another.
         self._previous_time = None
         yield self._state(view.group, NarrativeRole.EFFECT, self._reason_of_main_failure())
@@ -164,8 +143,8 @@ class _Narrator:
 
     def tell_recurrence(self) -> _Sentences:
         """Yield that the main failure happened again in a later incident, so that it does not read as a single one."""
-        if recurrence := describe_recurrence_after(self._index, self._view.findings):
-            text, finding = recurrence
+        if finding := self._incident.recurrence:
+            text = describe_repetition(self._index, finding)
             yield NarrativeSentence(NarrativeRole.EFFECT, text, _lines_of([finding]))
 
     def _find_consequences(self, impact: Sequence[ImpactRow]) -> list[_Group]:
@@ -198,7 +177,7 @@ class _Narrator:
             yield _about_guests(text, with_old_data)
         failed_jobs = [finding for finding in find_lead_up(self._view) if finding.class_ == "replication_failure"]
         yield from self._tell_lead_up(failed_jobs, NarrativeRole.EFFECT, "The replica was out of date because ")
-        yield from self._about_fence(describe_survivors(self._index, self._view.group), NarrativeRole.EFFECT)
+        yield from self._about_fence(describe_survivors(self._last_minutes, self._index.nodes), NarrativeRole.EFFECT)
 
     def _was_mentioned(self, row: ImpactRow) -> bool:
         """Return whether a sentence about the guest has said all that its row would. A downtime adds its length."""
@@ -215,18 +194,17 @@ class _Narrator:
         recoveries = [self._last_of(guest_starts), self._last_of(returns) or self._end_of_main_failure()]
         return sorted(filter(None, recoveries), key=lambda recovery: recovery[0])
 
-    def tell_contributing(self, impact: Sequence[ImpactRow]) -> _Sentences:
+    def tell_contributing(self) -> _Sentences:
         """Yield why the fault became an outage. A fault without an outage needs no such explanation."""
         view = self._view
-        has_guest_outage = any(row.effect != "unknown" for row in impact)
-        if not has_guest_outage and not any(finding.class_ in _OUTAGE_CLASSES for finding in view.problems):
+        if not self._incident.is_outage:
             return
-        if earlier_fault := describe_earlier_fault(self._index, view.head):
+        if earlier_fault := describe_earlier_fault(self._incident.fence.lost_votes):
             yield NarrativeSentence(NarrativeRole.CONTRIBUTING, earlier_fault, _lines_of(view.group))
         # Failed replication explains a loss of data, not the outage.
         lead_up = [finding for finding in find_lead_up(view) if finding.class_ != "replication_failure"]
         yield from self._tell_lead_up(lead_up, NarrativeRole.CONTRIBUTING)
-        for risk in find_risks(self._index, view)[:1]:
+        for risk in self._incident.risks[:1]:
             if risk not in self._mentioned:
                 text = mark_if_accepted(self._describe_risk(risk), risk)
                 yield NarrativeSentence(NarrativeRole.CONTRIBUTING, text, _lines_of([risk]))
@@ -241,13 +219,7 @@ class _Narrator:
 
     def tell_similar_tasks(self) -> _Sentences:
         """Yield the tasks on other nodes that failed in the same way at about that time, which may share the cause."""
-        failed = failure_time(self._root)
-        if failed is None or self._root.class_ != "task_failure":
-            return
-        nearby = self._index.dated_findings.around(failed, _LEAD_UP_US)
-        similar = (finding for finding in nearby if _is_similar_task(self._root, finding))
-        outside = (task for task in similar if task.id not in self._view.incident.findings)
-        for task in islice(outside, _MOST_CONSEQUENCES):
+        for task in self._incident.similar_tasks:
             if at := failure_time(task):
                 clause = describe([task], self._index.count_nodes())
                 text = as_sentence(f"{clause} with the same error {sentence_time(at)}")
@@ -278,9 +250,8 @@ class _Narrator:
             if deciding and not texts:
                 texts.append("The exact cause.")
             texts += deciding
-        is_ongoing = any(finding.id in self._index.ongoing for finding in self._view.findings)
         is_lasting_failure = is_failure(head) and head.course is not Course.EVENT
-        if is_lasting_failure and not is_ongoing and not self._index.has_recovered(head):
+        if is_lasting_failure and not self._incident.ongoing and not self._incident.is_main_failure_over:
             is_current = recurs_until_end(self._index, head)
             texts.append("" if is_current else "The logs do not show whether the problem is over.")
         yield from (NarrativeSentence(NarrativeRole.UNKNOWN, text) for text in texts if text)
@@ -304,7 +275,7 @@ class _Narrator:
 
     def _describe_confirmation(self, group: _Group) -> str:
         """Return when HA confirmed a fence that only its manager reports. That is minutes after the node was lost."""
-        confirmations = [at for fence in group if (at := find_fence_confirmation(self._index, fence))]
+        confirmations = [at for fence in group if (at := self._index.fence_confirmed_at(fence))]
         if len(confirmations) < len(group):
             return ""
         return f" HA confirmed the fencing {sentence_time(max(confirmations))}."
@@ -340,11 +311,13 @@ class _Narrator:
             return
         last, latest = max(ends, key=lambda end: end[0])
         is_repeated = latest.intermittent or len(group) > len({finding.nodes for finding in group})
-        if is_repeated and latest.ending is not Ending.RECOVERY and last.us - first.us >= _LEAD_UP_US:
+        if is_repeated and last.us - first.us >= _LEAD_UP_US:
             self._previous_time = None
             lines = self._index.lines_at(last, _all_lines([latest])) or latest.evidence[-1:]
-            text = f"This was logged repeatedly until {last.utc_words()}."
-            yield NarrativeSentence(role, text, _first_lines(lines), link="logged repeatedly")
+            # The end of a failure that recovered is not one of its messages.
+            link = "happened repeatedly" if latest.ending is Ending.RECOVERY else "logged repeatedly"
+            subject = "This" if latest.ending is Ending.RECOVERY else "This was"
+            yield NarrativeSentence(role, f"{subject} {link} until {last.utc_words()}.", _first_lines(lines), link)
 
     def _reason_of_main_failure(self) -> str:
         """Return the words that join the main failure to its cause, with the certainty of that step."""
@@ -355,7 +328,7 @@ class _Narrator:
             return f"{explanation.conjunction} {name_guests(explanation.clause)}"
         if not self._has_earlier_cause:
             return ""
-        certainty = certainty_of_root(head, self._root, explanation)
+        certainty = self._incident.cause.confidence or 0
         if certainty >= CONFIRMED:
             return " as a result"
         return ", likely as a result" if certainty >= LIKELY else ", possibly as a result"
@@ -376,8 +349,9 @@ class _Narrator:
         """Yield sentences that rest on the last minute before the fences of the main failure."""
         if not texts:
             return
-        minutes = find_last_minutes(self._index, self._view.group)
-        lines = _first_lines(line for minute in minutes for line in minute.evidence) or _lines_of(self._view.group)
+        lines = _first_lines(line for minute in self._last_minutes for line in minute.evidence) or _lines_of(
+            self._view.group
+        )
         yield from (NarrativeSentence(role, text, lines) for text in texts)
 
     def _equals(self, finding: Finding) -> list[Finding]:
@@ -482,17 +456,6 @@ def _has_later_report(job: Finding, findings: _Group) -> bool:
     """Return whether a logged run says when a job failed. The status of the job is dated by its last success."""
     reports = (other for other in findings if is_same_job(job, other) and other.rule != job.rule)
     return any(start_us(report) > start_us(job) for report in reports)
-
-
-def _is_similar_task(task: Finding, other: Finding) -> bool:
-    """Return whether two tasks of one kind failed on different nodes for the same stated reason within minutes."""
-    if other.rule != task.rule or not set(task.nodes).isdisjoint(other.nodes):
-        return False
-    reason, other_reason = (finding.headline.because or finding.headline.detail for finding in (task, other))
-    failed, other_failed = failure_time(task), failure_time(other)
-    if not reason or reason != other_reason or failed is None or other_failed is None:
-        return False
-    return abs(failed.us - other_failed.us) <= _LEAD_UP_US
 
 
 def _has_stated_reason(finding: Finding) -> bool:

@@ -2,19 +2,19 @@
 
 from collections import Counter
 from collections.abc import Sequence
+from operator import attrgetter
 
 from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.certainty import claimed_causes, doubt_about
-from pveforensics.incidents.failures import confidence_word
+from pveforensics.incidents.certainty import doubt_about
+from pveforensics.incidents.durations import duration_of
 from pveforensics.incidents.impact_level import outage_rows
-from pveforensics.incidents.incident_view import is_planned_work
-from pveforensics.incidents.outages import outage_length
-from pveforensics.incidents.root_cause import cause_name, certainty_of_root, find_node_loss, limit_of_link
-from pveforensics.model import CONFIRMED, ImpactLevel, Overview, OverviewRow, Phrase, Status, Summary
-from pveforensics.summary.assessment import IncidentAssessment
+from pveforensics.incidents.outages import OutageLength
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import ImpactLevel, Overview, OverviewRow, Phrase, Status, Summary
+from pveforensics.summary.cause import word_cause
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.headline import MOST_WORDS, count_headline_words, write_headline
 from pveforensics.summary.impact import describe_impact
@@ -24,31 +24,37 @@ from pveforensics.timebase import DAY, HOUR, MINUTE
 from pveforensics.wording import count_words, date_words, time_words
 
 
-def add_overview(index: CaseIndex, summary: Summary, assessments: Sequence[IncidentAssessment]) -> Summary:
-    """Return the summary with its overview, and with the impact of an incident that is worse than the leading one."""
+def add_overview(
+    index: CaseIndex, summary: Summary, incidents: Sequence[AssessedIncident], counted: Sequence[AssessedIncident] = ()
+) -> Summary:
+    """Return the summary with its overview, and with the impact of an incident that is worse than the leading one.
+
+    That incident must be ongoing, or one of the outages that the headline has `counted`.
+    """
     if index.case.guest_story is not None:
         return summary
-    failures = [incident for incident in assessments if not is_planned_work(incident.view, index.ongoing)]
+    failures = [incident for incident in incidents if incident.has_failed]
     summary = replace(summary, overview=_write_overview(index, failures))
+    if summary.selection:  # The user asked about one incident.
+        return summary
     ongoing = [incident for incident in failures if incident.status is Status.ONGOING]
-    candidates = ongoing or (_dated_outages(failures) if summary.overview.rows else [])
-    worst = max(candidates, key=_harm, default=None)
+    worst = max(ongoing or counted, key=_harm, default=None)
     if worst is None or worst.rating.level.rank <= max(summary.impact_level.rank, ImpactLevel.MINOR.rank):
         return _with_other_downtime(summary, failures)
     return replace(summary, impact_level=worst.rating.level, impact_reason=_introduce(index, worst))
 
 
-def _with_other_downtime(summary: Summary, failures: Sequence[IncidentAssessment]) -> Summary:
+def _with_other_downtime(summary: Summary, failures: Sequence[AssessedIncident]) -> Summary:
     """Return the summary with a count of the other outages, if its own incident had no downtime."""
     with_downtime = [incident for incident in failures if outage_rows(incident.impact)]
-    is_lead_among_them = any(incident.view.incident.id == summary.incident for incident in with_downtime)
+    is_lead_among_them = any(incident.id == summary.incident for incident in with_downtime)
     if not summary.overview.rows or not with_downtime or is_lead_among_them:
         return summary
     others = count_words(len(with_downtime), "other incident")
     return replace(summary, impact_reason=f"{summary.impact_reason} Guests were unavailable in {others}.")
 
 
-def _introduce(index: CaseIndex, worst: IncidentAssessment) -> str:
+def _introduce(index: CaseIndex, worst: AssessedIncident) -> str:
     """Return the reason for the impact level of an incident that the headline is not about."""
     if worst.status is Status.ONGOING or worst.at is None:
         title = as_sentence(describe(worst.view.group, index.count_nodes()))
@@ -57,91 +63,85 @@ def _introduce(index: CaseIndex, worst: IncidentAssessment) -> str:
     return f"This rating is for the worst outage, which was on {when}. {worst.rating.reason}"
 
 
-def _write_overview(index: CaseIndex, assessments: Sequence[IncidentAssessment]) -> Overview:
+def _write_overview(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> Overview:
     """Return the overview of these incidents, which is empty unless there were outages at different times."""
-    outages = _dated_outages(assessments)
+    outages = _dated_outages(incidents)
     if _count_periods(outages) < 2:
         return Overview()
-    failures = [incident for incident in assessments if incident.status is not Status.NO_FAILURE]
-    newest_first = sorted(filter(_has_row, failures), key=_start_us, reverse=True)
-    repeats = group_by_key((_kind(incident), incident) for incident in newest_first)
+    failures = [incident for incident in incidents if incident.status is not Status.NO_FAILURE]
+    newest_first = sorted(filter(_has_row, failures), key=attrgetter("start_us"), reverse=True)
+    # One that is ongoing is never hidden among those that are over.
+    repeats = group_by_key(((incident.repeat_key, bool(incident.ongoing)), incident) for incident in newest_first)
     groups = sorted(repeats.values(), key=_urgency, reverse=True)
     return Overview(
         rows=tuple(_row(index, group) for group in groups),
-        newest=outages[-1].view.incident.id,
-        warnings=tuple(incident.view.incident.id for incident in failures if not _has_row(incident)),
+        newest=outages[-1].id,
+        warnings=tuple(incident.id for incident in failures if not _has_row(incident)),
     )
 
 
-def _has_row(incident: IncidentAssessment) -> bool:
+def _has_row(incident: AssessedIncident) -> bool:
     return incident.is_outage or incident.status is Status.ONGOING
 
 
-def _dated_outages(assessments: Sequence[IncidentAssessment]) -> list[IncidentAssessment]:
+def _dated_outages(incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
     """Return the outages that have a time, the oldest first."""
-    return sorted((incident for incident in assessments if incident.is_outage and incident.at), key=_start_us)
+    return sorted(
+        (incident for incident in incidents if incident.is_outage and incident.at), key=attrgetter("start_us")
+    )
 
 
-def _start_us(incident: IncidentAssessment) -> int:
-    return incident.at.us if incident.at else 0
-
-
-def _count_periods(outages: Sequence[IncidentAssessment]) -> int:
+def _count_periods(outages: Sequence[AssessedIncident]) -> int:
     """Return the number of separate periods. Incidents that overlap may be two views of one outage."""
     count, covered_until = 0, -1
     for outage in outages:
-        count += _start_us(outage) > covered_until
-        covered_until = max(covered_until, _start_us(outage), outage.view.end.us if outage.view.end else 0)
+        count += outage.start_us > covered_until
+        covered_until = max(covered_until, outage.start_us, outage.view.end.us if outage.view.end else 0)
     return count
 
 
-def _kind(incident: IncidentAssessment) -> tuple[object, ...]:
-    """Return a key that repeats share. One that is ongoing is never hidden among those that are over."""
-    head = incident.view.head
-    return incident.view.kind, head.headline.subject, incident.status is Status.ONGOING
-
-
-def _harm(incident: IncidentAssessment) -> tuple[int, float, int]:
+def _harm(incident: AssessedIncident) -> tuple[int, float, int]:
     """Return a key that orders incidents by impact level, then by the total downtime of their guests."""
     downtime_s = sum(row.duration_s or 0 for row in incident.impact)
     return incident.rating.level.rank, downtime_s, incident.view.weight
 
 
-def _urgency(group: Sequence[IncidentAssessment]) -> tuple[bool, tuple[int, float, int]]:
+def _urgency(group: Sequence[AssessedIncident]) -> tuple[bool, tuple[int, float, int]]:
     return group[0].status is Status.ONGOING, max(map(_harm, group))
 
 
-def _row(index: CaseIndex, group: Sequence[IncidentAssessment]) -> OverviewRow:
+def _row(index: CaseIndex, group: Sequence[AssessedIncident]) -> OverviewRow:
     """Return the row of an outage and its repeats, which are given newest first."""
     newest, worst = group[0], max(group, key=_harm)
     title = _title(index, newest)
     effect = _describe_effect(index, worst)
     is_repeated = len(group) > 1
+    how_often = count_times(group)
     return OverviewRow(
-        incidents=tuple(incident.view.incident.id for incident in group),
-        title=as_sentence(title).removesuffix(".") + (f", {len(group)} times" if is_repeated else ""),
+        incidents=tuple(incident.id for incident in group),
+        title=as_sentence(title).removesuffix(".") + (f", {how_often}" if how_often else ""),
         impact_level=worst.rating.level,
         status=newest.status,
-        duration=_describe_duration(index, group),
+        duration=_describe_duration(group),
         effect=f"At worst: {effect}" if is_repeated and effect else effect,
         cause=_common_cause(index, group),
         pattern=describe_pattern(index, [incident.at for incident in group if incident.at], newest.view.head),
     )
 
 
-def _title(index: CaseIndex, incident: IncidentAssessment) -> str:
+def _title(index: CaseIndex, incident: AssessedIncident) -> str:
     """Return the name of a row. It begins with the loss of a node if that is what took the guests down."""
     view, size = incident.view, index.count_nodes()
     state = "" if incident.is_outage else write_clause(view.group, "present", size)
     failure = state or describe(view.group, size)
-    if losses := find_node_loss(view):
+    if losses := incident.node_loss:
         failure = f"{describe(losses, size)}, and {in_mid_sentence(failure, index.nodes)}"
     elif remaining := _remaining_failure(index, incident):
         failure = f"{failure}, and {in_mid_sentence(remaining, index.nodes)}"
     return doubt_about(view.head) + failure
 
 
-def _remaining_failure(index: CaseIndex, incident: IncidentAssessment) -> str:
+def _remaining_failure(index: CaseIndex, incident: AssessedIncident) -> str:
     """Return what keeps an incident ongoing after its main failure is over, so that the two are not confused."""
     ongoing = index.ongoing
     if incident.status is not Status.ONGOING or any(failure.id in ongoing for failure in incident.view.group):
@@ -150,11 +150,17 @@ def _remaining_failure(index: CaseIndex, incident: IncidentAssessment) -> str:
     return next(filter(None, (write_clause([failure], "present", index.count_nodes()) for failure in remaining)), "")
 
 
-def _describe_duration(index: CaseIndex, group: Sequence[IncidentAssessment]) -> str:
+def _length(incident: AssessedIncident) -> OutageLength | None:
+    """Return how long the main failure or the downtime of a guest lasted, whichever is longer; None if unknown."""
+    downtimes = [OutageLength(row.duration_s, duration_of(row)) for row in incident.impact if row.duration_s]
+    return max(filter(None, (incident.length, *downtimes)), default=None)
+
+
+def _describe_duration(group: Sequence[AssessedIncident]) -> str:
     """Return how long the outage lasted, or the longest of the repeats whose length is known."""
     if group[0].status is Status.ONGOING:
         return ""
-    lengths = [length for incident in group if (length := outage_length(index, incident.view, incident.impact))]
+    lengths = list(filter(None, map(_length, group)))
     if not lengths:
         return ""
     longest = max(lengths).text
@@ -163,7 +169,7 @@ def _describe_duration(index: CaseIndex, group: Sequence[IncidentAssessment]) ->
     return f"{longest} (the longest)" if len(lengths) == len(group) else f"{longest} (the longest known)"
 
 
-def _describe_effect(index: CaseIndex, incident: IncidentAssessment) -> str:
+def _describe_effect(index: CaseIndex, incident: AssessedIncident) -> str:
     """Return the effect on guests in at most two sentences, or nothing if it is unknown."""
     if incident.impact and all(row.effect in ("hung", "unreachable") for row in incident.impact):
         return incident.rating.reason
@@ -172,56 +178,53 @@ def _describe_effect(index: CaseIndex, incident: IncidentAssessment) -> str:
     return "" if incident.rating.level is ImpactLevel.UNKNOWN else incident.rating.reason
 
 
-def _common_cause(index: CaseIndex, group: Sequence[IncidentAssessment]) -> str:
+def _common_cause(index: CaseIndex, group: Sequence[AssessedIncident]) -> str:
     """Return the most frequent known cause, and how often it applies unless it always does."""
-    causes = Counter(filter(None, (_brief_cause(index, incident) for incident in group)))
+    causes = Counter(filter(None, (word_cause(index, incident).brief for incident in group)))
     if not causes:
         return ""
     cause, count = causes.most_common(1)[0]
     return cause if count == len(group) else f"In {count} of {len(group)} cases: {cause}"
 
 
-def _brief_cause(index: CaseIndex, incident: IncidentAssessment) -> str:
-    """Return the root cause in a few words, or nothing if it is unknown."""
-    head, root, explanation = incident.view.head, incident.root, incident.explanation
-    if root.id != head.id and not (explanation and (explanation.is_complete or head.headline.because)):
-        clause = root.headline.because or describe([root], index.count_nodes())
-        return _hedge(clause, certainty_of_root(head, root, explanation))
-    if explanation is not None:
-        return _hedge(explanation.clause, explanation.confidence or limit_of_link(head, explanation.finding or head))
-    if causes := claimed_causes(head):
-        names = " or ".join(cause_name(cause.cause) for cause in causes)
-        return _hedge(names[0].upper() + names[1:], causes[0].confidence)
-    return ""
-
-
-def _hedge(clause: str, confidence: float) -> str:
-    """Return a cause as a sentence, followed by its confidence unless it is confirmed."""
-    return as_sentence(clause if confidence >= CONFIRMED else f"{clause} ({confidence_word(confidence)})")
-
-
 def count_outages_in_headline(
-    index: CaseIndex, times: TimePhrases, lead: IncidentAssessment, assessments: Sequence[IncidentAssessment]
+    index: CaseIndex, times: TimePhrases, lead: AssessedIncident, incidents: Sequence[AssessedIncident]
 ) -> Sentence:
     """Return a headline that counts the outages and names the newest, or nothing if the lead needs all the words."""
-    outages = _dated_outages(assessments)
-    is_countable = _count_periods(outages) == sum(incident.is_outage for incident in assessments) > 1
+    outages = _dated_outages(incidents)
+    is_countable = _count_periods(outages) == sum(incident.is_outage for incident in incidents) > 1
     is_grave = lead.rating.level is ImpactLevel.CRITICAL or any(row.data_age_s for row in lead.impact)
     if not is_countable or lead is not outages[-1] or index.ongoing or is_grave:
         return ()
-    span_us = _start_us(lead) - _start_us(outages[0])
+    span_us = lead.start_us - outages[0].start_us
     # The impact below the headline is that of the worst outage, so the headline must show that there were several.
     is_outranked = max(outages, key=_harm).rating.level.rank > max(lead.rating.level.rank, ImpactLevel.MINOR.rank)
     if (span_us < DAY and not is_outranked) or doubt_about(lead.view.head):
         return ()
     count = Phrase(f"{len(outages)} outages in {_period_words(span_us)}.", strong=True)
-    for explanation, impact in ((lead.explanation, lead.impact), (lead.explanation, ()), (None, ())):
-        first, *rest = write_headline(index, lead.view, times, explanation, impact)
-        opening = Phrase(f" Most recently, {in_mid_sentence(first.text, index.nodes)}")
-        headline = (count, opening, *(Phrase(part.text, quiet=part.quiet) for part in rest))
-        if count_headline_words(headline) <= MOST_WORDS:
-            return headline
-    return ()
+    if omitted := _count_omitted(outages):  # The period of those is unknown.
+        count = Phrase(f"The logs show {len(outages) + omitted} outages.", strong=True)
+    introduction = " Most recently, "
+    spare = MOST_WORDS - count_headline_words((count, Phrase(introduction)))
+    first, *rest = write_headline(index, lead, times, most_words=spare)
+    opening = Phrase(introduction + in_mid_sentence(first.text, index.nodes))
+    headline = (count, opening, *(Phrase(part.text, quiet=part.quiet) for part in rest))
+    return headline if count_headline_words(headline) <= MOST_WORDS else ()
+
+
+def count_times(repeats: Sequence[AssessedIncident]) -> str:
+    """Return how often an incident happened, such as `3 times`, or nothing if it happened once."""
+    count = len({incident.at for incident in repeats})
+    if count < 2:
+        return ""
+    # The limit applies to a rule, so the omitted occurrences may have been on other nodes.
+    return f"at least {count} times" if _count_omitted(repeats) else f"{count} times"
+
+
+def _count_omitted(incidents: Sequence[AssessedIncident]) -> int:
+    """Return how many more failures of these kinds the logs have than the report lists."""
+    by_rule = {incident.view.head.rule: incident.view.head.omitted_repeats for incident in incidents}
+    return sum(by_rule.values())
 
 
 def _period_words(span_us: int) -> str:

@@ -3,8 +3,8 @@
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.configuration.changes import COROSYNC_RELOADED
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Change, KeyFact
-from pveforensics.summary.assessment import IncidentAssessment
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.timebase import DAY, HOUR, MINUTE, Instant
 from pveforensics.wording import count_words, date_words, list_nodes
@@ -17,7 +17,7 @@ _KIND_RANKS = {"kernel": 1, "config": 2, "package": 2, "task": 3}
 
 
 def describe_recent_changes(
-    index: CaseIndex, before: Instant | None, incident: IncidentAssessment | None = None
+    index: CaseIndex, before: Instant | None, incident: AssessedIncident | None = None
 ) -> KeyFact | None:
     """Return the most relevant change up to a moment and the number of the others, or None if the bundle cannot tell."""
     changes = [each for each in index.case.history.changes if not {each.kind, each.topic} & set(_NOT_CHANGES)]
@@ -32,7 +32,7 @@ def describe_recent_changes(
     return _most_relevant(index, relevant, period) if relevant else None
 
 
-def _describe_period(index: CaseIndex, before: Instant, incident: IncidentAssessment | None) -> str:
+def _describe_period(index: CaseIndex, before: Instant, incident: AssessedIncident | None) -> str:
     """Return the week that was searched. It ends with the first fault, which can be days before the outage."""
     if incident is None:
         return "the last week of the logs"
@@ -41,7 +41,7 @@ def _describe_period(index: CaseIndex, before: Instant, incident: IncidentAssess
     return "the week before the incident"
 
 
-def _can_bear_on(incident: IncidentAssessment | None, change: Change) -> bool:
+def _can_bear_on(incident: AssessedIncident | None, change: Change) -> bool:
     """Return whether a change concerns a node or the cluster, or else a guest that the incident affected."""
     if incident is None or not change.guest:
         return True

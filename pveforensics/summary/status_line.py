@@ -10,6 +10,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import is_presumably_down
 from pveforensics.incidents.incident_view import is_mirror, is_same_failure, is_same_job, weigh_finding
+from pveforensics.incidents.repeats import find_recurrence
 from pveforensics.incidents.status import rests_on_partial_export
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
@@ -23,7 +24,11 @@ from pveforensics.model import (
     Status,
 )
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
-from pveforensics.summary.last_messages import describe_recurrence_after, recurs_until_end, seconds_of_silence
+from pveforensics.summary.last_messages import (
+    describe_repetition,
+    recurs_until_end,
+    seconds_of_silence,
+)
 from pveforensics.timebase import duration_words
 from pveforensics.wording import count_words, list_guests, list_nodes, start_with_nodes
 
@@ -101,8 +106,8 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
         return "A full recovery could not be confirmed."
     if any(recurs_until_end(index, finding) for finding in leading):
         return "The failure was still occurring at the end of the logs."
-    if recurrence := describe_recurrence_after(index, leading):
-        return recurrence[0]
+    if recurrence := find_recurrence(index, leading):
+        return describe_repetition(index, recurrence)
     if has_known_effect:  # After "VM 101 is down", doubt about "the problem" would read as doubt about that.
         return "It is unknown whether the cause has been fixed."
     if silence_s := seconds_of_silence(index, leading):

@@ -11,7 +11,7 @@ from pveforensics.advice.state_checks import write_state_checks
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
-from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Case, Finding, ImpactRow, Status
 from pveforensics.summary.impact_of_planned_work import find_guests_left_stopped
 from pveforensics.timebase import SECOND
@@ -23,10 +23,10 @@ def arrange_steps(
     index: CaseIndex,
     leading: Sequence[Finding],
     status: Status,
-    impact: Sequence[ImpactRow],
-    view: IncidentView | None,
+    lead: AssessedIncident | None,
 ) -> tuple[AdvisedStep, ...]:
-    """Return the steps with their purposes, given the findings, the status and the impact of the leading incident."""
+    """Return the steps with their purposes, given the findings and the status of what leads the report."""
+    impact = lead.impact if lead else ()
     not_restarted = {row.guest for row in impact if row.effect == "down" and row.end is None}
     is_open = status in (Status.ONGOING, Status.UNKNOWN)
     unresolved = leading if is_open else ()
@@ -36,7 +36,7 @@ def arrange_steps(
     rows_by_goal = group_by_key((f"keep newer data of {row.guest}", row) for row in impact)
     steps = (*checks, *(_with_newer_backup(step, rows_by_goal[step.remedy.goal]) for step in case.steps))
     addressed = [*leading, *_cited_failures(case, leading)]
-    chain = trace_chain(view.findings, view.incident.links, view.group) if view else NO_CHAIN
+    chain = trace_chain(lead.view.findings, lead.view.incident.links, lead.view.group) if lead else NO_CHAIN
     return order_actions(steps, case.findings, {finding.id for finding in addressed}, case.at_end, status, chain=chain)
 
 

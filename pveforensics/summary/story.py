@@ -10,7 +10,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.failures import failure_time, is_risk, nodes_of
 from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_same_failure
-from pveforensics.incidents.milestones import Milestone, find_fence_by_peers
+from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, Evidence, Finding, StoryRow
 from pveforensics.summary.clauses import describe, write_clause
@@ -254,7 +254,7 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     An entry whose time is inferred cites all lines of the group, and any other only the lines written at that time.
     """
     first = group[0]
-    if find_fence_by_peers(index, first):
+    if index.fence_by_peers(first):
         return _loss_entry(index, at, group, priority)
     lines = index.lines_at(at, _lines_of(group))
     is_node_end = first.class_ in NODE_ENDING_CLASSES and first.course is Course.EVENT

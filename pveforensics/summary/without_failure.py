@@ -10,10 +10,12 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import start_us
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
-from pveforensics.model import Case, Criticality, Event, Finding, Phrase, Status, StoryRow
-from pveforensics.summary.assessment import IncidentAssessment
-from pveforensics.summary.clauses import describe, in_mid_sentence
+from pveforensics.incidents.incident_view import is_same_failure
+from pveforensics.incidents.notable import is_same_round
+from pveforensics.incidents.rank import first_ranked
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import Case, Event, Finding, IncidentCategory, Phrase, Status, StoryRow
+from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.headline import (
     MOST_WORDS,
     count_headline_words,
@@ -22,11 +24,8 @@ from pveforensics.summary.headline import (
     write_headline,
 )
 from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.timebase import HOUR, Instant, duration_words, parse_moment
+from pveforensics.timebase import DAY, Instant, duration_words, parse_moment
 from pveforensics.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
-
-_MAINTENANCE_ROUND_US = 4 * HOUR
-"""Planned shutdowns this close together are reported as one round."""
 
 _SHORTEST_QUOTE = 5
 """A quotation of fewer words is left out."""
@@ -38,6 +37,7 @@ _LONGEST_WAIT_S = 900
 """A CRM that waits longer without any other sign of trouble is most likely idle."""
 
 _NO_FAILURE = Phrase("No failure was found", strong=True)
+_NOTHING_FAILED = Phrase("Nothing failed in these logs")
 _NO_OTHER_FAILURE = Phrase("Apart from accepted findings, no failure was found", strong=True)
 
 
@@ -46,18 +46,21 @@ class Opening(Struct, frozen=True):
 
     headline: Sentence
     status: Status
-    view: IncidentView | None = None
+    incident: AssessedIncident | None = None
     findings: Sequence[Finding] = ()
     story: tuple[StoryRow, ...] = ()
+    counted: Sequence[AssessedIncident] = ()
+    """The outages that the headline counts."""
 
 
-def open_without_failure(index: CaseIndex, times: TimePhrases, *, has_side_effects: bool) -> Opening:
-    """Return the most important thing to say where nothing failed, except for the side effects of planned work."""
+def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
+    """Return the most important thing to say if all incidents are risks, planned work or outdated."""
     return (
         _empty_window(index.case, times)
+        or _worst_risk(index, times, incidents)
         or _unrecognized_error(index, times)
-        or _notable_finding(index, times)
-        or _planned_work(index, times, has_side_effects=has_side_effects)
+        or _planned_work(index, times, incidents)
+        or _unexplained_restart(index, times)
         or _nothing_to_judge(index.case)
         or _healthy_logs(index, times)
     )
@@ -65,9 +68,8 @@ def open_without_failure(index: CaseIndex, times: TimePhrases, *, has_side_effec
 
 def admit_accepted_failures(opening: Opening) -> Opening:
     """Return an opening that does not deny the failures that were accepted."""
-    return replace(
-        opening, headline=tuple(_NO_OTHER_FAILURE if part == _NO_FAILURE else part for part in opening.headline)
-    )
+    admissions = {_NO_FAILURE: _NO_OTHER_FAILURE, _NOTHING_FAILED: Phrase("Only accepted failures were found")}
+    return replace(opening, headline=tuple(admissions.get(part, part) for part in opening.headline))
 
 
 def _empty_window(case: Case, times: TimePhrases) -> Opening | None:
@@ -140,95 +142,59 @@ def _recognized_error(
     return Opening((*begin, Phrase(f"{quote}."), meaning), Status.UNKNOWN, story=(row,) if lines else ())
 
 
-def _notable_finding(index: CaseIndex, times: TimePhrases) -> Opening | None:
-    """Return an opening for the worst risk, near miss or irregular shutdown, or None. Dated findings come first."""
-    notable = [each for each in index.case.counted_findings if _is_notable(each)]
-    worst = max(notable, key=lambda each: (each.start is not None, each.criticality.rank), default=None)
-    if worst is None:
+def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:
+    """Return a headline that says that nothing failed, and names the planned work of the last day and the worst risk."""
+    risk = first_ranked([incident for incident in incidents if incident.category is IncidentCategory.RISK])
+    if risk is None:
         return None
-    equals = [each for each in notable if is_same_failure(worst, each) and _is_same_round(each, worst)]
-    view = view_alone([worst, *(each for each in equals if each.id != worst.id)])
-    view.group = list(view.findings)
-    headline = write_headline(index, view, times)
-    if worst.class_ == "near_miss":
-        return Opening(headline, Status.NO_FAILURE, view)
-    if index.is_from_logs(worst):
-        # Something did go wrong, even if its class is not a failure.
-        is_over = all(map(index.has_recovered, equals))
-        return Opening(headline, Status.RECOVERED if is_over else Status.UNKNOWN, view)
-    return Opening(headline, Status.NO_FAILURE, view)
+    statement = write_headline(index, risk, times)
+    is_in_doubt = bool(index.case.unexplained) or any(map(_is_unexplained_restart, index.case.findings))
+    if index.end is None or is_in_doubt or any(incident.has_failed for incident in incidents):
+        return Opening(statement, risk.status, risk)
+    stops = [stop for stop in _last_planned_round(index) if index.end.us - start_us(stop) <= DAY]
+    work = f" {as_sentence(describe(stops, index.count_nodes()))}" if stops else ""
+    for preface, named in ((f".{work} ", stops), (". ", [])):
+        begin = (_NOTHING_FAILED, Phrase(preface))
+        rest = write_headline(index, risk, times, most_words=MOST_WORDS - count_headline_words(begin))
+        # The reason for a risk matters more than the preface.
+        if statement[: len(rest)] == rest and count_headline_words((*begin, *rest)) <= MOST_WORDS:
+            return Opening((*begin, *rest), risk.status, risk, named)
+    return Opening(statement, risk.status, risk)
 
 
-def _is_notable(finding: Finding) -> bool:
-    """Return whether a finding that is not a failure can lead the report: an irregular shutdown or a serious risk.
-
-    A near miss counts like a risk. Both need at least medium severity and a headline.
-    """
-    if finding.class_ == "planned_shutdown":
-        return finding.criticality is not Criticality.INFO
-    is_serious = finding.criticality.rank >= Criticality.MEDIUM.rank
-    is_warning = finding.class_ in ("misconfiguration", "near_miss")
-    return is_warning and is_serious and bool(finding.headline.says)
+def _last_planned_round(index: CaseIndex) -> list[Finding]:
+    return _last_round([stop for stop in index.case.findings if stop.class_ == "planned_shutdown" and stop.start])
 
 
-def _is_same_round(one: Finding, other: Finding) -> bool:
-    """Return whether two findings belong to one round of maintenance, or are both undated."""
-    if one.start is None or other.start is None:
-        return one.start is other.start
-    return abs(one.start.us - other.start.us) <= _MAINTENANCE_ROUND_US
+def _last_round(stops: Sequence[Finding]) -> list[Finding]:
+    return [stop for stop in stops if is_same_failure(stops[-1], stop) and is_same_round(stop, stops[-1])]
 
 
-def open_with_later_work(
-    index: CaseIndex, times: TimePhrases, failures: Sequence[IncidentAssessment]
-) -> Opening | None:
-    """Return a headline about planned work that came after some failed tasks, if nothing else went wrong."""
-    planned = [finding for finding in index.case.findings if finding.class_ == "planned_shutdown" and finding.start]
-    last = max(planned, key=start_us, default=None)
-    if last is None or not all(_is_failed_task_before(failure, last) for failure in failures):
-        return None
-    group = [stop for stop in planned if is_same_failure(last, stop) and _is_same_round(stop, last)]
-    earlier = f"{len(failures)} tasks failed"
-    if len(failures) == 1:
-        earlier = in_mid_sentence(describe(failures[0].view.group, index.count_nodes()), index.nodes)
-    headline = (*state_failure(index, group, times), Phrase(f". Earlier and unrelated, {earlier}."))
-    if count_headline_words(headline) > MOST_WORDS:
-        return None
-    findings = [*group, *(failure.view.head for failure in failures)]
-    # The status is that of the planned work, so a node that is back leaves nothing unknown.
-    is_finished = all(stop.end is not None for stop in group)
-    return Opening(headline, Status.RECOVERED if is_finished else Status.NO_FAILURE, findings=findings)
-
-
-def _is_failed_task_before(failure: IncidentAssessment, stop: Finding) -> bool:
-    """Return whether an incident is only a failed task without downtime that ended before a planned shutdown."""
-    view = failure.view
-    is_task = all(task.class_ == "task_failure" and task.criticality is Criticality.LOW for task in view.problems)
-    is_over = failure.status is not Status.ONGOING and view.end is not None and view.end.us < start_us(stop)
-    return is_task and is_over and not failure.is_outage
-
-
-def _planned_work(index: CaseIndex, times: TimePhrases, *, has_side_effects: bool) -> Opening | None:
-    """Return a headline about the last round of planned shutdowns, or None if no node was shut down or restarted.
-
-    Without a planned shutdown, it reports the last restart whose reason is not in the logs, with the status unknown.
-    `has_side_effects` means that the shutdowns caused harmless errors, which the headline then mentions.
-    """
-    findings = index.case.findings
-    planned = [each for each in findings if each.class_ == "planned_shutdown" and each.start]
-    stops = planned or list(filter(_is_unexplained_restart, findings))
+def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:
+    """Return a headline about the last round of planned shutdowns, which does not deny the `incidents` around it."""
+    stops = _last_planned_round(index)
     if not stops:
         return None
-    group = [each for each in stops if is_same_failure(stops[-1], each) and _is_same_round(each, stops[-1])]
-    if not planned:
-        return Opening(_state_unexplained_restart(index, group, times), Status.UNKNOWN, findings=group)
-    statement = (*state_failure(index, group, times), Phrase("."))
-    if has_side_effects:
-        return Opening(
-            (*statement, Phrase(" The errors around that time were side effects.")), Status.NO_FAILURE, findings=group
-        )
+    statement = (*state_failure(index, stops, times), Phrase("."))
+    if outdated := sum(incident.has_failed for incident in incidents):
+        remark = Phrase(f" The report also lists {count_words(outdated, 'earlier, unrelated failure')}.")
+        # The status is that of the planned work, so a node that is back leaves nothing unknown.
+        status = Status.RECOVERED if all(stop.end for stop in stops) else Status.NO_FAILURE
+        return Opening((*statement, remark), status, findings=stops)
+    if incidents:
+        remark = Phrase(" The errors around that time were side effects.")
+        return Opening((*statement, remark), Status.NO_FAILURE, findings=stops)
     # Only `No failure was found` is emphasized in this headline.
     plain = tuple(Phrase(part.text, quiet=part.quiet) for part in statement)
-    return Opening((_NO_FAILURE, Phrase(". "), *plain), Status.NO_FAILURE, findings=group)
+    return Opening((_NO_FAILURE, Phrase(". "), *plain), Status.NO_FAILURE, findings=stops)
+
+
+def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
+    """Return a headline about the last restarts whose reason is not in the logs."""
+    restarts = _last_round(list(filter(_is_unexplained_restart, index.case.findings)))
+    if not restarts:
+        return None
+    return Opening(_state_unexplained_restart(index, restarts, times), Status.UNKNOWN, findings=restarts)
 
 
 def _state_unexplained_restart(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:

@@ -8,6 +8,7 @@ from pveforensics.case.document import document_pieces
 from pveforensics.case.schema import Overview
 from pveforensics.errors import UsageError
 from pveforensics.findings.accept_file import load_entries
+from pveforensics.incidents.selection import find_node_ends
 from pveforensics.model import ImpactLevel, NodeEndQuery, Options
 from pveforensics.outputs import write_outputs
 from pveforensics.pipeline import analyze, finish_case
@@ -15,7 +16,6 @@ from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import RulePack, load_pack
-from pveforensics.summary.leading_incident import find_node_ends
 from pveforensics.unattended.boot_state import MailedFinding
 from pveforensics.unattended.journal import log_warning
 from pveforensics.unattended.mailed_findings import record_finding

@@ -15,6 +15,7 @@ from pveforensics.incidents.guest_surroundings import has_delayed_start
 from pveforensics.incidents.guests_at_end import find_state_of_guest
 from pveforensics.incidents.impact_level import rate_impact
 from pveforensics.incidents.incident_view import IncidentView, choose_leading_incident, is_same_failure
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import (
     AdvisedStep,
     AtEnd,
@@ -34,11 +35,10 @@ from pveforensics.model import (
 )
 from pveforensics.summary.accepted_findings import describe_accepted
 from pveforensics.summary.assemble import write_summary
-from pveforensics.summary.assessment import IncidentAssessment
+from pveforensics.summary.cause import UNDETERMINED_REASON
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.impact_of_planned_work import describe_planned_downtime
-from pveforensics.summary.key_facts import UNDETERMINED_REASON
 from pveforensics.summary.one_guest.headline import GuestHeadline
 from pveforensics.summary.one_guest.lookup import find_guest
 from pveforensics.summary.one_guest.mentions import number_of, numbers_in_event
@@ -47,7 +47,7 @@ from pveforensics.summary.without_failure import Opening
 from pveforensics.timebase import Meaning
 from pveforensics.wording import count_words, guest_label
 
-_Assessments = Mapping[IncidentView, IncidentAssessment]
+_Assessments = Mapping[IncidentView, AssessedIncident]
 
 
 def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
@@ -214,10 +214,10 @@ class _StoryWriter:
             history=replace(case.history, changes=changes),
         )
 
-    def open(self, index: CaseIndex, times: TimePhrases, assessments: _Assessments) -> Opening:
+    def open(self, index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
         """Return the opening about the guest, with its migrations in the timeline."""
-        opening = self._choose_opening(index, times, assessments)
-        incident = opening.view.incident.id if opening.view else ""
+        opening = self._choose_opening(index, times, {incident.view: incident for incident in incidents})
+        incident = opening.incident.id if opening.incident else ""
         return replace(opening, story=(*opening.story, *self._migration_rows(incident)))
 
     def _migration_rows(self, incident: str) -> Iterator[StoryRow]:
@@ -233,17 +233,19 @@ class _StoryWriter:
         affected = [view for view, each in assessments.items() if any(map(_has_known_effect, each.impact))]
         has_unplanned = any(not each.hit.planned for each in self._outages)
         if not has_unplanned and (view := choose_leading_incident(affected)):
-            return Opening(headline.about_effect(assessments[view].impact[0], view), assessments[view].status, view)
+            return Opening(
+                headline.about_effect(assessments[view].impact[0], view), assessments[view].status, assessments[view]
+            )
         if self._outages:
             return self._open_with_downtime(index, headline, assessments)
         stopping = {view: _failures_that_may_stop(view, headline) for view in assessments}
         if view := choose_leading_incident([view for view in assessments if stopping[view]]):
-            return Opening(headline.without_downtime(stopping[view]), assessments[view].status, view)
+            return Opening(headline.without_downtime(stopping[view]), assessments[view].status, assessments[view])
         if view := choose_leading_incident(list(assessments)):
             # The recovery of a node says nothing about a guest that may have gone down with it.
             is_in_doubt = assessments[view].status is Status.RECOVERED and bool(headline.end_of_node())
             status = Status.UNKNOWN if is_in_doubt else assessments[view].status
-            return Opening(headline.without_downtime(view.group), status, view)
+            return Opening(headline.without_downtime(view.group), status, assessments[view])
         status = Status.UNKNOWN if headline.doubt() else Status.NO_FAILURE
         return Opening(headline.without_downtime(()), status, findings=index.case.findings)
 
@@ -260,7 +262,7 @@ class _StoryWriter:
             is_missing = main.interval.end is None and self._state.state is not GuestState.RUNNING
             is_in_doubt = is_missing and assessments[view].status is not Status.ONGOING
             status = Status.UNKNOWN if is_in_doubt else assessments[view].status
-            return Opening(sentence, status, view, story=tuple(self._rows_of_delays(main, view)))
+            return Opening(sentence, status, assessments[view], story=tuple(self._rows_of_delays(main, view)))
         in_incidents = {finding.id for view in assessments for finding in view.findings}
         loose = [each for each in index.case.findings if each.id not in in_incidents]
         rows = tuple(each for outage in self._outages for each in self._timeline_rows(outage))

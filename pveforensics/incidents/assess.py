@@ -1,0 +1,81 @@
+"""Makes every decision about each incident, before any sentence is written."""
+
+from collections.abc import Sequence
+
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import failure_time, is_failure, nodes_of
+from pveforensics.incidents.fences import find_fence_facts
+from pveforensics.incidents.impact_level import rate_impact
+from pveforensics.incidents.impact_rows import find_impact
+from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
+from pveforensics.incidents.milestones import find_milestones
+from pveforensics.incidents.notable import view_notable_finding, view_requested_stops
+from pveforensics.incidents.outages import is_outage, length_of_failure
+from pveforensics.incidents.rank import rank_incidents
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
+from pveforensics.incidents.roles import assign_roles
+from pveforensics.incidents.root_cause import decide_cause, find_node_loss, find_risks
+from pveforensics.incidents.status import status_of_incident
+from pveforensics.model import ImpactRow, IncidentCategory, Status
+
+
+def assess_incidents(index: CaseIndex) -> list[AssessedIncident]:
+    """Return the ranked record of every incident. Those with a failure are in order of time."""
+    views = [*view_incidents(index), *view_requested_stops(index)]
+    incidents = [assess_incident(index, view) for view in views]
+    is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)
+    if is_uneventful and not index.case.unexplained and (notable := view_notable_finding(index)):
+        incidents.append(assess_incident(index, notable))
+    return rank_incidents(index, incidents)
+
+
+def assess_incident(
+    index: CaseIndex, view: IncidentView, status: Status | None = None, impact: Sequence[ImpactRow] | None = None
+) -> AssessedIncident:
+    """Return the record of one incident without its rank. A stored report already has its `status` and `impact`."""
+    if impact is None:
+        impact = find_impact(index, view)
+    if status is None:
+        status = status_of_incident(index, view, impact)
+    cause = decide_cause(index, view)
+    risks = find_risks(index, view)
+    node_loss = find_node_loss(view)
+    failed_at = min(filter(None, map(failure_time, node_loss or view.group)), default=None)
+    ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
+    return AssessedIncident(
+        view=view,
+        category=_categorize(index, view, impact, status),
+        status=status,
+        cause=cause,
+        roles=assign_roles(view, cause.finding, risks),
+        impact=impact,
+        rating=rate_impact(index, view.findings, impact, status),
+        at=failed_at or view.start or view.end,
+        end=max(filter(None, (view.end, *(row.end for row in impact))), default=None),
+        length=length_of_failure(index, view),
+        is_main_failure_over=index.has_recovered(view.head),
+        ongoing=ongoing,
+        node_loss=node_loss,
+        absent_nodes=_absent_nodes(index, view) if status is not Status.RECOVERED else (),
+        risks=risks,
+        fence=find_fence_facts(index, view.group, view.head),
+        milestones=list(find_milestones(index, view)),
+        similar_tasks=find_similar_tasks(index, view, cause.finding),
+        recurrence=find_recurrence(index, view.findings),
+    )
+
+
+def _categorize(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow], status: Status) -> IncidentCategory:
+    if view.head.class_ == "guest_stopped":
+        return IncidentCategory.PLANNED
+    if status is Status.NO_FAILURE:
+        return IncidentCategory.RISK
+    if is_failure(view.head) and is_planned_work(view, index.ongoing):
+        return IncidentCategory.PLANNED
+    return IncidentCategory.OUTAGE if is_outage(view, impact) else IncidentCategory.WARNING
+
+
+def _absent_nodes(index: CaseIndex, view: IncidentView) -> list[str]:
+    failed = nodes_of(view.group)
+    return [node.name for node in index.case.at_end.nodes if node.absent and node.name in failed]

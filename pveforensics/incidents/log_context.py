@@ -1,0 +1,35 @@
+"""What a sentence may know about the bundle, in addition to the record of its incident."""
+
+from collections.abc import Iterable
+from typing import Protocol
+
+from pveforensics.model import Evidence, Finding, NodeInfo, WallClock
+from pveforensics.timebase import Instant
+
+
+class LogContext(Protocol):
+    """The names, clocks and extent of the logs. It reaches no events or other incidents, so it can decide nothing."""
+
+    nodes: dict[str, NodeInfo]
+    clock: WallClock
+    start: Instant | None
+    end: Instant | None
+    ongoing: frozenset[str]
+
+    def count_nodes(self) -> int:
+        """Return the size of the cluster, or 0 if it is unknown."""
+
+    def is_from_logs(self, finding: Finding) -> bool:
+        """Return whether a finding cites a log, and not only command output or configuration."""
+
+    def time_of(self, line: Evidence) -> Instant | None:
+        """Return the time of a line on the common clock."""
+
+    def lines_at(self, moment: Instant, lines: Iterable[Evidence]) -> tuple[Evidence, ...]:
+        """Return those lines that were written at a moment."""
+
+    def fence_confirmed_at(self, finding: Finding) -> Instant | None:
+        """Return when the HA manager confirmed a fence that only it reports."""
+
+    def has_rejoined_at_once(self, finding: Finding) -> bool:
+        """Return whether a lost node joined again too soon for the outage to have a duration."""

@@ -1,0 +1,54 @@
+"""The findings that can lead a report although they are no failures."""
+
+from collections.abc import Sequence
+
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
+from pveforensics.model import Criticality, Finding
+from pveforensics.timebase import HOUR
+
+_MAINTENANCE_ROUND_US = 4 * HOUR
+"""Planned shutdowns this close together are reported as one round."""
+
+
+def view_requested_stops(index: CaseIndex) -> list[IncidentView]:
+    """Return a view of the guests that users have recently stopped and that are normally running, for each reason."""
+    stops = (finding for finding in index.case.findings if finding.class_ == "guest_stopped")
+    by_reason = group_by_key(((stop.headline.says, stop.headline.because), stop) for stop in stops)
+    return [_view_equals(equals) for equals in by_reason.values()]
+
+
+def view_notable_finding(index: CaseIndex) -> IncidentView | None:
+    """Return the worst risk, near miss or irregular shutdown with its equals. Dated findings come first."""
+    notable = list(filter(_is_notable, index.case.counted_findings))
+    worst = max(notable, key=lambda finding: (finding.start is not None, finding.criticality.rank), default=None)
+    if worst is None:
+        return None
+    equals = (other for other in notable if is_same_failure(worst, other) and is_same_round(other, worst))
+    return _view_equals([worst, *(other for other in equals if other.id != worst.id)])
+
+
+def _view_equals(findings: Sequence[Finding]) -> IncidentView:
+    view = view_alone(findings)
+    view.group = list(findings)
+    return view
+
+
+def _is_notable(finding: Finding) -> bool:
+    """Return whether a finding that is not a failure can lead the report: an irregular shutdown or a serious risk.
+
+    A near miss counts like a risk. Both need at least medium severity and a headline.
+    """
+    if finding.class_ == "planned_shutdown":
+        return finding.criticality is not Criticality.INFO
+    is_serious = finding.criticality.rank >= Criticality.MEDIUM.rank
+    is_warning = finding.class_ in ("misconfiguration", "near_miss")
+    return is_warning and is_serious and bool(finding.headline.says)
+
+
+def is_same_round(one: Finding, other: Finding) -> bool:
+    """Return whether two findings belong to one round of maintenance, or are both undated."""
+    if one.start is None or other.start is None:
+        return one.start is other.start
+    return abs(one.start.us - other.start.us) <= _MAINTENANCE_ROUND_US

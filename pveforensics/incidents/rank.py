@@ -1,0 +1,159 @@
+"""Ranks the incidents with one sort key. People collect a bundle because something is wrong now or has just happened.
+
+Correct a wrong leader by changing this key, never by adding a `weight` to a rule.
+"""
+
+from collections.abc import Sequence
+from operator import attrgetter
+
+from msgspec.structs import replace
+
+from pveforensics.findings.time_order import start_us
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.impact_level import interrupts_backups
+from pveforensics.incidents.record import AssessedIncident, Priority, Standing
+from pveforensics.model import Course, Criticality, Finding, ImpactLevel, IncidentCategory, Status
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Meaning
+
+_WEEK_US = 7 * DAY
+
+_SAME_EPISODE_US = 5 * MINUTE
+"""A failure without a recovery that is logged this shortly before another one may be a part of it."""
+
+_CLASSES_ABOUT_DATA = ("storage_failure", "replication_failure", "replication_divergence")
+
+
+def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
+    """Return the incidents in their given order, each with its priority and its rank."""
+    situation = _Situation(index, incidents)
+    by_standing = group_by_key((situation.standing_of(incident), incident) for incident in incidents)
+    priorities = {}
+    for standing, rivals in by_standing.items():
+        # Among failures that are over and caused no outage, the worst says more than the newest.
+        latest = set(rivals) if standing <= Standing.REPAIRED else _find_latest(rivals)
+        for incident in rivals:
+            severity = incident.view.head.criticality.rank
+            priorities[incident] = Priority(
+                standing, incident in latest, _weight(incident), severity, incident.start_us
+            )
+    ordered = sorted(incidents, key=priorities.__getitem__, reverse=True)
+    ranks = {incident: rank for rank, incident in enumerate(ordered, 1)}
+    return [replace(incident, priority=priorities[incident], rank=ranks[incident]) for incident in incidents]
+
+
+def first_ranked(incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
+    """Return the one of these incidents that matters most."""
+    return min(incidents, key=attrgetter("rank"), default=None)
+
+
+class _Situation:
+    """What the standing of one incident depends on among the others."""
+
+    def __init__(self, index: CaseIndex, incidents: Sequence[AssessedIncident]) -> None:
+        failures = [incident for incident in incidents if incident.has_failed]
+        risks = (incident.view.head for incident in incidents if incident.category is IncidentCategory.RISK)
+        shutdowns = (finding for finding in index.case.findings if finding.class_ == "planned_shutdown")
+        system_logs = (source for source in index.case.sources if source.kind in ("syslog", "journal"))
+        self._newest_failure_us = max((failure.start_us for failure in failures), default=0)
+        self._end_us = index.end.us if index.end else self._newest_failure_us
+        self._first_line_us = min((log.first.us for log in system_logs if log.first), default=0)
+        self._last_shutdown_us = max(map(start_us, shutdowns), default=0)
+        self._is_anything_ongoing = bool(index.ongoing)
+        self._has_serious_risk = any(risk.criticality.rank >= Criticality.HIGH.rank for risk in risks)
+        self._has_outage_today = any(failure.is_outage and self._age_us(failure) <= DAY for failure in failures)
+        self._has_lasting_harm = any(failure.ongoing and _has_touched_guests(failure) for failure in failures)
+
+    def standing_of(self, incident: AssessedIncident) -> Standing:
+        """Return the most significant part of an incident's sort key."""
+        if incident.is_requested_stop:
+            is_last_event = not self._is_anything_ongoing and incident.start_us > self._newest_failure_us
+            return Standing.REQUESTED_STOP if is_last_event else Standing.BACKGROUND
+        if incident.category is IncidentCategory.RISK:
+            return Standing.RISK
+        if not incident.has_failed or self._is_outdated(incident):
+            return Standing.BACKGROUND
+        if self._is_critical_now(incident):
+            return Standing.CRITICAL_NOW
+        if incident.is_outage:
+            return Standing.FAILURE
+        if incident.status is Status.RECOVERED:
+            return Standing.REPAIRED
+        return Standing.SIDE_ISSUE if self._is_side_issue(incident) else Standing.FAILURE
+
+    def _age_us(self, incident: AssessedIncident) -> int:
+        """Return how long ago an incident ended. One that is ongoing or undated has no age."""
+        if incident.ongoing or incident.end is None:
+            return 0
+        return self._end_us - incident.end.us
+
+    def _is_critical_now(self, incident: AssessedIncident) -> bool:
+        """Return whether an incident keeps guests down, puts data at risk or leaves the cluster without quorum."""
+        if not incident.ongoing or incident.rating.level is not ImpactLevel.CRITICAL:
+            return False
+        # Nobody has missed a guest that needed only a start for a week, so it must not hide last night's outage.
+        needs_only_a_start = not incident.absent_nodes and all(rest.course is Course.EVENT for rest in incident.ongoing)
+        return not (needs_only_a_start and self._end_us - incident.start_us > _WEEK_US)
+
+    def _is_outdated(self, incident: AssessedIncident) -> bool:
+        """Return whether a minor failure is so old that a serious risk or later planned work is of more interest."""
+        if incident.ongoing or incident.end is None or incident.rating.level.rank > ImpactLevel.MINOR.rank:
+            return False
+        is_before_logs = incident.end.us < self._first_line_us
+        is_week_old = self._age_us(incident) >= _WEEK_US
+        if self._has_serious_risk and is_week_old and incident.status is Status.RECOVERED:
+            return True
+        is_small = not incident.is_outage and incident.view.head.criticality is Criticality.LOW
+        return is_small and (is_before_logs or is_week_old) and incident.end.us < self._last_shutdown_us
+
+    def _is_side_issue(self, incident: AssessedIncident) -> bool:
+        """Return whether a failure without an outage must not displace a more harmful one, even if it is newer."""
+        if not _has_touched_guests(incident):
+            return self._has_outage_today or self._has_lasting_harm
+        may_be_weeks_old = _onset_us(incident) is None and incident.view.head.course is Course.FAULT
+        return may_be_weeks_old and self._has_outage_today
+
+
+def _has_touched_guests(incident: AssessedIncident) -> bool:
+    """Return whether a failure concerned a guest, its data or its backup, or leaves it without protection."""
+    if incident.impact or incident.rating.level.rank >= ImpactLevel.MAJOR.rank:
+        return True
+    return any(map(_concerns_data, incident.view.problems))
+
+
+def _concerns_data(failure: Finding) -> bool:
+    is_about_data = failure.class_ in _CLASSES_ABOUT_DATA or bool(failure.storages)
+    is_serious = failure.criticality.rank >= Criticality.MEDIUM.rank
+    return (is_about_data and is_serious) or interrupts_backups(failure)
+
+
+def _onset_us(incident: AssessedIncident) -> int | None:
+    """Return when an incident began, or None if only command output shows it or its lines are undated."""
+    if incident.at is None or incident.at.meaning is Meaning.OUTPUT:
+        return None
+    return incident.at.us
+
+
+def _find_latest(rivals: Sequence[AssessedIncident]) -> set[AssessedIncident]:
+    """Return the newest incident, and those that may be a part of the same episode."""
+    newest_us = max(filter(None, map(_onset_us, rivals)), default=0)
+    latest = [incident for incident in rivals if _end_of_episode_us(incident) >= newest_us]
+    # A state that has no known start is still there, so it is newer than whatever has recovered.
+    if any(incident.ongoing and _onset_us(incident) is None for incident in rivals):
+        return {incident for incident in latest if incident.status is not Status.RECOVERED}
+    return set(latest)
+
+
+def _end_of_episode_us(incident: AssessedIncident) -> int:
+    """Return the time after which a failure that begins is a newer matter than this incident."""
+    if _onset_us(incident) is None or incident.end is None:
+        return FOREVER_US
+    # A fault that keeps logging for weeks is not new for all that time.
+    last_us = min(incident.end.us, incident.start_us + DAY)
+    return last_us if incident.status is Status.RECOVERED else last_us + _SAME_EPISODE_US
+
+
+def _weight(incident: AssessedIncident) -> int:
+    """Return how much harm an incident does. A rule adds weight for a problem that needs action, until its repair."""
+    head = incident.view.head
+    return incident.view.weight - (head.headline.weight if head.recovered_by else 0)

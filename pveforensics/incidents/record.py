@@ -1,0 +1,107 @@
+"""The finished record of an incident. Every output selects among these records and decides nothing again."""
+
+import enum
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from msgspec import Struct
+
+from pveforensics.incidents.fences import FenceFacts
+from pveforensics.incidents.impact_level import ImpactRating
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.milestones import Milestone
+from pveforensics.incidents.outages import OutageLength
+from pveforensics.incidents.root_cause import RootCause
+from pveforensics.model import Finding, FindingRole, ImpactRow, IncidentCategory, Status
+from pveforensics.timebase import Instant
+
+
+class Standing(enum.IntEnum):
+    """How likely an incident is the reason why the bundle was collected."""
+
+    BACKGROUND = 0  # It is planned work, or a small failure of long ago.
+    RISK = 1
+    REPAIRED = 2  # It caused no outage and is over.
+    SIDE_ISSUE = 3  # It may persist, but it touched no guest, whereas another incident has just done so.
+    FAILURE = 4  # It is an outage, or a failure that is not known to be repaired.
+    REQUESTED_STOP = 5  # A user stopped a guest, and no failure is newer or ongoing.
+    CRITICAL_NOW = 6
+
+
+class Priority(NamedTuple):
+    """The sort key of an incident. The highest one leads the report."""
+
+    standing: Standing = Standing.BACKGROUND
+    is_latest: bool = False
+    """No incident of the same standing began clearly later. Those that overlap may be two views of one fault."""
+    weight: int = 0
+    severity: int = 0
+    start_us: int = 0
+
+
+class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
+    """All decisions about one incident. `view` holds its findings, their links and its main failure."""
+
+    view: IncidentView
+    category: IncidentCategory
+    status: Status
+    cause: RootCause
+    roles: tuple[FindingRole, ...]
+    impact: Sequence[ImpactRow]
+    rating: ImpactRating
+    at: Instant | None
+    """The time of the main failure. Its cause may have begun much earlier."""
+    end: Instant | None
+    """The time of its last finding or of the last restart of a guest. An ongoing incident outlasts it."""
+    length: OutageLength | None
+    """How long the main failure lasted."""
+    is_main_failure_over: bool
+    ongoing: Sequence[Finding]
+    node_loss: Sequence[Finding]
+    """The loss of nodes that took the guests down, if the main failure is that HA could not start them again."""
+    absent_nodes: Sequence[str]
+    """The nodes of the main failure that have not rejoined the cluster."""
+    risks: Sequence[Finding]
+    fence: FenceFacts
+    milestones: Sequence[Milestone]
+    similar_tasks: Sequence[Finding]
+    """The tasks on other nodes that failed in the same way at about that time."""
+    recurrence: Finding | None
+    """The last time that the same shortage occurred again."""
+    priority: Priority = Priority()
+    rank: int = 0
+
+    @property
+    def id(self) -> str:
+        """The ID of the incident."""
+        return self.view.incident.id
+
+    @property
+    def is_outage(self) -> bool:
+        """Whether a guest, a node, quorum or the storage of guests was lost."""
+        return self.category is IncidentCategory.OUTAGE
+
+    @property
+    def has_failed(self) -> bool:
+        """Whether something went wrong, as opposed to a risk or planned work."""
+        return self.category in (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
+
+    @property
+    def is_requested_stop(self) -> bool:
+        """Whether it is about a guest that a user stopped and that is normally running."""
+        return self.view.head.class_ == "guest_stopped"
+
+    @property
+    def has_happened(self) -> bool:
+        """Whether it is a failure or a stop at a known time."""
+        return self.at is not None and (self.has_failed or self.is_requested_stop)
+
+    @property
+    def start_us(self) -> int:
+        """The time of the main failure in microseconds, or 0 if it is unknown."""
+        return self.at.us if self.at else 0
+
+    @property
+    def repeat_key(self) -> tuple[object, ...]:
+        """A key that is equal for incidents of the same kind on the same nodes and about the same thing."""
+        return self.view.kind, self.view.head.headline.subject

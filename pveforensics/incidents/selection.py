@@ -1,0 +1,69 @@
+"""Selects the incident that the user asked for, by a time or by the end of a node."""
+
+from collections.abc import Collection, Iterable, Sequence
+
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import NODE_ENDING_CLASSES, Finding, NodeEndQuery
+from pveforensics.timebase import MINUTE, SECOND, Instant, parse_moment
+
+
+def find_requested(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
+    """Return the incident that the options name as the subject of the report, if there is one."""
+    options = index.case.options
+    if options.at is not None:
+        return find_incident_at(incidents, parse_moment(options.at))
+    ends = find_node_ends(index.findings.values(), options.lead)
+    return next((incident for end in ends for incident in incidents if end.id in incident.view.incident.findings), None)
+
+
+def find_incident_at(incidents: Sequence[AssessedIncident], moment: Instant) -> AssessedIncident | None:
+    """Return the incident that was in progress at a time and began last, or else the nearest one."""
+    dated = [incident for incident in incidents if incident.has_happened]
+
+    def nearest_first(incident: AssessedIncident) -> tuple[int, int, int]:
+        return distance_us(incident, moment), -_first_sign_us(incident), incident.rank
+
+    return min(dated, key=nearest_first, default=None)
+
+
+def distance_us(incident: AssessedIncident, moment: Instant) -> int:
+    """Return how far a time is from an incident, or 0 if the incident was in progress then."""
+    # A time that is given without seconds stands for its whole minute.
+    is_whole_minute = moment.us % MINUTE == 0
+    latest_us = moment.us + (MINUTE if is_whole_minute else SECOND) - 1
+    if latest_us < _first_sign_us(incident):
+        return _first_sign_us(incident) - moment.us
+    if incident.ongoing or incident.is_requested_stop:
+        return 0
+    end_us = incident.end.us if incident.end else incident.start_us
+    return max(0, moment.us - end_us)
+
+
+def _first_sign_us(incident: AssessedIncident) -> int:
+    start = incident.view.start
+    return start.us if start else incident.start_us
+
+
+def find_node_ends(findings: Collection[Finding], queries: Iterable[NodeEndQuery]) -> list[Finding]:
+    """Return the ends that each query selects, newest first.
+
+    A mere loss of contact counts only if there is nothing else, because it can also have followed the reboot.
+    """
+    found = []
+    for query in queries:
+        ends = [finding for finding in findings if _is_selected(finding, query)]
+        proven = [finding for finding in ends if finding.class_ != "node_lost"]
+        found += sorted(proven or ends, key=_time_of_end_us, reverse=True)
+    return found
+
+
+def _is_selected(finding: Finding, query: NodeEndQuery) -> bool:
+    is_on_node = query.node.lower() in map(str.lower, finding.nodes)
+    return finding.class_ in NODE_ENDING_CLASSES and is_on_node and _time_of_end_us(finding) > query.after_us
+
+
+def _time_of_end_us(finding: Finding) -> int:
+    # Login records date a crash only by the boot that followed it.
+    time = finding.start or finding.end
+    return time.us if time else 0

@@ -1,0 +1,130 @@
+"""Words the cause of an incident, in a long and a short form."""
+
+from typing import NamedTuple
+
+from pveforensics.incidents.certainty import claimed_causes, doubt_about
+from pveforensics.incidents.failures import confidence_word, failure_time, is_risk
+from pveforensics.incidents.fences import describe_earlier_fault, describe_mechanism
+from pveforensics.incidents.incident_view import is_same_failure
+from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.root_cause import cause_name
+from pveforensics.model import CONFIRMED, NODE_ENDING_CLASSES, CauseBasis, Finding, IncidentCause, KeyFact
+from pveforensics.summary.clauses import as_sentence, describe, title_of
+from pveforensics.summary.headline import quote_error
+from pveforensics.wording import repeats_error
+
+UNDETERMINED_REASON = "The underlying reason was not determined."
+_QUOTED_WORDS = 30
+_AS_CAUSE = {"likely": "the likely cause", "possible": "a possible cause"}
+
+
+class CauseWords(NamedTuple):
+    """A cause as an answer with further sentences (`detail`), and in a few words, which an unknown cause lacks."""
+
+    answer: str
+    detail: str = ""
+    brief: str = ""
+
+
+def summarize_cause(logs: LogContext, incident: AssessedIncident) -> IncidentCause:
+    """Return the cause as the JSON report stores it for every incident. A risk has none."""
+    cause = incident.cause
+    if is_risk(incident.view.head):
+        return IncidentCause(finding=cause.finding.id)
+    words = word_cause(logs, incident)
+    text = f"{words.answer} {words.detail}".strip()
+    return IncidentCause(text, words.brief, cause.basis, cause.confidence, cause.finding.id)
+
+
+def describe_root_cause(logs: LogContext, incident: AssessedIncident) -> KeyFact:
+    """Return the cause as a key fact of the first screen."""
+    words = word_cause(logs, incident)
+    root = incident.cause.finding
+    return KeyFact("root_cause", words.answer, words.detail, (root.id,), root.proof[:1])
+
+
+def word_cause(logs: LogContext, incident: AssessedIncident) -> CauseWords:
+    """Return the first failure in the chain, what is known about its reason, and how it led to a fence."""
+    if incident.cause.basis is CauseBasis.LINKED:
+        words = _earlier_fault(logs, incident)
+    elif incident.cause.basis is CauseBasis.UNKNOWN:
+        words = _unexplained_failure(incident.view.head)
+    else:
+        words = _own_reason(incident)
+    missing_vote = describe_earlier_fault(incident.fence.lost_votes)
+    mechanism = describe_mechanism(incident.fence.last_minutes, logs.nodes)
+    return words._replace(detail=" ".join(filter(None, (words.detail, missing_vote, mechanism))))
+
+
+def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:
+    """Word the finding that led to the main failure. A logged event is stated as a fact, and only its role is hedged."""
+    root = incident.cause.finding
+    certainty = incident.cause.confidence or 0
+    group = [finding for finding in incident.view.findings if is_same_failure(root, finding)]
+    clause = describe(group, logs.count_nodes())
+    at = min(filter(None, map(failure_time, group)), default=None)
+    statement = f"{clause} at {at.utc_words()}" if at and logs.is_from_logs(root) else title_of(root)
+    role = "" if certainty >= CONFIRMED else f"This is {_AS_CAUSE[confidence_word(certainty)]} of the failure."
+    detail = f"{role} {_underlying_cause(root)}".strip()
+    brief = _hedge(root.headline.because or clause, certainty)
+    return CauseWords(as_sentence(doubt_about(root) + statement), detail, brief)
+
+
+def _own_reason(incident: AssessedIncident) -> CauseWords:
+    """Word the reason that the main failure states, or the causes that were weighed for it."""
+    head = incident.view.head
+    certainty = incident.cause.confidence or 0
+    detail = _quote(head) or head.headline.lead
+    if reason := incident.cause.reason:
+        detail = "" if reason.is_complete else detail
+        return CauseWords(_qualify(reason.clause, certainty), detail, _hedge(reason.clause, certainty))
+    names = " or ".join(cause_name(cause.cause) for cause in claimed_causes(head))
+    answer = f"{confidence_word(certainty).capitalize()}: {names}."
+    return CauseWords(answer, detail, _hedge(names[0].upper() + names[1:], certainty))
+
+
+def _unexplained_failure(head: Finding) -> CauseWords:
+    """Word a failure that nothing explains, with the log's own words unless they would only repeat its title."""
+    title = title_of(head)
+    statement = as_sentence(doubt_about(head) + title)
+    if head.headline.detail and not repeats_error(title, head.headline.detail):
+        return CauseWords(statement, _quote(head))
+    # The loss of a node is never its own cause, whereas a failing disk can be.
+    if head.class_ in NODE_ENDING_CLASSES and not head.headline.known:
+        return CauseWords("Unknown.", f"{statement} {_underlying_cause(head)}")
+    return CauseWords(statement, _underlying_cause(head))
+
+
+def _quote(finding: Finding) -> str:
+    detail = finding.headline.detail
+    return f"The log states: {quote_error(detail, _QUOTED_WORDS)}." if detail else ""
+
+
+def _qualify(statement: str, confidence: float) -> str:
+    """Return the statement as a sentence that begins with `Likely:` or `Possible:` unless it is confirmed."""
+    if confidence >= CONFIRMED:
+        return as_sentence(statement)
+    return f"{confidence_word(confidence).capitalize()}: {statement}."
+
+
+def _underlying_cause(root: Finding) -> str:
+    """Return a sentence on why the root finding itself happened, or that this was not determined.
+
+    Planned work and configuration risks need no reason, so the result is empty if they state none.
+    """
+    if root.headline.because:
+        return f"This happened because {root.headline.because}. {root.headline.lead}".rstrip()
+    if causes := claimed_causes(root):
+        names = " or ".join(cause_name(each.cause) for each in causes)
+        return f"{confidence_word(causes[0].confidence).capitalize()} reason: {names}. {root.headline.lead}".rstrip()
+    if root.headline.known:
+        return f"{root.headline.lead} {as_sentence(root.headline.known)}".lstrip()
+    if root.class_ == "planned_shutdown" or is_risk(root):
+        return ""
+    return f"{root.headline.lead} {UNDETERMINED_REASON}".lstrip()
+
+
+def _hedge(clause: str, confidence: float) -> str:
+    """Return a cause as a sentence, followed by its confidence unless it is confirmed."""
+    return as_sentence(clause if confidence >= CONFIRMED else f"{clause} ({confidence_word(confidence)})")

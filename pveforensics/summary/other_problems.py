@@ -1,0 +1,46 @@
+"""The lines directly below the headline: which incident was selected, and what else is wrong now."""
+
+from collections.abc import Mapping, Sequence
+from operator import attrgetter
+
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.selection import distance_us
+from pveforensics.model import IncidentSummary, OtherProblem
+from pveforensics.timebase import SECOND, duration_words, parse_moment
+from pveforensics.wording import count_words
+
+_MOST_OF_ONE_KIND = 2
+
+
+def list_other_problems(
+    incidents: Sequence[AssessedIncident], lead: AssessedIncident | None, described: Mapping[str, IncidentSummary]
+) -> tuple[OtherProblem, ...]:
+    """Return the headlines of the other ongoing incidents and stopped guests by rank. Many of one kind are counted."""
+    current = (incident for incident in incidents if incident.ongoing or incident.is_requested_stop)
+    others = sorted((incident for incident in current if incident is not lead), key=attrgetter("rank"))
+    problems = []
+    for alike in group_by_key((incident.view.head.rule, incident) for incident in others).values():
+        shown = alike if len(alike) <= _MOST_OF_ONE_KIND else alike[:1]
+        rest = len(alike) - len(shown)
+        remark = f" The report lists {count_words(rest, 'more problem')} of this kind." if rest else ""
+        for incident in shown:
+            findings = tuple(finding.id for finding in incident.ongoing or incident.view.group)
+            problems.append(OtherProblem(described[incident.id].headline + remark, incident.id, findings))
+    return tuple(problems)
+
+
+def describe_selection(at: str | None, lead: AssessedIncident | None) -> str:
+    """Return how the subject of the report relates to the time of `--at`, or nothing without that option."""
+    if at is None:
+        return ""
+    moment = parse_moment(at)
+    when = moment.utc_words()
+    if lead is None or not lead.has_happened:
+        return f"No incident was found at {when}, and none with a known time was found before or after it."
+    distance = distance_us(lead, moment)
+    if distance == 0:
+        return f"This report is about the incident that was in progress at {when}."
+    gap = duration_words(max(distance / SECOND, 1))
+    relation = f"began {gap} later" if lead.start_us > moment.us else f"was last logged {gap} earlier"
+    return f"This report is about the incident nearest to {when}, which {relation}."
