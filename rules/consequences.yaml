@@ -3,6 +3,8 @@
 # Times: corosync may need up to 50 s to see a loss (corosync:exec/totemconfig.c), a watchdog fires 60 s after the last renewal and resets within
 # 10 s more (pve-ha-manager:src/watchdog-mux.c), the master fences 60 s after it lost sight of a node. A card that stopped sending is reported when
 # a packet has waited 5 s (by some drivers 10 s), as corosync misses its peers earlier: hence `logged_late: 15s`.
+#
+# A cause that is over explains nothing later. Set `after_recovery` only for a mechanism that acts late, such as a watchdog that is running out.
 
 - causes: network_failure
   effects: [fencing, node_lost]
@@ -27,6 +29,7 @@
   effect_rules: [quorate-apart, quorum-forced]
   shared: any
   within: 1h
+  after_recovery: 1h
   because: the forced quorum left two quorate partitions
 
 - causes: network_failure
@@ -63,6 +66,7 @@
   shared: same
   within: 1m
   logged_late: 15s
+  after_recovery: 50s
   because: a NIC failure interrupts the corosync links that use the NIC
 
 - causes: network_failure
@@ -71,7 +75,17 @@
   effect_rules: card-link-slow
   shared: same
   within: 1m
+  after_recovery: 1m
   because: a NIC negotiates its speed again after it loses its link
+
+- causes: network_failure
+  effects: network_failure
+  cause_rules: firewall-drops
+  effect_rules: [cluster-split, lost-on, node-cut-off, one-end, corosync-finds]
+  shared: same
+  within: 1m
+  logged_late: 15s
+  because: corosync loses its links when a firewall drops its packets
 
 # Ceph reports slow operations on every OSD that waits for the slow node.
 - causes: network_failure
@@ -100,6 +114,7 @@
   within: 1m
   logged_late: 1m
   only_related: true
+  after_recovery: 1m
   because: a driver resets the link of a NIC that hangs
 
 - causes: network_failure
@@ -109,6 +124,7 @@
   shared: same
   within: 20s
   only_related: true
+  after_recovery: 20s
   because: a bond can lose packets for several seconds after it changes its active interface
 
 - causes: network_failure
@@ -145,6 +161,7 @@
   shared: same
   within: 3m
   logged_late: 5s
+  after_recovery: 1m
   because: a switch failure interrupts all traffic that passes through the switch
 
 - causes: network_failure
@@ -172,6 +189,7 @@
   shared: same
   within: 2m
   logged_late: 15s
+  after_recovery: 1m
   because: a NIC failure interrupts any storage traffic that uses the NIC
 
 - causes: network_failure
@@ -332,7 +350,7 @@
 
 - causes: planned_shutdown
   effects: ha_failure
-  effect_rules: [stuck-in-freeze, stuck-in-fence, recovery-without, migration-fails, lrm-dead, node-kept]
+  effect_rules: [stuck-in-freeze, stuck-in-fence, recovery-without, migration-fails, node-kept]
   shared: any
   within: 1m
   because: HA cannot use a node that is shutting down or has left the cluster
@@ -351,6 +369,7 @@
   shared: same
   within: 3m
   lasted: 30s  # After a mere restart, the fence is due to whatever kept the node from rejoining.
+  after_recovery: 70s
   because: without corosync, the LRM cannot renew its lock, and the watchdog expires after 60 s
 
 - causes: quorum_loss
@@ -358,6 +377,7 @@
   except_rules: [quorum-forced, both-halves, quorate-apart]
   shared: same
   within: 3m
+  after_recovery: 70s
   because: without quorum, the LRM cannot renew its lock, and the watchdog expires after 60 s
 
 - causes: [quorum_loss, node_lost]
@@ -366,6 +386,7 @@
   effect_rules: recovered-without-majority
   shared: any
   within: 10m
+  after_recovery: 10m
   because: once quorum is forced, HA recovers the guests of nodes that it cannot reach
 
 - causes: quorum_loss
@@ -373,6 +394,7 @@
   cause_rules: [quorum-forced, both-halves, quorate-apart]
   shared: any
   within: 3m
+  after_recovery: 3m
   because: with two quorate partitions, HA in each one acts without knowing what the other does
 
 - causes: quorum_loss
@@ -399,6 +421,7 @@
   except_rules: [quorum-forced, both-halves, quorate-apart, lrm-status-blocked]
   shared: same
   within: 2m
+  after_recovery: 70s
   because: without quorum, the HA services cannot write to /etc/pve or renew their locks
 
 - causes: network_failure
@@ -406,6 +429,7 @@
   except_rules: [ssh-between, corosync-unlisted, ring-missed]
   shared: same
   within: 3m
+  after_recovery: 70s
   because: a node that loses contact with its peers can be unable to renew its HA lock in time
 
 - causes: network_failure
@@ -413,6 +437,7 @@
   except_rules: [ssh-between, corosync-unlisted, lrm-status-blocked]
   shared: same
   within: 2m
+  after_recovery: 70s
   because: a node that loses contact with its peers can be unable to renew its HA lock in time
 
 - causes: network_failure
@@ -420,6 +445,7 @@
   except_rules: [ssh-between, corosync-unlisted, qdevice-]
   shared: same
   within: 2m
+  after_recovery: 50s
   because: a node whose corosync links fail is unreachable for its peers
 
 - causes: service_failure
@@ -428,14 +454,28 @@
   except_rules: daemon-reports
   shared: same
   within: 3m
+  after_recovery: 2m
+  cause_units: [corosync, pve-cluster, pve-ha-crm, pve-ha-lrm, watchdog-mux, networking, openvswitch-switch, ovs-vswitchd, frr]
   because: the HA lock and the watchdog updates depend on the cluster services of the node
 
 - causes: storage_failure
   effects: service_failure
-  effect_rules: [pvestatd, pmxcfs, corosync, daemon]
+  effect_rules: [pvestatd, daemon]
+  effect_units: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-guests, pve-ha-lrm, pve-storage]
   except_rules:
     [boot-loader, ceph-bluestore, ceph-told, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-, snapshot-over,
      path-failed, data-]
+  shared: same
+  within: 5m
+  because: a service can stall or fail while storage that it uses is slow or unavailable
+
+# The cluster services keep their files on the root file system, so a share or a backup server cannot stop them.
+- causes: storage_failure
+  effects: service_failure
+  effect_rules: [pmxcfs, corosync, daemon]
+  except_rules:
+    [boot-loader, ceph-bluestore, ceph-told, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-, snapshot-over,
+     path-failed, data-, nas-, share-, storage-offline, storage-refuses, backup-server, pmxcfs-stopped]
   shared: same
   within: 5m
   because: a service can stall or fail while storage that it uses is slow or unavailable
@@ -521,6 +561,7 @@
      snapshot-over, path-failed, data-, share-full, storage-refuses]
   shared: same
   within: 5m
+  after_recovery: 70s
   because: HA services that wait for storage I/O cannot renew their locks or update the watchdog
 
 - causes: [planned_shutdown, unclean_boot, fencing, kernel_crash, node_lost]
@@ -559,6 +600,7 @@
   effect_rules: thin-pool-damaged
   shared: same
   within: 7d
+  after_recovery: 7d
   because: a thin pool that runs out of space can be left with metadata that needs a repair
 
 - causes: clock_jump
@@ -566,6 +608,7 @@
   effects: [fencing, near_miss]
   shared: same
   within: 2m
+  after_recovery: 70s
   because: watchdog-mux uses the wall clock, so a forward step looks like a missed update
 
 - causes: resource_exhaustion
@@ -573,7 +616,7 @@
   effect_rules:
     [base-service, corosync-, daemon-, pmxcfs-, pvestatd, guest-not, guest-process, worker-, broken-upgrade,
      report-commands, reload-]
-  except_rules: [guest-out-of, swap-not, ceph-monitor]
+  except_rules: [guest-out-of, swap-not, ceph-monitor, pmxcfs-stopped]
   shared: same
   within: 5m
   because: a shortage of memory, disk space or another resource can make a service fail
@@ -597,18 +640,61 @@
   standing: true
   logged_late: 1d
   because: pmxcfs cannot write its database while the root file system is full
+
 - causes: service_failure
   effects: service_failure
-  cause_rules: [pmxcfs-stopped, pmxcfs-not-running]
-  effect_rules: pvestatd
+  cause_rules: [pmxcfs-stopped, pmxcfs-not-running, pmxcfs-database, daemon-crashed, daemon-start-limit]
+  cause_units: pve-cluster
+  effect_rules: [pvestatd, daemon-, unit-in-bad-state, proxy-without, scheduled-jobs, firewall-not]
+  effect_units: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-firewall, proxmox-firewall, pve-guests, pve-ha-crm, pve-ha-lrm]
   shared: same
   within: 1m
-  because: pvestatd cannot read the configuration or send its status without pmxcfs
+  because: the Proxmox VE services cannot read their configuration without pmxcfs
+
+- causes: service_failure
+  effects: service_failure
+  cause_rules: [pmxcfs-stopped, daemon-crashed, daemon-start-limit]
+  cause_units: pve-cluster
+  effect_rules: [pmxcfs-not-running, pmxcfs-offline]
+  shared: same
+  undated: true
+  because: the pve-cluster service provides pmxcfs
+
+# The restart only brings such a fault to light, but the node is out of service from its end until the repair.
+- causes: [planned_shutdown, fencing, unclean_boot]
+  effects: service_failure
+  effect_rules: [daemon-crashed, daemon-start-limit, base-service, corosync-crashed, corosync-setup, corosync-exits, pmxcfs-database, emergency-mode]
+  effect_units: [pve-cluster, corosync, networking]
+  shared: same
+  within: 3m
+  only_related: true
+  because: the node did not return to service, because a service that it needs failed during its start
+
+# A dead LRM is dated by its last status, which it writes every few seconds.
+- causes: [planned_shutdown, fencing, unclean_boot, node_lost, network_failure]
+  effects: ha_failure
+  effect_rules: lrm-dead
+  except_rules: [qdevice-, corosync-unlisted, ring-missed, bond-member, ssh-between]
+  shared: same
+  within: 1m
+  logged_late: 20s
+  because: an LRM cannot update its status while its node is down or cut off
+
+- causes: service_failure
+  effects: ha_failure
+  cause_rules: [pmxcfs-stopped, daemon-crashed, daemon-start-limit, corosync-crashed]
+  cause_units: [pve-ha-lrm, pve-cluster, corosync]
+  effect_rules: lrm-dead
+  shared: same
+  logged_late: 20s
+  because: the status of an LRM is updated only while pve-ha-lrm, pve-cluster and corosync are running
+
 - causes: resource_exhaustion
   effects: [fencing, near_miss, unclean_boot]
   except_rules: [guest-out-of, swap-not, ceph-monitor, reset-by]
   shared: same
   within: 5m
+  after_recovery: 70s
   because: a shortage of memory, disk space or another resource can stall a node or its HA services
 
 - causes: resource_exhaustion
@@ -762,6 +848,7 @@
   cause_rules: corosync-exits
   shared: other
   within: 3m
+  after_recovery: 70s
   because: a node that joins and leaves at once can block pmxcfs on the other nodes, so that HA cannot renew its locks
 
 - causes: kernel_crash
@@ -795,9 +882,10 @@
   effects: ha_failure
   except_rules:
     [migration-fails, moved-back, stop-fails, stuck-in-queue, stuck-in-freeze, watchdog-not-fed, rounds-fail,
-     recovered-without-majority]
+     recovered-without-majority, lrm-]
   shared: any
   within: 10m
+  after_recovery: 2m
   because: HA tries to fence a node that it has lost and to recover its guests
 
 - causes: [fencing, unclean_boot, kernel_crash, node_lost]
@@ -805,6 +893,7 @@
   effect_rules: [came-back, newer-data, running-on-two]
   shared: other
   within: 15m
+  after_recovery: 3m
   because: HA restarts a replicated guest from its last replica when the node of the guest fails
 
 - causes: [planned_shutdown, fencing, unclean_boot, kernel_crash, node_lost]
@@ -812,6 +901,7 @@
   effect_rules: started-without
   shared: other
   within: 15m
+  after_recovery: 3m
   because: HA recovers the guests of a node that it considers lost, even where their disks are missing
 
 - causes: ha_replication_mismatch
@@ -829,6 +919,7 @@
   cause_rules: [job-failed, target-, transfer-broke, replication-held]
   shared: guest
   within: 30m
+  after_recovery: 30m
   because: a replica falls behind while its replication is not working
 
 - causes: [replication_failure, replication_divergence]
@@ -943,6 +1034,7 @@
     [notification-, migration-met, guest-files, cfs-lock, lock-file, guest-start, container-start, guest-action]
   shared: same
   within: 1m
+  after_recovery: 1m
   because: a reset or crash aborts running tasks and can leave their locks behind
 
 - causes: [fencing, unclean_boot, kernel_crash]
@@ -1010,6 +1102,7 @@
   cause_rules: [backup-, guest-backup, migration-]
   shared: guest
   within: 10m
+  after_recovery: 10m
   because: an aborted task can leave its lock on the guest
 
 - causes: quorum_loss
@@ -1106,10 +1199,18 @@
   effects: [replication_failure, ha_failure]
   except_rules:
     [qdevice-, stop-fails, watchdog-not-fed, moved-back, recovered-without, target-, copy-newer, moved-off,
-     replication-state, corosync-unlisted]
+     replication-state, corosync-unlisted, ring-missed, bond-member, lrm-]
   shared: any
   within: 1m
   because: HA and replication need a working network between the nodes
+
+- causes: misconfiguration
+  effects: service_failure
+  cause_rules: corosync-configuration-refused
+  effect_rules: [corosync-crashed, corosync-setup, corosync-exits]
+  shared: same
+  standing: true
+  because: at its next start, corosync loads the configuration that it rejected while it was running
 
 - causes: misconfiguration
   effects: network_failure

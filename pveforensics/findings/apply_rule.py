@@ -144,6 +144,8 @@ def _devices(primary: FactMatch, bound: Mapping[str, FactMatch]) -> tuple[str, .
         devices.add(f"rule:{primary.fields.get('what', '')}")
     if primary.subject.startswith(_ERRORS_ABOUT_OBJECTS):
         devices.add(subjects[0].partition("@")[0])
+    if primary.subject.startswith("service:") and primary.fields.get("own"):  # Each daemon has its own recovery.
+        devices.add(primary.subject.partition("@")[0])
     if primary.what == "pressure":  # One listing holds the CPU, memory and I/O pressure.
         devices.add(f"resource:{primary.fields.get('resource', '')}")
     return tuple(sorted(devices))

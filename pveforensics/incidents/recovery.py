@@ -1,5 +1,6 @@
 """Decides whether a failure is over at the end of the logs. The recommended steps and the summary both ask here."""
 
+from bisect import bisect_left
 from collections.abc import Iterable
 
 from pveforensics.grouping import group_by_key
@@ -9,28 +10,41 @@ from pveforensics.timebase import FOREVER_US, Instant
 _STATES_AFTER_RETURN = (NodeState.ONLINE, NodeState.SHUT_DOWN, NodeState.CLUSTER_STOPPED)
 
 
+def is_quorum_gain(interval: Interval) -> bool:
+    """Return whether an interval ends because its node gained quorum."""
+    return interval.state == "inquorate" and interval.fields.get("closed_by") == ClosedBy.GAINED
+
+
 class Recoveries:
     """The returns of nodes and the starts of guests, with the state of the cluster at the end of the logs."""
 
     def __init__(self, intervals: Iterable[Interval], boots: Iterable[Boot], at_end: AtEnd) -> None:
         self._returns = group_by_key((boot.node, boot.start) for boot in boots if boot.start is not None)
         self._guest_starts_us: dict[str, int] = {}
+        self._last_working_us: dict[str, int] = {}
         for interval in intervals:
             self._note_return(interval)
-        self._last_returns_us = {node: max(at.us for at in times) for node, times in self._returns.items()}
+        for times in self._returns.values():
+            times.sort(key=lambda at: at.us)
         self._ongoing = frozenset(at_end.ongoing)
         self._states = {node.name: node.state for node in at_end.nodes}
 
     def _note_return(self, interval: Interval) -> None:
-        """Record the rejoin of a node or the latest start of a guest, if the interval shows one."""
+        """Record the rejoin or quorum gain of a node or the latest start of a guest, if the interval shows one."""
         kind, _, name = interval.subject.partition(":")
         if kind == "node" and interval.state == "unreachable":
             if interval.end is not None and interval.fields.get("closed_by", ClosedBy.JOINED) == ClosedBy.JOINED:
                 self._returns[name].append(interval.end)
+                self._note_working(name, interval.end)
+        elif is_quorum_gain(interval) and interval.end is not None:
+            self._note_working(name, interval.end)
         elif kind == "guest" and interval.state in ("down", "running"):
             started = interval.end if interval.state == "down" else interval.start
             if started is not None:
                 self._guest_starts_us[name] = max(started.us, self._guest_starts_us.get(name, started.us))
+
+    def _note_working(self, node: str, at: Instant) -> None:
+        self._last_working_us[node] = max(at.us, self._last_working_us.get(node, at.us))
 
     def has_recovered(self, finding: Finding, dated_at: Instant | None = None) -> bool:
         """Return whether there is positive evidence that a failure is over. `dated_at` dates one that has no time."""
@@ -54,15 +68,20 @@ class Recoveries:
         return self._returns.get(node, [])
 
     def _have_nodes_returned(self, finding: Finding, failed_at: Instant | None) -> bool:
-        """Return whether each node booted or rejoined after the failure, and has not failed by the end of the logs."""
+        """Return whether each node booted or rejoined after the failure, and worked again."""
         if failed_at is None or not finding.nodes:
             return False
-        for name in finding.nodes:
-            if self._states.get(name) not in _STATES_AFTER_RETURN:
-                return False
-            if self._last_returns_us.get(name, -FOREVER_US) < failed_at.us:
-                return False
-        return True
+        return all(self._has_node_returned(name, failed_at) for name in finding.nodes)
+
+    def _has_node_returned(self, name: str, failed_at: Instant) -> bool:
+        """Return whether a node came back after a failure. What happened to it after that is another incident."""
+        returns = self._returns.get(name, [])
+        position = bisect_left(returns, failed_at.us, key=lambda at: at.us)
+        if position == len(returns):
+            return False
+        # A boot alone is no recovery, because the node may have been waiting for quorum ever since.
+        was_in_cluster = self._last_working_us.get(name, -FOREVER_US) >= returns[position].us
+        return was_in_cluster or self._states.get(name) in _STATES_AFTER_RETURN
 
     def _have_guests_restarted(self, finding: Finding) -> bool:
         """Return whether a finding took guests down or kept them from starting, and each was started afterward."""

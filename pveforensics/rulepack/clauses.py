@@ -317,11 +317,12 @@ class CausalPath(Struct, frozen=True):
     a `device` of one node, or a cited `line`. With `other`, the effect is on a node that the cause is not about, and
     `any` requires nothing.
     `cause_rules` and `effect_rules` limit the two sides to rules with these id prefixes, and `except_rules` excludes
-    rules on both sides.
+    rules on both sides. `cause_units` and `effect_units` limit findings about a service to these units.
 
     The effect must begin while the cause lasts or at most `within` seconds after it. With `while_it_lasts`, that delay
     applies only to a cause without a duration. The first line of the cause may be logged up to `logged_late` seconds
-    late, and thus after its effects. A cause that is shorter than `lasted` has no effects.
+    late, and thus after its effects. A cause that is shorter than `lasted` has no effects. A cause that is known to
+    be over has effects for only `after_recovery` more seconds.
 
     A `standing` cause, such as a setting, holds at all times. It counts only if the effect lists it among its own
     causes, or if both are about the same guest. A cause that `blocks_io` lasts until an end is logged, and does not
@@ -346,6 +347,9 @@ class CausalPath(Struct, frozen=True):
     except_rules: tuple[str, ...] = ()
     undated: bool = False
     only_related: bool = False
+    after_recovery: float = 0.0
+    cause_units: tuple[str, ...] = ()
+    effect_units: tuple[str, ...] = ()
 
 
 class Rule(Struct, frozen=True):

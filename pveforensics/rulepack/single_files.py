@@ -79,8 +79,8 @@ _CONSEQUENCE: Table = {
         fields.parse_one_of(("same", "other", "any", "guest", "vmid", "storage", "job", "device", "line"))
     ),
     "because": Required(fields.parse_text),
-    **dict.fromkeys(("within", "logged_late", "lasted"), fields.parse_duration),
-    **dict.fromkeys(("cause_rules", "effect_rules", "except_rules"), _BEGINNINGS),
+    **dict.fromkeys(("within", "logged_late", "lasted", "after_recovery"), fields.parse_duration),
+    **dict.fromkeys(("cause_rules", "effect_rules", "except_rules", "cause_units", "effect_units"), _BEGINNINGS),
     **dict.fromkeys(("while_it_lasts", "standing", "blocks_io", "undated", "only_related"), fields.parse_flag),
 }
 

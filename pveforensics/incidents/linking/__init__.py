@@ -6,9 +6,10 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from pveforensics.findings.time_order import time_order
-from pveforensics.incidents.linking.grouping import group_findings
+from pveforensics.incidents.linking.context import surrounding_findings
+from pveforensics.incidents.linking.grouping import group_findings, without_bridges
 from pveforensics.incidents.linking.impact import backups_by_guest, guests_hit, last_backups, lasting_losses
-from pveforensics.incidents.linking.links import find_links, related_pairs, surrounding_findings
+from pveforensics.incidents.linking.links import find_links, related_pairs
 from pveforensics.incidents.linking.order import count_recurrences, make_incident
 from pveforensics.model import Criticality, Finding, History, Incident, Interval, Link
 from pveforensics.rulepack.clauses import CausalPath
@@ -18,7 +19,7 @@ def order_incidents(findings: Sequence[Finding], history: History, paths: Sequen
     """Return the incidents in order of time.
 
     An incident is a group of related findings, or a single finding above `info`. Other `info` findings are attached to
-    an incident that they overlap.
+    an incident in which they played a part.
     """
     by_id = {finding.id: finding for finding in sorted(findings, key=time_order)}
     incidents = sorted(_make_incidents(tuple(by_id.values()), paths, history.intervals), key=_start_order)
@@ -34,14 +35,15 @@ def _make_incidents(
     findings: tuple[Finding, ...], paths: Sequence[CausalPath], intervals: Sequence[Interval]
 ) -> list[Incident]:
     """Return the incidents of findings that are in order of time, without their guests and backups."""
-    links = find_links(findings, paths, intervals)
+    related = related_pairs(findings, paths, intervals)
+    links = without_bridges(findings, find_links(findings, paths, intervals), related)
     links_to: dict[str, list[Link]] = defaultdict(list)
     for link in links:
         links_to[link.effect].append(link)
 
     groups: list[list[Finding]] = []
     loose: list[Finding] = []
-    pairs = [(link.cause, link.effect) for link in links] + related_pairs(findings, paths, intervals)
+    pairs = [(link.cause, link.effect) for link in links] + related
     for group in group_findings(findings, pairs):
         if len(group) == 1 and group[0].criticality is Criticality.INFO:
             loose += group

@@ -1,5 +1,6 @@
 """Decides which findings form one incident: those that are linked, and those that describe the same failure."""
 
+import math
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -9,7 +10,7 @@ from itertools import product
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK, reach
-from pveforensics.model import Course, Criticality, Ending, Finding
+from pveforensics.model import Course, Criticality, Ending, Finding, Link
 from pveforensics.timebase import DAY, SECOND
 
 OUTAGE_S = 120.0  # The kernel, pvestatd and other nodes report one storage outage up to this many seconds apart.
@@ -51,6 +52,33 @@ def group_findings(findings: Sequence[Finding], pairs: Iterable[tuple[str, str]]
             group_of.update(dict.fromkeys(reach(finding.id, related), groups[-1]))
         group_of[finding.id].append(finding)
     return groups
+
+
+def without_bridges(findings: Sequence[Finding], links: list[Link], related: Sequence[tuple[str, str]]) -> list[Link]:
+    """Return the links except those by which a standing condition would join a recovered incident to a later one.
+
+    A finding belongs to one incident. The condition was seen at collection, so it stays with the latest.
+    """
+    conditions = {finding.id for finding in findings if finding.start is None or finding.class_ == "misconfiguration"}
+    effects_of = group_by_key((link.cause, link.effect) for link in links if link.cause in conditions)
+    if all(len(effects) == 1 for effects in effects_of.values()):
+        return links
+    pairs = [(link.cause, link.effect) for link in links if link.cause not in conditions]
+    began_us: dict[str, int] = {}
+    closed_us: dict[str, float] = {}
+    for group in group_findings(findings, (*pairs, *related)):
+        ids = [finding.id for finding in group]
+        began_us.update(dict.fromkeys(ids, start_us(group[0])))
+        closed_us.update(dict.fromkeys(ids, _closed_us(group)))
+    latest_us = {cause: max(began_us[effect] for effect in effects) for cause, effects in effects_of.items()}
+    return [link for link in links if closed_us[link.effect] >= latest_us.get(link.cause, -math.inf)]
+
+
+def _closed_us(group: Sequence[Finding]) -> float:
+    """Return when the last finding of a group ended, or infinity unless all have ended and a recovery is logged."""
+    have_all_ended = all(finding.end is not None for finding in group)
+    has_recovery = any(finding.ending is Ending.RECOVERY for finding in group)
+    return max(map(end_us, group)) if have_all_ended and has_recovery else math.inf
 
 
 def _on_adjoining_lines(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:

@@ -1,28 +1,28 @@
-"""Links findings as cause and effect by class, nodes and time, and notes where the clocks cannot order them."""
+"""Links findings as cause and effect. That needs a mechanism, a shared subject and a cause that was still in effect."""
 
 import math
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import accumulate, product
-from typing import Any, NamedTuple
+from typing import Any
 
 from msgspec.structs import replace
 
 from pveforensics.findings.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.grouping import group_by_key
+from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
 from pveforensics.model import POSSIBLE, Course, Criticality, Ending, Evidence, Finding, Interval, Link
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
-from pveforensics.span_index import SpanIndex, index_intervals, span_of_times
+from pveforensics.span_index import SpanIndex, index_intervals
 from pveforensics.timebase import SECOND, Instant
 
 CLASSES: dict[str, dict[str, Any]] = read_table(__file__, "classes.toml")
 
 # If the effect gives a cause less confidence than this, no link is made, even if time and nodes fit.
 OUT_OF_THE_QUESTION = 0.05
-GRACE_S = 5.0  # An effect that ends with its cause may be logged this long after the last line of the cause.
 OPEN_S = 600.0  # A finding without an end is assumed to last this long.
 # Timestamps of one clock prove an order from this difference on. Below it, one may merely be coarser.
 SAME_CLOCK_S = 1.0
@@ -36,7 +36,6 @@ _REJOIN_S = 180.0  # HA has recovered the guests of a lost node, or the node has
 
 LOOKED_BACK = 64  # At most this many causes of one class, the latest ones, are considered for one effect.
 TASK_LOG_LINES = 20  # An undated failure explains a task's error only if it is logged at most this many lines earlier.
-CONTEXT_S = 60.0  # An informational finding belongs to an incident if it is at most this far from it.
 QUIET_S = 900.0  # During a long lead-up, anything further than this from every finding is unrelated.
 _LEAD_UP_CLASSES = ("hardware_error", "replication_failure")  # These can persist for weeks without causing an outage.
 
@@ -48,8 +47,8 @@ def find_links(
 
     The downtimes among `intervals` show which guests the loss of a node did not affect.
     """
-    links = _links(findings, [leads for leads in paths if not leads.only_related])
     states = list(intervals)
+    links = _links(findings, [leads for leads in paths if not leads.only_related], states)
     plausible = _without_disproved(links, findings, states)
     plausible += _links_from_full_datastores(findings, states)
     plausible += _links_from_blocked_storage(findings, paths, plausible)
@@ -88,7 +87,6 @@ def _without_disproved(links: Iterable[Link], findings: Sequence[Finding], inter
         return (
             _spared_guests(cause, effect, downtimes)
             or _was_synced_since(cause, effect, downtimes)
-            or _lrm_outlasted(cause, effect)
             or (cause.rule == "even-number-of-votes" and not _overlapping(ties, effect, _REJOIN_S))
         )
 
@@ -113,12 +111,6 @@ def _was_synced_since(failure: Finding, failover: Finding, downtimes: _Downtimes
         if (age_s := down.fields.get("data_age_s", "")).isdecimal()
     ]
     return bool(syncs_us) and min(syncs_us) > failure.end.us
-
-
-def _lrm_outlasted(loss: Finding, effect: Finding) -> bool:
-    """Return whether an LRM still wrote its status after a lost node was back. That last status dates `lrm-dead`."""
-    is_over = loss.class_ == "node_lost" and loss.ending is Ending.RECOVERY
-    return is_over and effect.rule == "lrm-dead" and start_us(effect) > end_us(loss) + GRACE_S * SECOND
 
 
 def _links_from_full_datastores(findings: Sequence[Finding], states: Sequence[Interval]) -> Iterator[Link]:
@@ -202,11 +194,12 @@ def related_pairs(
     if any(finding.rule.startswith(UNRECOGNIZED_RULES) for finding in findings):
         general = (leads for leads in paths if UNRECOGNIZED_RULES.startswith(leads.cause_rules))
         related += (replace(leads, only_related=True, cause_rules=(UNRECOGNIZED_RULES,)) for leads in general)
-    links = _links(findings, related)
-    return [(link.cause, link.effect) for link in _without_disproved(links, findings, intervals)]
+    states = list(intervals)
+    links = _links(findings, related, states)
+    return [(link.cause, link.effect) for link in _without_disproved(links, findings, states)]
 
 
-def _links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Link]:
+def _links(findings: Sequence[Finding], paths: Sequence[CausalPath], states: Sequence[Interval] = ()) -> list[Link]:
     """Return the links that the paths allow by time, then those from task logs and those to undated statuses.
 
     A link that would close a cycle is skipped.
@@ -214,6 +207,7 @@ def _links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Lin
     A causal path says which classes of findings can lead to which others. A status is a finding from command output,
     which has no start. `reach` gives a finding and all of its direct and indirect causes.
     """
+    periods = CausePeriods(states)
     of_classes = group_by_key((finding.class_, finding) for finding in findings)
     by_class = {class_: _FindingsOfClass(members) for class_, members in of_classes.items()}
     paths_to = group_by_key((class_, leads) for leads in paths for class_ in set(leads.effects))
@@ -223,50 +217,47 @@ def _links(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> list[Lin
         for leads in paths_to[effect.class_] if effect.start is not None else ():
             if not effect.rule.startswith(leads.effect_rules):
                 continue
-            for cause in _possible_causes(leads, by_class, effect):
+            for cause in _possible_causes(leads, by_class, effect, periods):
                 if effect.id not in reach(cause.id, causes_of):
                     causes_of[effect.id].add(cause.id)
                     links.append(Link(cause.id, effect.id, _link_reason(leads, cause, effect)))
-    for link in (*_links_by_lines(findings), *_links_to_statuses(findings, paths)):
+    for link in (*_links_by_lines(findings), *_links_to_statuses(findings, paths, periods)):
         if link.effect not in reach(link.cause, causes_of):
             causes_of[link.effect].add(link.cause)
             links.append(link)
     return links
 
 
-def _possible_causes(leads: CausalPath, by_class: Mapping[str, "_FindingsOfClass"], effect: Finding) -> list[Finding]:
+def _possible_causes(
+    leads: CausalPath, by_class: Mapping[str, "_FindingsOfClass"], effect: Finding, periods: CausePeriods
+) -> list[Finding]:
     """Return the findings that can have led to an effect along a path."""
     classes = (by_class[class_] for class_ in leads.causes if class_ in by_class)
     near = (cause for of_class in classes for cause in of_class.near_causes(leads, effect))
-    return _without_superseded_losses([cause for cause in near if _may_have_led_to(leads, cause, effect)], effect)
+    return [cause for cause in near if _may_have_led_to(leads, cause, effect, periods)]
 
 
-def _without_superseded_losses(causes: list[Finding], effect: Finding) -> list[Finding]:
-    """Return the causes of an HA action without the losses of nodes that were back well before the next loss."""
-    if effect.class_ not in _HA_CLASSES:
-        return causes
-    losses = [cause for cause in causes if cause.class_ in _NODE_LOSS_CLASSES and start_us(cause) < start_us(effect)]
-    superseded = {loss.id for loss in losses if any(_was_over_before(loss, later) for later in losses)}
-    return [cause for cause in causes if cause.id not in superseded]
-
-
-def _was_over_before(loss: Finding, later: Finding) -> bool:
-    """Return whether a lost node had been back for some time when it or another node was lost."""
-    return loss.end is not None and start_us(later) - loss.end.us > _REJOIN_S * SECOND
-
-
-def _links_to_statuses(findings: Sequence[Finding], paths: Sequence[CausalPath]) -> Iterator[Link]:
+def _links_to_statuses(
+    findings: Sequence[Finding], paths: Sequence[CausalPath], periods: CausePeriods
+) -> Iterator[Link]:
     """Yield a link to each undated finding from its latest possible cause for which the logs show no recovery.
 
     An undated finding is usually a status from command output, which shows a problem but not when it began. Only the
     causal paths marked `undated` allow such links.
     """
     for leads in (each for each in paths if each.undated):
-        causes = [each for each in findings if each.class_ in leads.causes and each.ending is not Ending.RECOVERY]
+        causes = [each for each in findings if each.class_ in leads.causes and _may_persist(each, periods)]
         for effect in _statuses(findings, leads):
             latest = next((cause for cause in reversed(causes) if _matches_path(leads, cause, effect)), None)
             if latest is not None:
                 yield Link(latest.id, effect.id, leads.because)
+
+
+def _may_persist(cause: Finding, periods: CausePeriods) -> bool:
+    """Return whether a cause can explain a status. Messages that merely stopped count for less than that status."""
+    if cause.ending is Ending.RECOVERY:
+        return False
+    return cause.ending is Ending.SILENCE or periods.over_us(cause) == math.inf
 
 
 def _statuses(findings: Sequence[Finding], leads: CausalPath) -> list[Finding]:
@@ -389,7 +380,7 @@ def _can_block(cause: Finding, effect: Finding) -> bool:
     return not cause.rule.startswith("ceph-") or cause.criticality.rank >= Criticality.HIGH.rank
 
 
-def _may_have_led_to(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
+def _may_have_led_to(leads: CausalPath, cause: Finding, effect: Finding, periods: CausePeriods) -> bool:
     """Return whether a cause fits an effect by rule, subject, the effect's own causes, and time.
 
     `leads` is a causal path: a rule that says which classes of findings can lead to which others. `weight` is the
@@ -408,12 +399,15 @@ def _may_have_led_to(leads: CausalPath, cause: Finding, effect: Finding) -> bool
     # A standing condition fits at any time, so the effect must name it as a cause unless both are about one guest.
     if leads.standing and leads.shared != "guest" and (weight or 0) < POSSIBLE:
         return False
-    return _is_in_time(leads, cause, effect)
+    doubt_us = min(_doubt_us(cause, effect), MOST_DOUBT_S * SECOND)
+    return _is_in_time(leads, cause, effect, doubt_us) and periods.was_in_effect(leads, cause, effect, doubt_us)
 
 
 def _matches_path(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
     """Return whether the rules and the subjects of two findings fit a path, whatever their times."""
     if cause.id == effect.id or not cause.rule.startswith(leads.cause_rules):
+        return False
+    if not _is_about_units(cause, leads.cause_units) or not _is_about_units(effect, leads.effect_units):
         return False
     # What an unrecognized error means is unknown, so a common node and time do not make it a cause.
     if (
@@ -426,7 +420,19 @@ def _matches_path(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
     return not is_excepted and _is_same_subject(leads.shared, cause, effect)
 
 
-def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
+def units_of(finding: Finding) -> set[str]:
+    """Return the systemd units that a finding is about."""
+    things = (subject.partition("@")[0] for subject in (finding.subject, *finding.member_subjects))
+    return {thing.removeprefix("service:") for thing in things if thing.startswith("service:")}
+
+
+def _is_about_units(finding: Finding, units: Sequence[str]) -> bool:
+    """Return whether a finding meets the limit of a path to certain units. One that names no unit always does."""
+    named = units_of(finding) if units else set()
+    return not named or not named.isdisjoint(units)
+
+
+def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding, doubt_us: float) -> bool:
     """Return whether the effect began while the cause could still lead to it.
 
     `leads` is a causal path: a rule that says which classes of findings can lead to which others. A `standing` path has
@@ -438,7 +444,6 @@ def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
     if cause.start is None:
         return leads.standing
     delay_us = _ahead_us(cause.start.us, effect)
-    doubt_us = min(_doubt_us(cause, effect), MOST_DOUBT_S * SECOND)
     if leads.standing:
         return delay_us >= -doubt_us - leads.logged_late * SECOND
     lasted_us = None if cause.end is None else cause.end.us - cause.start.us
@@ -571,21 +576,6 @@ def _drop_implied_links(links: Sequence[Link]) -> list[Link]:
     return list(direct.values())
 
 
-class _Surroundings(NamedTuple):
-    """The period and the nodes of a group of findings, and the loose findings that were attached to it so far."""
-
-    group: Sequence[Finding]
-    start: Instant | None
-    end: Instant | None
-    nodes: set[str]
-    attached: list[Finding]
-
-    def overlaps(self, finding: Finding) -> bool:
-        """Return whether a finding near the period of the group concerns it, and is not in a quiet part of it."""
-        is_relevant = _is_relevant_to_incident(finding, self.nodes, self.group)
-        return is_relevant and is_active_between(self.group, start_us(finding), end_us(finding))
-
-
 def is_active_between(group: Iterable[Finding], first_us: int, last_us: int) -> bool:
     """Return whether an incident showed around a span of time, as opposed to being in a quiet part of its lead-up."""
     margin_us = QUIET_S * SECOND
@@ -596,37 +586,6 @@ def is_active_between(group: Iterable[Finding], first_us: int, last_us: int) -> 
         if is_open_outage or first_us <= end_us(finding) + margin_us:
             return True
     return False
-
-
-def surrounding_findings(incidents: Sequence[Sequence[Finding]], loose: Iterable[Finding]) -> list[list[Finding]]:
-    """Return for each incident the `loose` findings that overlap it on its nodes. Each goes to one incident at most."""
-    areas = []
-    for group in incidents:
-        start, end = time_of_findings(group)
-        nodes = {node for finding in group for node in finding.nodes}
-        areas.append(_Surroundings(group, start, end, nodes, attached=[]))
-    by_time = SpanIndex(areas, lambda area: span_of_times(area.start, area.end))
-    margin_us = round(CONTEXT_S * SECOND)
-    for finding in loose:
-        if finding.start is None:
-            continue
-        for area in by_time.touching(start_us(finding) - margin_us, end_us(finding) + margin_us):
-            if area.overlaps(finding):
-                area.attached.append(finding)
-                break
-    return [area.attached for area in areas]
-
-
-def _is_relevant_to_incident(finding: Finding, nodes: set[str], incident: Sequence[Finding]) -> bool:
-    """Return whether a finding is relevant to an incident on the given `nodes`.
-
-    It is if it names one of these nodes. A planned shutdown of another node is also relevant if the incident lost
-    quorum during that shutdown, because the vote of that node was missing.
-    """
-    if not nodes.isdisjoint(finding.nodes):
-        return True
-    losses = (start_us(each) for each in incident if each.class_ == "quorum_loss" and each.start is not None)
-    return finding.class_ == "planned_shutdown" and any(start_us(finding) <= at <= end_us(finding) for at in losses)
 
 
 def time_of_findings(group: Iterable[Finding]) -> tuple[Instant | None, Instant | None]:

@@ -84,7 +84,7 @@ def test_a_replication_failure_explains_old_data_only_if_it_came_first():
 @pytest.mark.parametrize("next_node", ["alpha", "beta"])
 def test_a_node_that_was_back_before_the_next_loss_does_not_explain_what_ha_does(back, is_linked, next_node):
     earlier = finding("boot-without-shutdown", 0, node="alpha")
-    earlier = replace(earlier, end=earlier.start.plus(back))
+    earlier = replace(earlier, end=earlier.start.plus(back), ending=Ending.RECOVERY)
     later = finding("fenced-by-peers-word", 450, node=next_node)
     found = links(earlier, later, finding("start-fails", 600, node="gamma"))
     assert (("boot-without-shutdown", "start-fails") in found) is is_linked

@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 
 from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.linking import impact, links
+from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.model import Criticality, Finding, Incident, Interval, Link
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant
@@ -70,8 +71,8 @@ def every_pair(findings, most):
                 failed = effect.end if effect.class_ == "task_failure" and effect.end else effect.start
                 latest = failed.us + min(effect.start.error_us, 60 * SECOND) + (60 + leads.logged_late) * SECOND
                 near = dated[: bisect_right([each.start.us for each in dated], latest)][-most:]
-            causes += [cause for cause in near if links._may_have_led_to(leads, cause, effect)]
-        for cause in links._without_superseded_losses(causes, effect):
+            causes += [cause for cause in near if links._may_have_led_to(leads, cause, effect, CausePeriods())]
+        for cause in causes:
             if effect.id not in links.reach(cause.id, causes_of):
                 causes_of[effect.id].add(cause.id)
                 found.append(Link(cause.id, effect.id, links._link_reason(leads, cause, effect)))

@@ -1,0 +1,72 @@
+"""Decides whether a cause was still in effect when another failure began. Every link by time must pass this test."""
+
+import math
+from bisect import bisect_left
+from collections.abc import Mapping, Sequence
+
+from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.recovery import is_quorum_gain
+from pveforensics.model import Course, Ending, Finding, Interval
+from pveforensics.rulepack.clauses import CausalPath
+from pveforensics.span_index import index_intervals
+from pveforensics.timebase import MINUTE, SECOND
+
+GRACE_S = 5.0  # An effect that ends with its cause may be logged this long after the last line of the cause.
+_STARTUP_US = 3 * MINUTE  # A node whose quorum is not logged is assumed to work this long after its boot.
+_REPEAT_US = MINUTE  # An outage may have lasted this long after the last of its repeating messages.
+_ENDED_BY_BOOT = frozenset({"fencing", "unclean_boot", "planned_shutdown"})
+
+
+class CausePeriods:
+    """The boots, quorum gains and guest downtimes that show how long each cause was in effect."""
+
+    def __init__(self, intervals: Sequence[Interval] = ()) -> None:
+        runs = (state for state in intervals if state.state == "running" and state.subject.startswith("node:"))
+        self._boots_us = group_by_key(sorted((run.node, run.start.us) for run in runs if run.start))
+        gains = filter(is_quorum_gain, intervals)
+        self._quorum_gains_us = group_by_key(sorted((gain.node, gain.end.us) for gain in gains if gain.end))
+        downtimes = group_by_key((state.subject, state) for state in intervals if state.state == "down")
+        self._downtimes = {subject: index_intervals(own) for subject, own in downtimes.items()}
+
+    def was_in_effect(self, path: CausalPath, cause: Finding, effect: Finding, doubt_us: float) -> bool:
+        """Return whether an effect, or the downtime that it prolongs, began before its cause was over.
+
+        `doubt_us` is the error of the clocks. Only a path with `after_recovery` has a mechanism that acts later.
+        """
+        over_us = self.over_us(cause) + GRACE_S * SECOND + doubt_us
+        if start_us(effect) <= over_us + path.after_recovery * SECOND:
+            return True
+        first_us = start_us(cause) - GRACE_S * SECOND - doubt_us
+        return any(down.start and first_us <= down.start.us <= over_us for down in self._downtimes_during(effect))
+
+    def over_us(self, cause: Finding) -> float:
+        """Return the time by which a cause is known to have been over, or infinity if nothing shows that."""
+        if cause.end is not None:
+            is_outage = cause.course is Course.OUTAGE
+            if cause.ending is Ending.RECOVERY:
+                return self._nodes_back_us(cause, cause.end.us) if cause.class_ in _ENDED_BY_BOOT else cause.end.us
+            if cause.ending is Ending.INTERRUPTED and is_outage:
+                boots_us = (_next_time_us(self._boots_us, node, start_us(cause) + 1) for node in cause.nodes)
+                return self._nodes_back_us(cause, max(cause.end.us, max(boots_us, default=math.inf)))
+            if cause.ending is Ending.SILENCE and is_outage:
+                return cause.end.us + _REPEAT_US
+        return cause.recovered_by.us if cause.recovered_by else math.inf
+
+    def _nodes_back_us(self, cause: Finding, booted_us: float) -> float:
+        """Return when the nodes of a cause were working again after the restart that ended it."""
+        gains_us = (_next_time_us(self._quorum_gains_us, node, end_us(cause)) for node in cause.nodes)
+        return min(max(gains_us, default=math.inf), booted_us + _STARTUP_US)
+
+    def _downtimes_during(self, effect: Finding) -> list[Interval]:
+        """Return the downtimes that the guests of a finding were in when it began."""
+        at_us = start_us(effect)
+        indexes = (self._downtimes.get(f"guest:{guest}") for guest in effect.guests)
+        return [down for index in indexes if index is not None for down in index.touching(at_us, at_us)]
+
+
+def _next_time_us(times_by_node: Mapping[str, Sequence[int]], node: str, from_us: int) -> float:
+    """Return the first of a node's sorted times that is not before `from_us`, or infinity."""
+    times = times_by_node.get(node, ())
+    position = bisect_left(times, from_us)
+    return times[position] if position < len(times) else math.inf
