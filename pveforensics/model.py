@@ -940,6 +940,32 @@ class LastBackup(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
 
 
+class GuestOutage(GuestImpact, frozen=True, kw_only=True):
+    """One period in which a guest was down, and why. The periods of a guest never overlap. Findings are given by id."""
+
+    interval: Interval
+    state: str = ""
+    """How the guest went down, such as `killed` or `fence`."""
+    incident: str = ""
+    """The incident of `caused_by`. A requested stop can also belong to the failure that was affecting the guest."""
+    caused_by: str | None = None
+    ended_by: tuple[str, ...] = ()
+    """The findings that show the end of the guest or its node, the most informative first."""
+    obstacles: tuple[str, ...] = ()
+    """The failures of that time that name the guest or prevent starts on its nodes."""
+    prolonged_by: tuple[str, ...] = ()
+    """The obstacles that can have delayed the restart."""
+    presumed: bool = False
+    """True if its node was lost, and nothing shows that the node or the guest stopped."""
+    kept_running: bool = False
+    """True if only HA took the guest for down, and started a second instance."""
+    actor: str | None = None
+    stays_down: str = ""
+    """Why nothing starts the guest again, such as `no_onboot`."""
+    removed: bool = False
+    removed_by: str | None = None
+
+
 class Incident(Struct, frozen=True, dict=True):
     """Findings that belong together, with the root cause first. `findings` and `links` hold finding ids.
 
@@ -1113,6 +1139,16 @@ class ImpactRow(Struct, frozen=True):
     recovered_to: str = ""
     actor: str | None = None
     """The user, API token, job or HA that a line names as having stopped the guest."""
+    presumed: bool = False
+    """True if its node was lost, and nothing shows that the node or the guest stopped."""
+    lost_network_first: bool = False
+    """True if the row includes a time in which the guest was still running, but without a network."""
+    stays_down: str = ""
+    """Why nothing starts the guest again."""
+    outage_count: int = 1
+    """How many separate downtimes the row joins."""
+    observed: str = ""
+    """What is known despite an unknown effect: `not_started`, `stopped`, or `spared` if only an operation failed."""
 
 
 class StoryRow(Struct, frozen=True, gc=False):
@@ -1439,6 +1475,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     not_read: tuple[NotRead, ...] = ()
     events: tuple[Event, ...] = ()
     incidents: tuple[Incident, ...] = ()
+    guest_outages: tuple[GuestOutage, ...] = ()
     summary: Summary = Summary()
     at_end: AtEnd = AtEnd()
     impact: tuple[ImpactRow, ...] = ()

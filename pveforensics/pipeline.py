@@ -40,6 +40,7 @@ from pveforensics.history import Reconstruction, reconstruct_boots, reconstruct_
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.downtime_rows import add_downtimes
+from pveforensics.incidents.guest_outages import add_guest_outages
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.wall_clock import find_wall_clock
 from pveforensics.known_secrets import KnownSecrets
@@ -200,6 +201,7 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     reconstruction = reconstruct_with_state(given.timeline, given.names)
     history = reconstruction.history
     case = _find_incidents(given, history, pack, options)
+    case = add_guest_outages(case)
     case = add_state_at_end(case)
     case = _date_incident_time(case)
     case = accept_findings(case, entries)

@@ -450,6 +450,11 @@ class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     restart: str = ""
     recovered_to: str = ""
     actor: str | None = None
+    presumed: bool = False
+    lost_network_first: bool = False
+    stays_down: str = ""
+    outage_count: int = 1
+    observed: str = ""
 
 
 class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):

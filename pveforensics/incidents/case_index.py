@@ -20,7 +20,7 @@ from pveforensics.model import (
     Event,
     Evidence,
     Finding,
-    GuestImpact,
+    GuestOutage,
     Incident,
     Interval,
     working_things,
@@ -111,15 +111,6 @@ class CaseIndex:
         lasting = (outage for outage in offline if outage.end is None)
         return frozenset(guest for outage in lasting for guest in outage.fields.get("paused", "").split())
 
-    def network_losses_at(self, guest: str, start: Instant | None) -> Sequence[Interval]:
-        """Return the periods with this start in which a guest was running without a network, on any node."""
-        return self._network_losses.get((f"guest:{guest}", start), ())
-
-    @cached_property
-    def _network_losses(self) -> Mapping[tuple[str, Instant | None], Sequence[Interval]]:
-        losses = (interval for interval in self.case.history.intervals if interval.state == "no_network")
-        return group_by_key(((loss.subject.partition("@")[0], loss.start), loss) for loss in losses)
-
     def findings_of_rules(self, rules: Iterable[str]) -> list[Finding]:
         """Return the findings of these rules."""
         return self.in_order(finding for rule in rules for finding in self._findings_by_rule.get(rule, ()))
@@ -144,7 +135,7 @@ class CaseIndex:
 
     def findings_of(self, incident: Incident) -> list[Finding]:
         """Return the findings of an incident, without those that this case leaves out."""
-        return [self.findings[key] for key in incident.findings if key in self.findings]
+        return self.look_up(incident.findings)
 
     def in_order(self, findings: Iterable[Finding]) -> list[Finding]:
         """Return findings in the order that they have in the case."""
@@ -167,13 +158,29 @@ class CaseIndex:
                 latest.setdefault((finding.rule, finding.nodes, guests), finding)
         return latest
 
-    def hits_of(self, guest: str) -> Sequence[tuple[GuestImpact, Incident]]:
-        """Return the downtimes of a guest that belong to an incident, each with that incident."""
-        return self._hits.get(guest, ())
+    def outages_of(self, guest: str) -> Sequence[GuestOutage]:
+        """Return the periods in which a guest was down, in order of time."""
+        return self._outages_by_guest.get(guest, ())
 
     @cached_property
-    def _hits(self) -> Mapping[str, Sequence[tuple[GuestImpact, Incident]]]:
-        return group_by_key((hit.guest, (hit, incident)) for incident in self.case.incidents for hit in incident.guests)
+    def _outages_by_guest(self) -> Mapping[str, Sequence[GuestOutage]]:
+        return group_by_key((outage.guest, outage) for outage in self.case.guest_outages if not outage.kept_running)
+
+    def outages_in(self, incident: str) -> Sequence[GuestOutage]:
+        """Return the guest outages that the incident with this id owns, including requested stops."""
+        return self._outages_by_incident.get(incident, ())
+
+    @cached_property
+    def _outages_by_incident(self) -> Mapping[str, Sequence[GuestOutage]]:
+        return group_by_key((outage.incident, outage) for outage in self.case.guest_outages if outage.incident)
+
+    def look_up(self, ids: Iterable[str]) -> list[Finding]:
+        """Return the findings with these ids, without those that this case leaves out."""
+        return [self.findings[key] for key in ids if key in self.findings]
+
+    def incident_of(self, finding: str | None) -> Incident | None:
+        """Return the incident that has the finding with this id."""
+        return next(iter(self._incidents.get(finding or "", ())), None)
 
     def involvement(self, incident: str, guest: str) -> Involvement:
         """Return what the incident with this id records about a guest."""

@@ -5,45 +5,25 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestImpact, GuestState, ImpactRow, Interval
-from pveforensics.timebase import MINUTE, Instant, Meaning
+from pveforensics.model import Finding, GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
+from pveforensics.timebase import Instant, Meaning
 from pveforensics.wording import list_nodes
 
 _END_BOUNDS = {"handed_to_lrm": "earliest", "seen_running": "latest"}
 
+_STAYS_DOWN = {
+    "no_onboot": ", not set to start at boot",
+    "start_at_boot_failed": ", its start at boot failed",
+    "removed": ", then removed",
+}
+
 _FENCE_TAKES_S = 120.0
 """HA gets the lock of a lost node this long after its last renewal."""
 
-_SAME_START_US = 15 * MINUTE
-"""An LRM starts a guest within this time after the CRM's order."""
 
-
-def downtime_interval(index: CaseIndex, hit: GuestImpact) -> Interval | None:
-    """Return the interval from which the downtime of a guest was taken."""
-    downs = index.series(f"guest:{hit.guest}", "down").starting_at(hit.down_from)
-    return next((down for down in downs if down.end == hit.down_to), None)
-
-
-def has_kept_running(index: CaseIndex, hit: GuestImpact) -> bool:
-    """Return whether the guest was still running on its old node when HA started it on the new one."""
-    if hit.down_to is None:
-        return False
-    doubled = index.series(f"guest:{hit.guest}@{hit.node_after}", "doubled").starts.around(hit.down_to, _SAME_START_US)
-    return any(interval.fields.get("other") == hit.node_before for interval in doubled)
-
-
-def row_of_downtime(index: CaseIndex, view: IncidentView, hits: Sequence[GuestImpact]) -> ImpactRow:
-    """Return the row for all downtimes of one guest in one incident."""
-    row = row_of_hits(index, view.findings, hits)
-    if len(hits) == 1:
-        row = with_network_loss(index, row, hits[0], view.findings, view.start)
-    return replace(row, incident=view.incident.id, evidence=row.evidence or view.head.evidence[:1])
-
-
-def network_loss_before(index: CaseIndex, hit: GuestImpact) -> Interval | None:
+def network_loss_before(index: CaseIndex, outage: GuestImpact) -> Interval | None:
     """Return the time directly before a downtime in which the guest was running without a network."""
-    losses = index.series(f"guest:{hit.guest}@{hit.node_before}", "no_network").ending_at(hit.down_from)
+    losses = index.series(f"guest:{outage.guest}@{outage.node_before}", "no_network").ending_at(outage.down_from)
     return losses[0] if losses else None
 
 
@@ -52,82 +32,57 @@ def is_loss_inferred(loss: Interval) -> bool:
     return loss.fields.get("basis") == "logged"
 
 
-def begins_with_network_loss(index: CaseIndex, row: ImpactRow) -> bool:
-    """Return whether the guest of a row was unreachable before it went down, and the row includes that time."""
-    downs = index.record_of(row.guest).downtimes
-    losses = index.network_losses_at(row.guest, row.start)
-    return any(down.fields.get("node_before") == loss.node for loss in losses for down in downs)
-
-
-def _is_start_of_outage(index: CaseIndex, findings: Sequence[Finding], hit: GuestImpact, loss: Interval) -> bool:
-    """Return whether a guest is known to have gone down, and was on that node when it lost its network."""
-    down = downtime_interval(index, hit)
-    if down is None:
-        return False
-    is_known_down = down.fields.get("presumed") != "yes" and not _is_presumed(findings, down)
-    return is_known_down and index.record_of(hit.guest).node_at(loss.start) == hit.node_before
-
-
-def with_network_loss(
-    index: CaseIndex, row: ImpactRow, hit: GuestImpact, findings: Sequence[Finding], since: Instant | None
-) -> ImpactRow:
-    """Start the row when the guest lost its network, because its users lost it then. The incident began at `since`."""
-    loss = network_loss_before(index, hit)
+def _with_network_loss(index: CaseIndex, row: ImpactRow, outage: GuestOutage) -> ImpactRow:
+    """Start the row when the guest lost its network in the same incident, because its users lost it then."""
+    loss = network_loss_before(index, outage)
+    incident = index.incident_of(outage.caused_by)
+    since = incident.start if incident else None
     if loss is None or loss.start is None or since is None or loss.start.us < since.us:
         return row
-    if row.restart == "unknown" or not _is_start_of_outage(index, findings, hit, loss):
+    is_unproven = outage.presumed or outage.interval.fields.get("presumed") == "yes"
+    if is_unproven or index.record_of(outage.guest).node_at(loss.start) != outage.node_before:
         return row
     is_likely = is_loss_inferred(loss)
     if is_likely and (row.end is None or row.end_bound == "earliest"):
         return row
     text = f"{'Likely unreachable' if is_likely else 'Unreachable'}, then {row.text[:1].lower()}{row.text[1:]}"
     row = replace(row, text=text, start=loss.start, start_bound="exact", bound="at_most" if is_likely else "exact")
-    return _with_bound(replace(row, evidence=(*loss.evidence[:1], *row.evidence)), has_gaps=False)
+    row = replace(row, lost_network_first=True, evidence=(*loss.evidence[:1], *row.evidence))
+    return _with_bound(row, has_gaps=False)
 
 
-def row_of_hits(index: CaseIndex, findings: Sequence[Finding], hits: Sequence[GuestImpact]) -> ImpactRow:
-    """Return the row for downtimes of one guest, without an incident. `findings` may show how its node went down."""
-    downs = [downtime_interval(index, hit) or Interval("", "down", hit.down_from, hit.down_to) for hit in hits]
+def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRow:
+    """Return one row for outages of the same guest and incident, which are in order of time."""
+    last = outages[-1]
     row = ImpactRow(
-        guest=hits[-1].guest,
-        incident="",
-        name=hits[-1].name,
+        guest=last.guest,
+        incident=last.incident,
+        name=last.name,
         effect="down",
-        data_age_s=max(filter(None, (hit.data_age_s for hit in hits)), default=None),
-        evidence=tuple(line for down in downs for line in down.evidence),
+        data_age_s=max(filter(None, (outage.data_age_s for outage in outages)), default=None),
+        evidence=tuple(line for outage in outages for line in outage.interval.evidence),
+        outage_count=len(outages),
+        actor=last.actor,
+        stays_down=last.stays_down,
     )
-    row = _with_end(index, row, downs[-1])
-    has_gaps = len(downs) > 1 and row.end is not None
-    first = downs[0] if has_gaps else downs[-1]
-    if row.ongoing and _is_presumed(findings, first):
-        row = _with_presumed_start(index, row, first)
+    row = _with_end(index, row, last.interval)
+    has_gaps = len(outages) > 1 and row.end is not None
+    first = outages[0] if has_gaps else last
+    row = replace(row, presumed=first.presumed and not _has_failed_over(index, first.interval))
+    if row.ongoing and first.presumed:
+        row = _with_presumed_start(index, row, first.interval)
     else:
-        row = _with_start(findings, row, first, has_gaps=has_gaps)
+        row = _with_start(index.look_up(first.ended_by), row, first.interval, has_gaps=has_gaps)
     row = _with_bound(row, has_gaps=has_gaps)
     if row.restart == "unknown":
-        return replace(row, text=_describe_unseen_restart(downs[-1]))
-    return replace(row, text=_describe_effect(index, row, hits, first, findings))
+        return replace(row, text=_describe_unseen_restart(last.interval))
+    row = replace(row, text=_describe_effect(row, outages, first))
+    return _with_network_loss(index, row, last) if len(outages) == 1 and not last.planned else row
 
 
 def is_presumably_down(index: CaseIndex, guest: str) -> bool:
     """Return whether a guest's last downtime has no end and is only presumed, so that no sentence states it as fact."""
-    for hit, incident in index.hits_of(guest):
-        down = downtime_interval(index, hit) if hit.down_to is None and not hit.planned else None
-        if down is not None and _is_presumed(index.findings_of(incident), down):
-            return True
-    return False
-
-
-def _is_presumed(findings: Sequence[Finding], down: Interval) -> bool:
-    """Return whether neither a line shows the guest end or fail to start, nor a finding a fence, crash or unclean boot."""
-    state = down.fields.get("state")
-    is_end_logged = state in ("killed", "crashed", "ended", "stopped")
-    if is_end_logged or not down.fields.get("lag_s"):
-        return False
-    if any(finding.class_ in NODE_ENDING_CLASSES - {"node_lost"} for finding in findings):
-        return False
-    start = f"running:{down.subject.removeprefix('guest:')}"
-    return state != "error" or not any(start in finding.needs_working for finding in findings)
+    return any(last.presumed and last.down_to is None and not last.planned for last in index.outages_of(guest)[-1:])
 
 
 def has_node_survived(index: CaseIndex, down: Interval) -> bool:
@@ -233,23 +188,16 @@ def _with_bound(row: ImpactRow, *, has_gaps: bool) -> ImpactRow:
     return replace(row, bound="at_most") if may_be_shorter else row
 
 
-def _describe_effect(
-    index: CaseIndex, row: ImpactRow, hits: Sequence[GuestImpact], first: Interval, findings: Sequence[Finding]
-) -> str:
-    """Return the text for the effect column of the impact table, such as `Down, restarted on pve2`.
-
-    `hits` are all downtimes of the guest in the incident, and `first` is the one that gives the row its start.
-    """
-    if len(hits) > 1:
-        effect = f"Down {len(hits)} times"
-    elif hits[0].planned and first.fields.get("state") in ("stopped", "ended"):
-        effect = "Stopped on request"
-    elif _is_presumed(findings, first) and not _has_failed_over(index, first):
-        effect = "Presumably down"  # The node was only unreachable, and no fence is confirmed.
+def _describe_effect(row: ImpactRow, outages: Sequence[GuestOutage], first: GuestOutage) -> str:
+    """Return the text for the effect column, such as `Down, restarted on pve2`. `first` gives the row its start."""
+    if len(outages) > 1:
+        effect = f"Down {len(outages)} times"
+    elif first.planned and first.state in ("stopped", "ended"):
+        effect = f"Stopped by {first.actor}" if first.actor else "Stopped on request"
     else:
-        effect = "Down"
-    caveat = " (its state before the outage is unknown)" if first.fields.get("presumed") == "yes" else ""
-    return effect + _describe_restart(row, hits[-1].node_after) + caveat
+        effect = "Presumably down" if row.presumed else "Down"
+    caveat = " (its state before the outage is unknown)" if first.interval.fields.get("presumed") == "yes" else ""
+    return effect + _describe_restart(row, outages[-1].node_after) + caveat
 
 
 def _describe_unseen_restart(down: Interval) -> str:
@@ -262,6 +210,8 @@ def _describe_restart(row: ImpactRow, node: str) -> str:
     """Return the words on the restart that follow the effect, such as `, restarted on pve2`; they may be empty."""
     if row.end is not None:
         return f", restarted on {node}" if node else ", restarted"
+    if row.stays_down in _STAYS_DOWN:
+        return _STAYS_DOWN[row.stays_down]
     if row.recovered_to:
         return f". HA recovered it to {row.recovered_to}, but its start is not in the logs"
     return ", no restart logged" if row.restart == "not_logged" else ""

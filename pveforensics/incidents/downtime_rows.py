@@ -6,14 +6,12 @@ from typing import NamedTuple
 from msgspec.structs import asdict, replace
 
 from pveforensics.grouping import group_by_key
-from pveforensics.history.guests import overlaps
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.downtime import row_of_hits, with_network_loss
+from pveforensics.incidents.downtime import row_of_outages
 from pveforensics.incidents.exposed_guests import NodeOutage, find_node_outages
-from pveforensics.incidents.guest_outages import GuestOutage, OutageFinder
 from pveforensics.incidents.guests_at_end import find_state_of_guest
-from pveforensics.incidents.impact_rows import with_duration
-from pveforensics.model import Case, DowntimeRow, Evidence, Finding, ImpactRow
+from pveforensics.incidents.impact_rows import complete_row
+from pveforensics.model import Case, DowntimeRow, Evidence, Finding, GuestOutage, GuestState, ImpactRow
 from pveforensics.span_index import SpanIndex, open_span
 from pveforensics.timebase import FOREVER_US, Instant
 from pveforensics.wording import sort_names
@@ -45,38 +43,52 @@ def add_downtimes(case: Case) -> Case:
     # The state at the end of the logs is otherwise known only for the guests of an incident.
     index.guests_at_end = {guest: find_state_of_guest(index, guest) for guest in guests}
     node_outages = group_by_key((outage.evidence, outage) for outage in find_node_outages(index))
-    finder = OutageFinder(index)
     rows: list[DowntimeRow] = []
     for guest in guests:
-        rows += _rows_of_guest(index, finder.find_outages(guest), impact[guest], node_outages)
+        rows += _rows_of_guest(index, index.outages_of(guest), impact[guest], node_outages)
     return replace(case, downtimes=tuple(rows))
 
 
-def row_of_outage(index: CaseIndex, outage: GuestOutage) -> ImpactRow:
-    """Return the impact row of one downtime. It is that of the whole report, unless that joins several downtimes."""
-    hit, incident = outage.hit, outage.incident
-    row = replace(row_of_hits(index, outage.causes, [hit]), name=index.record_of(hit.guest).name or hit.name)
-    if incident is None:
-        return with_duration(row, index.end)
-    involvement = index.involvement(incident.id, hit.guest)
-    unplanned = [other for other in involvement.hits if not other.planned]
-    if len(unplanned) == 1 and (unplanned[0].down_from, unplanned[0].down_to) == (hit.down_from, hit.down_to):
-        for reported in involvement.rows:
-            if reported.effect == "down" and reported.restart != "doubled":
-                return replace(reported, name=row.name)
-    if not hit.planned:
-        row = with_network_loss(index, row, hit, outage.causes, incident.start)
-    backups = (backup.at for backup in involvement.backups if backup.age_s is not None)
-    return with_duration(replace(row, incident=incident.id, last_backup=next(backups, None)), index.end)
+def row_of_outage(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:
+    """Return the row of one outage."""
+    row = complete_row(index, row_of_outages(index, [outage]))
+    return DowntimeRow(
+        **asdict(row),
+        planned=outage.planned,
+        node_before=outage.node_before,
+        node_after=outage.node_after if row.end else "",
+        finding=outage.caused_by or "",
+    )
+
+
+def rows_of_planned_stops(index: CaseIndex, stops: Sequence[Finding]) -> list[DowntimeRow]:
+    """Return a row for each guest that these planned shutdowns stopped, with its last such downtime."""
+    ids = {stop.id for stop in stops}
+    planned = (outage for outage in index.case.guest_outages if outage.planned)
+    last = {outage.guest: outage for outage in planned if not ids.isdisjoint(outage.ended_by)}
+    return [row_of_outage(index, outage) for outage in last.values()]
+
+
+def find_guests_left_stopped(index: CaseIndex) -> Iterator[tuple[str, Finding]]:
+    """Yield each guest that a planned shutdown stopped and that nothing shows running afterward, with that shutdown."""
+    for guest in index.guests:
+        for last in index.outages_of(guest)[-1:]:
+            stops = [end for end in index.look_up(last.ended_by) if end.class_ == "planned_shutdown"]
+            is_left = bool(stops) and row_of_outage(index, last).end is None
+            if is_left and find_state_of_guest(index, guest).state is not GuestState.RUNNING:
+                yield guest, stops[0]
 
 
 def _rows_of_guest(
     index: CaseIndex, outages: Sequence[GuestOutage], impact: Sequence[ImpactRow], node_outages: _NodeOutages
 ) -> list[DowntimeRow]:
     """Return the downtimes in the guest's record, and the rest of the time for which the report calls it unavailable."""
-    rows = [_row_of_recorded(index, outage) for outage in outages]
+    rows = [row_of_outage(index, outage) for outage in outages]
     taken = SpanIndex(_spans_of_recorded(outages, rows), lambda span: open_span(span.start, span.end))
-    others = list(_without_recorded(index, impact, outages))
+    covered = {outage.incident for outage in outages if not outage.planned or outage.down_to is None}
+    obstructing = (index.incident_of(key) for outage in outages for key in outage.obstacles)
+    covered.update(incident.id for incident in obstructing if incident)
+    others = [row for row in impact if row.incident not in covered or row.effect not in ("down", "unknown")]
     unavailable = (row for effect in _UNAVAILABLE for row in others if row.effect == effect)
     for row in unavailable:
         for part in _outside(_row_of_finding(index, row), taken):
@@ -94,56 +106,12 @@ def _order_of_time(row: DowntimeRow) -> tuple[bool, int]:
     return at is None, at.us if at else 0
 
 
-def _row_of_recorded(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:
-    row, hit = row_of_outage(index, outage), outage.hit
-    return DowntimeRow(
-        **asdict(row),
-        planned=hit.planned,
-        node_before=hit.node_before,
-        node_after=hit.node_after if row.end else "",
-        finding=_cause_of(outage),
-    )
-
-
-def _cause_of(outage: GuestOutage) -> str:
-    """Return the id of what took a guest down. After a planned shutdown, the cause is what kept it down."""
-    if not outage.causes:
-        return ""
-    is_prolonged = outage.causes[0].class_ == "planned_shutdown" and not outage.hit.planned
-    return (outage.obstacles[0] if is_prolonged and outage.obstacles else outage.causes[0]).id
-
-
 def _spans_of_recorded(outages: Sequence[GuestOutage], rows: Sequence[DowntimeRow]) -> Iterator[_Span]:
     """Yield the period of each recorded downtime. The record supplies the edges that are too uncertain to report."""
     for outage, row in zip(outages, rows, strict=True):
         if start := row.start or outage.interval.start:
             start_bound = row.start_bound if row.start else "about"
             yield _Span(start, outage.interval.end, start_bound, row.end_bound if row.end else "earliest")
-
-
-def _without_recorded(
-    index: CaseIndex, impact: Sequence[ImpactRow], outages: Sequence[GuestOutage]
-) -> Iterator[ImpactRow]:
-    """Yield the rows of the impact table that were not made from a recorded downtime, and show no part of one."""
-    by_incident = group_by_key((outage.incident.id, outage) for outage in outages if outage.incident)
-    by_time = SpanIndex(outages, lambda outage: open_span(outage.interval.start, outage.interval.end))
-    for row in impact:
-        of_incident = by_incident[row.incident]
-        is_made_from = any(not outage.hit.planned or row.evidence == outage.interval.evidence for outage in of_incident)
-        if row.effect not in ("down", "unknown") or not (is_made_from or _is_part_of_outage(index, row, by_time)):
-            yield row
-
-
-def _is_part_of_outage(index: CaseIndex, row: ImpactRow, outages: SpanIndex[GuestOutage]) -> bool:
-    """Return whether a row shows a part of a recorded downtime without its duration."""
-    if row.start is not None:
-        unplanned = (outage for outage in outages.around(row.start) if not outage.hit.planned)
-        return row.duration_s is None and any(overlaps(outage.interval, row.start, row.start) for outage in unplanned)
-    return any(
-        overlaps(outage.interval, failure.start, failure.end)
-        for failure in _failures_behind(index, row)
-        for outage in outages.touching(*open_span(failure.start, failure.end))
-    )
 
 
 def _failures_behind(index: CaseIndex, row: ImpactRow) -> list[Finding]:

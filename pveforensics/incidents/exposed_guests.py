@@ -1,6 +1,6 @@
 """The guests whose node went down or became unreachable, although no line shows what became of them."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from msgspec import Struct
 
@@ -41,8 +41,8 @@ class NodeOutage(Struct, frozen=True):
         return list(filter(self.is_reported_by, findings.around(self.start, _SAME_FAILURE_US)))
 
     def has_exposed(self, index: CaseIndex, record: GuestRecord) -> bool:
-        """Return whether a guest was on the node, and no downtime of its own covers this outage."""
-        if record.is_template or record.node_at(self.start) != self.node:
+        """Return whether a guest may have run on the node, and no downtime of its own covers this outage."""
+        if record.node_at(self.start) != self.node or record.was_running_at(self.start) is False:
             return False
         until = Instant(self.start.us + _SAME_FAILURE_US)
         downs = index.series(f"guest:{record.guest}", "down").spans.touching(self.start.us, until.us)
@@ -107,4 +107,18 @@ def _is_in_majority(index: CaseIndex, outage: NodeOutage) -> bool:
 def _describe(outage: NodeOutage) -> str:
     if outage.is_confirmed:
         return f"On {outage.node} when the node went down. The logs do not show whether it was running"
-    return f"On {outage.node} when the node became unreachable"
+    return f"On {outage.node} when the node became unreachable. No log shows whether the node kept running"
+
+
+def find_nodes_without_guests(index: CaseIndex, findings: Iterable[Finding]) -> list[str]:
+    """Return the failed nodes, if they are a minority of the cluster and every guest is known to have been elsewhere."""
+    failures = list(filter(is_failure, findings))
+    nodes = {node for failure in failures for node in failure.nodes}
+    is_confined = all(failure.class_ in _SHOW_OUTAGES for failure in failures)
+    is_minority = 0 < 2 * len(nodes) < index.count_nodes()
+    # Only the list of pmxcfs is known to name every guest.
+    if not is_confined or not is_minority or "vmlist" not in index.source_kinds:
+        return []
+    start = min(filter(None, (failure.start for failure in failures)), default=None)
+    hosts = (record.nodes_between(start, None) for record in index.guests.values() if not record.is_template)
+    return sorted(nodes) if all(known and known.isdisjoint(nodes) for known in hosts) else []

@@ -2,14 +2,18 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from pveforensics.grouping import group_by_key
 from pveforensics.history.guests import GuestRecord, overlaps
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.exposed_guests import find_node_outages
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.guests_at_end import is_failed_start
+from pveforensics.incidents.linking.links import reach_all
 from pveforensics.model import Course, Criticality, Finding, Interval
 from pveforensics.span_index import SpanIndex, open_span
 from pveforensics.timebase import Instant
 
+_IMPAIR_GUESTS = ("ha_failure", "ha_replication_mismatch", "resource_exhaustion", "storage_failure")
 _BLOCK_STARTS = ("ha_failure", "quorum_loss")
 _SERVICES_THAT_START_GUESTS = tuple(
     f"service:{unit}@" for unit in ("corosync", "pve-cluster", "pve-guests", "pve-ha-lrm", "watchdog-mux")
@@ -89,7 +93,7 @@ def _last_known_time(index: CaseIndex, finding: Finding) -> Instant | None:
     return finding.end or finding.recovered_by or (finding.start if is_over else None)
 
 
-def find_impairments(index: CaseIndex, record: GuestRecord) -> Iterator[Finding]:
+def _find_impairments(index: CaseIndex, record: GuestRecord) -> Iterator[Finding]:
     """Yield the failures of the storage, memory or NICs of a node while the guest was there and not down."""
     for finding in index.case.findings:
         if not is_failure(finding) or finding.criticality.rank < Criticality.MEDIUM.rank:
@@ -109,3 +113,24 @@ def _can_impair(finding: Finding, record: GuestRecord) -> bool:
     if finding.guests:
         return False
     return finding.class_ in ("storage_failure", "resource_exhaustion") or finding.subject.startswith("card:")
+
+
+def find_story_findings(index: CaseIndex, guest: str) -> tuple[str, ...]:
+    """Return the ids of the findings that name a guest, and of all that took it down, kept it down or slowed it."""
+    record = index.record_of(guest)
+    naming = [finding for finding in index.case.findings if guest in finding.guests]
+    effects = [*filter(_may_affect_running_guest, naming), *_find_impairments(index, record)]
+    for outage in index.outages_of(guest):
+        effects += index.look_up((outage.caused_by or "", *outage.ended_by, *outage.obstacles))
+    for exposure in find_node_outages(index):
+        if exposure.has_exposed(index, record):
+            effects += exposure.find_reports(index.dated_findings)
+    links = (link for incident in index.case.incidents for link in incident.links)
+    causes_of = group_by_key((link.effect, link.cause) for link in links)
+    ids = {finding.id for finding in naming} | reach_all((effect.id for effect in effects), causes_of)
+    return tuple(finding.id for finding in index.case.findings if finding.id in ids)
+
+
+def _may_affect_running_guest(finding: Finding) -> bool:
+    """Return whether a finding that names a guest is more than a failed job, so that its causes matter too."""
+    return is_failure(finding) and (finding.impact.effect != "unknown" or finding.class_ in _IMPAIR_GUESTS)

@@ -7,15 +7,29 @@ from msgspec.structs import replace
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import (
-    has_kept_running,
-    row_of_downtime,
+    row_of_outages,
 )
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.exposed_guests import rows_of_exposed_guests
 from pveforensics.incidents.failures import failure_time, is_failure
-from pveforensics.incidents.guests_at_end import paused_guests
+from pveforensics.incidents.guests_at_end import (
+    RULES_ABOUT_COPIES,
+    SPARE_RUNNING_GUESTS,
+    find_state_of_guest,
+    is_failed_start,
+    paused_guests,
+)
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import LAPSED_AT, Course, Ending, Finding, GuestImpact, GuestState, ImpactRow, Interval
+from pveforensics.model import (
+    LAPSED_AT,
+    Course,
+    Ending,
+    Finding,
+    GuestOutage,
+    GuestState,
+    ImpactRow,
+    Interval,
+)
 from pveforensics.span_index import open_span
 from pveforensics.timebase import Instant, Meaning
 from pveforensics.wording import name_guests, sort_names
@@ -36,37 +50,64 @@ _DEFAULT_TEXTS = {
 
 def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
     """Return the rows of one incident, sorted by guest. A guest's own downtime says more than a finding about it."""
-    downs = group_by_key((hit.guest, hit) for hit in view.guests if not has_kept_running(index, hit))
-    naming = group_by_key((guest, each) for each in view.findings if is_failure(each) for guest in each.guests)
-    left_stopped = {hit.guest: hit for hit in view.incident.guests if hit.planned and hit.down_to is None}
+    outages = [outage for outage in index.outages_in(view.incident.id) if not outage.kept_running]
+    unplanned = group_by_key((outage.guest, outage) for outage in outages if not outage.planned)
+    left_stopped = {outage.guest: outage for outage in outages if outage.planned and outage.down_to is None}
+    naming = group_by_key((guest, failure) for failure in filter(is_failure, view.findings) for guest in failure.guests)
     exposed = rows_of_exposed_guests(index, view)
+    spares_guests = are_operations(view.findings)
     rows = []
-    for guest in _guests_in_scope(index, [*downs, *naming, *exposed]):
-        if twice := _second_instances(index, guest, naming.get(guest, ())):
-            own = [_row_of_second_instance(index, view, guest, twice)]
-        elif guest in downs:
-            own = _rows_of_downtimes(index, view, downs[guest])
-        elif guest in naming:
-            own = [_row_of_named_guest(index, view, guest, naming[guest], left_stopped.get(guest))]
+    for guest in _guests_in_scope(index, [*unplanned, *naming, *exposed]):
+        failures = naming.get(guest, [])
+        if twice := _second_instances(index, guest, failures):
+            row = _row_of_second_instance(index, view, guest, twice)
+        elif guest in unplanned:
+            row = row_of_outages(index, unplanned[guest])
+            row = replace(row, evidence=row.evidence or view.head.evidence[:1])
+        elif failures and all(_was_off_during(index, guest, failure) for failure in failures):
+            continue
+        elif failures:
+            row = _row_of_named_guest(index, view, guest, failures, left_stopped.get(guest))
         else:
-            own = [exposed[guest]]
-        rows += own
-    return _complete_rows(index, view, rows)
+            row = exposed[guest]
+        if row.effect == "unknown":
+            row = replace(row, observed=_observe(index, guest, failures, is_spared=spares_guests))
+        if row.evidence:
+            rows.append(complete_row(index, row))
+    return rows
 
 
-def _complete_rows(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> list[ImpactRow]:
-    """Return the rows that have evidence, each with the name and last backup of its guest and with its duration."""
-    backups = {backup.guest: backup.at for backup in view.incident.backups if backup.age_s is not None}
-    named = (replace(row, name=row.name or index.record_of(row.guest).name) for row in rows if row.evidence)
-    with_backups = (replace(row, last_backup=backups.get(row.guest)) for row in named)
-    return [with_duration(row, _observed_until(index, row)) for row in with_backups]
+def are_operations(findings: Sequence[Finding]) -> bool:
+    """Return whether nothing but tasks and jobs failed."""
+    failures = filter(is_failure, findings)
+    return all(failure.class_ in SPARE_RUNNING_GUESTS or failure.rule in RULES_ABOUT_COPIES for failure in failures)
 
 
-def _rows_of_downtimes(index: CaseIndex, view: IncidentView, hits: Sequence[GuestImpact]) -> list[ImpactRow]:
-    """Return one row for all downtimes of a guest in an incident. The report about that guest has one for each."""
-    if index.case.guest_story is None:
-        return [row_of_downtime(index, view, hits)]
-    return [row_of_downtime(index, view, [hit]) for hit in hits]
+def _was_off_during(index: CaseIndex, guest: str, failure: Finding) -> bool:
+    """Return whether a failure of a storage can only have stalled a guest, which was not running at that time."""
+    is_stall = failure.class_ == "storage_failure" and failure.impact.effect not in ("down", "data_lost")
+    last = failure.end or index.end
+    if not is_stall or failure.rule in RULES_ABOUT_COPIES or failure.start is None or last is None:
+        return False
+    record = index.record_of(guest)
+    is_same_downtime = record.downtime_at(failure.start) is record.downtime_at(last)
+    return is_same_downtime and all(record.was_running_at(edge) is False for edge in (failure.start, last))
+
+
+def _observe(index: CaseIndex, guest: str, failures: Sequence[Finding], *, is_spared: bool) -> str:
+    """Return what is known about a guest on which the failures that name it state no effect."""
+    if any(map(is_failed_start, failures)):
+        return "not_started"
+    if find_state_of_guest(index, guest).state is GuestState.STOPPED:
+        return "stopped"
+    return "spared" if is_spared else ""
+
+
+def complete_row(index: CaseIndex, row: ImpactRow) -> ImpactRow:
+    """Return a row with the name and last backup of its guest and with its duration."""
+    backups = (backup.at for backup in index.involvement(row.incident, row.guest).backups if backup.age_s is not None)
+    row = replace(row, name=row.name or index.record_of(row.guest).name, last_backup=next(backups, None))
+    return _with_duration(row, _observed_until(index, row))
 
 
 def _guests_in_scope(index: CaseIndex, guests: Sequence[str]) -> list[str]:
@@ -105,7 +146,7 @@ def _row_of_second_instance(
 
 
 def _row_of_named_guest(
-    index: CaseIndex, view: IncidentView, guest: str, findings: Sequence[Finding], stop: GuestImpact | None
+    index: CaseIndex, view: IncidentView, guest: str, findings: Sequence[Finding], stop: GuestOutage | None
 ) -> ImpactRow:
     """Return the impact row of a guest that findings name, but that has no unplanned downtime of its own.
 
@@ -115,7 +156,7 @@ def _row_of_named_guest(
     row = _row_of_findings(index, view, guest, findings)
     if row.effect == "unknown":
         row = _with_downtime_in_task(index, row, findings)
-    return row_of_downtime(index, view, [stop]) if stop and row.effect == "unknown" else row
+    return row_of_outages(index, [stop]) if stop and row.effect == "unknown" else row
 
 
 def _with_downtime_in_task(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding]) -> ImpactRow:
@@ -145,7 +186,7 @@ def _observed_until(index: CaseIndex, row: ImpactRow) -> Instant | None:
     return index.log_ends.get(row.evidence[0].node) if row.effect == "hung" else index.end
 
 
-def with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
+def _with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
     """Return the row with its duration. For an ongoing effect, that is a lower bound up to `end_of_logs`."""
     if row.start is None:
         return row

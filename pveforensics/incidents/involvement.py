@@ -6,15 +6,13 @@ from collections.abc import Mapping
 from msgspec import Struct, field
 
 from pveforensics.incidents.failures import is_failure
-from pveforensics.model import Case, Finding, GuestImpact, ImpactRow, LastBackup
+from pveforensics.model import Case, Finding, LastBackup
 
 
 class Involvement(Struct, frozen=True):
-    """The downtimes, backups and impact rows of one guest in one incident, and the failures there that name it."""
+    """The backups of one guest in one incident, and the failures there that name it."""
 
-    hits: list[GuestImpact] = field(default_factory=list)
     backups: list[LastBackup] = field(default_factory=list)
-    rows: list[ImpactRow] = field(default_factory=list)
     failures: list[Finding] = field(default_factory=list)
 
 
@@ -22,13 +20,9 @@ def find_involvements(case: Case, findings: Mapping[str, Finding]) -> Mapping[tu
     """Return the involvements by incident id and guest. `findings` holds the findings of the case by id."""
     involvements: defaultdict[tuple[str, str], Involvement] = defaultdict(Involvement)
     for incident in case.incidents:
-        for hit in incident.guests:
-            involvements[incident.id, hit.guest].hits.append(hit)
         for backup in incident.backups:
             involvements[incident.id, backup.guest].backups.append(backup)
         for failure in filter(is_failure, (findings[key] for key in incident.findings if key in findings)):
             for guest in failure.guests:
                 involvements[incident.id, guest].failures.append(failure)
-    for row in case.impact:
-        involvements[row.incident, row.guest].rows.append(row)
     return involvements

@@ -7,7 +7,7 @@ from msgspec import Struct
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.downtime import downtime_interval, network_loss_before
+from pveforensics.incidents.downtime import network_loss_before
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import NODE_ENDING_CLASSES, ClosedBy, Course, Event, Evidence, Finding, Interval
 from pveforensics.span_index import open_span
@@ -219,9 +219,9 @@ class _NodeSteps:
 
 def _guest_starts(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
     """Yield the start that ended each guest's downtime, or HA's order to start it if only that is logged."""
-    for hit in view.guests:
-        down = downtime_interval(index, hit)
-        if down is None or down.end is None or down.fields.get("closed_by") != ClosedBy.STARTED:
+    for hit in index.outages_in(view.incident.id):
+        down = hit.interval
+        if hit.planned or down.end is None or down.fields.get("closed_by") != ClosedBy.STARTED:
             continue
         where = f" on {hit.node_after}" if hit.node_after else ""
         sentences = ("{} was started" + where, "{} were started" + where)

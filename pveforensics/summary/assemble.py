@@ -8,6 +8,7 @@ from pveforensics.advice.pacemaker import drop_proxmox_steps
 from pveforensics.incidents.assess import assess_incidents
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import settle_causes
+from pveforensics.incidents.downtime_rows import rows_of_planned_stops
 from pveforensics.incidents.failures import failure_time, is_risk
 from pveforensics.incidents.fences import add_mechanisms
 from pveforensics.incidents.impact_level import ImpactRating, rate_impact
@@ -31,7 +32,7 @@ from pveforensics.summary.accepted_findings import (
 from pveforensics.summary.cause import describe_root_cause
 from pveforensics.summary.gaps import add_gaps
 from pveforensics.summary.headline import plain_text, write_headline
-from pveforensics.summary.impact_of_planned_work import describe_planned_downtime
+from pveforensics.summary.impact import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
 from pveforensics.summary.other_problems import describe_selection, list_other_problems
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
@@ -167,7 +168,7 @@ def _rate_without_incident(index: CaseIndex, findings: Sequence[Finding], status
     planned = [finding for finding in findings if finding.class_ == "planned_shutdown"]
     if planned and status in (Status.RECOVERED, Status.NO_FAILURE):
         rating = rate_impact(index, planned, (), Status.NO_FAILURE)
-        return rating._replace(reason=describe_planned_downtime(index, planned) or rating.reason)
+        return rating._replace(reason=describe_planned_downtime(rows_of_planned_stops(index, planned)) or rating.reason)
     return rate_impact(index, findings, (), status)
 
 

@@ -202,7 +202,7 @@ def write_headline(
     forms = _forms_of_failure(index, incident, times)
     full = _first_that_fits(forms, most_words)
     # Why HA left a guest down says more than that it is down.
-    on_guests = [*_why_guests_are_down(index, view, impact), *_impact_options(index, view, impact)]
+    on_guests = [*_why_guests_are_down(index, view, impact), *_impact_options(view, impact)]
     on_remainder = list(_remaining_failure(index, incident))
     urgent = list(on_guests) if any(map(_is_grave, impact)) else []
     # Data that can still be saved matters more than a downtime that is over.
@@ -262,11 +262,11 @@ def _conjunction(explanation: Explanation, qualifier: str) -> str:
     return " because" if is_covered else explanation.conjunction
 
 
-def _impact_options(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
+def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
     """Yield the sentence on guests, with their names, then with their number, and then without the age of their data."""
     rows = _rows_that_add_news(view, rows)
     for most_names in (3, 1):
-        for sentence in describe_impact(index, rows, most_names)[:1]:
+        for sentence in describe_impact(rows, most_names)[:1]:
             yield Phrase(f" {sentence}", strong=True)
     # The impact line below the headline gives the age, so a small one need not displace the cause.
     is_slightly_old = all(row.end and 0 < (row.data_age_s or 0) < _OLD_DATA_S for row in rows)

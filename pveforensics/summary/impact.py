@@ -3,32 +3,37 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.grouping import group_by_key
-from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.downtime import (
-    begins_with_network_loss,
-    is_presumably_down,
-)
 from pveforensics.incidents.durations import bounded_duration, joint_duration
 from pveforensics.model import ImpactRow
 from pveforensics.wording import list_guests, list_nodes
 
+_MOST_NAMES = 3
 
-def describe_impact(index: CaseIndex, rows: Sequence[ImpactRow], most_names: int = 3) -> list[str]:
+REASONS_TO_STAY_DOWN = {
+    "no_onboot": ("it is not set to start at boot", "they are not set to start at boot"),
+    "start_at_boot_failed": ("its start at boot failed", "their start at boot failed"),
+}
+"""The reasons that the failure itself does not suggest, for one guest and for several."""
+
+
+def describe_impact(rows: Sequence[ImpactRow], most_names: int = _MOST_NAMES) -> list[str]:
     """Return a sentence for each known effect, the most serious first."""
-    return list(_impact_sentences(index, rows, most_names)) if rows else []
+    return list(_impact_sentences(rows, most_names)) if rows else []
 
 
-def _impact_sentences(index: CaseIndex, rows: Sequence[ImpactRow], most_names: int) -> Iterator[str]:
-    groups = group_by_key((_outcome(index, row), row) for row in rows)
+def _impact_sentences(rows: Sequence[ImpactRow], most_names: int) -> Iterator[str]:
+    groups = group_by_key((_outcome(row), row) for row in rows)
     for outcome, (singular, plural) in _SENTENCES.items():
         if members := groups.get(outcome):
             distinct = {row.guest for row in members}
             guests = list_guests(distinct, most_names)
             pattern = singular if len(distinct) == 1 else plural
             nodes = list_nodes(row.recovered_to for row in members)
-            state = "unavailable" if any(begins_with_network_loss(index, row) for row in members) else "down"
+            state = "unavailable" if any(row.lost_network_first for row in members) else "down"
             duration, age = _joint_duration(members), _joint_age(members)
-            yield pattern.format(guests=guests, nodes=nodes, state=state, duration=duration, age=age)
+            yield pattern.format(
+                guests=guests, nodes=nodes, state=state, duration=duration, age=age, reason=_joint_reason(members)
+            )
 
 
 _SENTENCES = {
@@ -37,7 +42,7 @@ _SENTENCES = {
         "{guests} was restarted with data that was {age} old.",
         "{guests} were restarted with data that was {age} old.",
     ),
-    "still_down": ("{guests} is still down.", "{guests} are still down."),
+    "still_down": ("{guests} is still down{reason}.", "{guests} are still down{reason}."),
     "presumably_down": ("{guests} is presumably still down.", "{guests} are presumably still down."),
     "data_lost": ("{guests} lost data.", "{guests} lost data."),
     "no_restart": ("The logs show no restart of {guests}.", "The logs show no restart for {guests}."),
@@ -47,19 +52,22 @@ _SENTENCES = {
         "HA recovered {guests} to {nodes}; their starts are not in the logs.",
     ),
     "was_down": ("{guests} was {state}{duration}.", "{guests} were {state}{duration}."),
+    "removed": ("{guests} was down and was then removed.", "{guests} were down and were then removed."),
     "hung": ("{guests} stopped responding.", "{guests} stopped responding."),
     "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),
 }
 
 
-def _outcome(index: CaseIndex, row: ImpactRow) -> str:
+def _outcome(row: ImpactRow) -> str:
     """Return the key in `_SENTENCES` that describes a row, or `unknown`, for which there is no sentence."""
     if row.effect != "down":
         return "doubled" if row.restart == "doubled" else row.effect
     if row.end is not None:
         return "old_data" if row.data_age_s else "was_down"
+    if row.stays_down == "removed":
+        return "removed"
     if row.ongoing:
-        return "presumably_down" if is_presumably_down(index, row.guest) else "still_down"
+        return "presumably_down" if row.presumed else "still_down"
     if row.recovered_to:
         return "recovered"
     return {"not_logged": "no_restart", "unknown": "unseen"}.get(row.restart, "was_down")
@@ -67,12 +75,38 @@ def _outcome(index: CaseIndex, row: ImpactRow) -> str:
 
 def _joint_duration(rows: Sequence[ImpactRow]) -> str:
     """Return a phrase such as ` for 81 s` or ` 2 times`, or nothing if no duration is true of all rows."""
-    if len(rows) > 1 and len({row.guest for row in rows}) == 1:
-        return f" {len(rows)} times"
+    count = sum(row.outage_count for row in rows)
+    if count > 1 and len({row.guest for row in rows}) == 1:
+        return f" {count} times"
     duration = joint_duration(rows)
     return f" for {duration}" if duration else ""
+
+
+def _joint_reason(rows: Sequence[ImpactRow]) -> str:
+    """Return why these guests stay down, such as ` because it is not set to start at boot`, if it is true of all."""
+    reason = rows[0].stays_down
+    if reason not in REASONS_TO_STAY_DOWN or any(row.stays_down != reason for row in rows):
+        return ""
+    singular, plural = REASONS_TO_STAY_DOWN[reason]
+    return f" because {singular if len(rows) == 1 else plural}"
 
 
 def _joint_age(rows: Sequence[ImpactRow]) -> str:
     """Return the greatest age of the data with which these guests restarted, such as `up to 15 min`."""
     return bounded_duration(max(row.data_age_s or 0 for row in rows), "at_most")
+
+
+def describe_planned_downtime(rows: Sequence[ImpactRow]) -> str:
+    """Return sentences on the guests that planned shutdowns stopped, or nothing."""
+    sentences = []
+    if restarted := [row for row in rows if row.end is not None]:
+        duration = joint_duration(restarted)
+        sentences.append(f"{_subject(restarted)} down{f' for {duration}' if duration else ''} as planned.")
+    if stopped := [row for row in rows if row.end is None]:
+        sentences.append(f"{_subject(stopped)} stopped as planned, and no restart is logged.")
+    return " ".join(sentences)
+
+
+def _subject(rows: Sequence[ImpactRow]) -> str:
+    """Return the guests with the verb that agrees, such as `VM 101 was`."""
+    return f"{list_guests((row.guest for row in rows), _MOST_NAMES)} {'was' if len(rows) == 1 else 'were'}"

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.exposed_guests import find_nodes_without_guests
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.impact_level import LONG_OUTAGE_S, ImpactRating
 from pveforensics.incidents.incident_view import IncidentView
@@ -93,5 +94,7 @@ def summarize_impact(index: CaseIndex, view: IncidentView, rows: Sequence[Impact
     """Return the impact in a few sentences. Silence does not prove that there was none, so that takes a rating."""
     if not rows and rating.level is ImpactLevel.NONE:
         return rating.reason
-    sentences = [*describe_impact(index, rows), *describe_unproven_effects(index, view.findings, rows)]
-    return " ".join(sentences) or describe_without_guests(index, view.findings)
+    sentences = [*describe_impact(rows), *describe_unproven_effects(rows)]
+    return " ".join(sentences) or describe_without_guests(
+        view.findings, find_nodes_without_guests(index, view.findings)
+    )

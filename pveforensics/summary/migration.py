@@ -16,6 +16,7 @@ from pveforensics.history.node_periods import join_periods
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime_rows import add_downtimes
+from pveforensics.incidents.guest_outages import restore_outages
 from pveforensics.incidents.start_times import mark_stored_starts
 from pveforensics.model import (
     AdvisedStep,
@@ -71,7 +72,7 @@ def complete_document(document: schema.Document) -> schema.Document:
         return document
     if document.summary.headline:
         case = restore_summary(case if has_impact_levels else _mark_starts(case), document)
-        return replace_summary(document, extend_summary(case, has_impact_levels=has_impact_levels))
+        return replace_summary(document, extend_summary(restore_outages(case), has_impact_levels=has_impact_levels))
     return replace_summary(document, _derive_summary(document, case, intervals))
 
 
@@ -93,7 +94,7 @@ def complete_downtimes(document: schema.Document) -> schema.Document:
         return document
     case = restore_summary(restore_case(document), document)
     intervals = tuple(map(_mark_downtime, case.history.intervals))
-    case = add_downtimes(replace(case, history=replace(case.history, intervals=intervals)))
+    case = add_downtimes(restore_outages(replace(case, history=replace(case.history, intervals=intervals))))
     story = document.guest_story
     rows = tuple(row for row in case.downtimes if story is None or row.guest == story.guest)
     return replace_downtimes(document, replace(case, downtimes=rows))
@@ -105,7 +106,7 @@ def _derive_summary(document: schema.Document, case: Case, intervals: Sequence[I
     findings = tuple(each if each.id in with_course else _upgrade_finding(each, case) for each in case.findings)
     history = replace(case.history, intervals=(*intervals, *_running_guests(intervals)))
     case = replace(case, findings=findings, history=history, steps=case.steps or _steps_of_first_release(findings))
-    return add_summary(add_state_at_end(_mark_starts(case)))
+    return add_summary(add_state_at_end(restore_outages(_mark_starts(case))))
 
 
 def _mark_starts(case: Case) -> Case:

@@ -169,11 +169,11 @@ class _Narrator:
         """Yield what happened to the guests, and which nodes a fence left alone."""
         affected = [row for row in impact if _is_known(row) and not self._was_mentioned(row)]
         # A guest that was restarted with old data was also down, and the reader needs both facts.
-        outages = describe_impact(self._index, [replace(row, data_age_s=None) for row in affected])
+        outages = describe_impact([replace(row, data_age_s=None) for row in affected])
         with_old_data = [row for row in affected if row.data_age_s and row.end]
         for position, text in enumerate(outages[:_MOST_IMPACT_SENTENCES]):
             yield _about_guests(text if position else _with_guest_name(text, affected), affected)
-        for text in describe_impact(self._index, with_old_data):
+        for text in describe_impact(with_old_data):
             yield _about_guests(text, with_old_data)
         failed_jobs = [finding for finding in find_lead_up(self._view) if finding.class_ == "replication_failure"]
         yield from self._tell_lead_up(failed_jobs, NarrativeRole.EFFECT, "The replica was out of date because ")

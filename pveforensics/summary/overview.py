@@ -114,7 +114,7 @@ def _row(index: CaseIndex, group: Sequence[AssessedIncident]) -> OverviewRow:
     """Return the row of an outage and its repeats, which are given newest first."""
     newest, worst = group[0], max(group, key=_harm)
     title = _title(index, newest)
-    effect = _describe_effect(index, worst)
+    effect = _describe_effect(worst)
     is_repeated = len(group) > 1
     how_often = count_times(group)
     return OverviewRow(
@@ -169,11 +169,11 @@ def _describe_duration(group: Sequence[AssessedIncident]) -> str:
     return f"{longest} (the longest)" if len(lengths) == len(group) else f"{longest} (the longest known)"
 
 
-def _describe_effect(index: CaseIndex, incident: AssessedIncident) -> str:
+def _describe_effect(incident: AssessedIncident) -> str:
     """Return the effect on guests in at most two sentences, or nothing if it is unknown."""
     if incident.impact and all(row.effect in ("hung", "unreachable") for row in incident.impact):
         return incident.rating.reason
-    if sentences := describe_impact(index, incident.impact, 2):
+    if sentences := describe_impact(incident.impact, 2):
         return " ".join(sentences[:2])
     return "" if incident.rating.level is ImpactLevel.UNKNOWN else incident.rating.reason
 

@@ -10,10 +10,10 @@ from pveforensics.advice.causal_chain import NO_CHAIN, trace_chain
 from pveforensics.advice.state_checks import write_state_checks
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Case, Finding, ImpactRow, Status
-from pveforensics.summary.impact_of_planned_work import find_guests_left_stopped
 from pveforensics.timebase import SECOND
 from pveforensics.wording import guest_label
 

@@ -1,14 +1,11 @@
-"""Groups findings into incidents, each with its root cause, its causal links, its trigger and the affected guests."""
+"""Groups findings into incidents, each with its root cause, its causal links and its trigger."""
 
 from collections import defaultdict
 from collections.abc import Sequence
 
-from msgspec.structs import replace
-
 from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.linking.context import surrounding_findings
 from pveforensics.incidents.linking.grouping import group_findings, without_bridges
-from pveforensics.incidents.linking.impact import backups_by_guest, guests_hit, last_backups, lasting_losses
 from pveforensics.incidents.linking.links import find_links, related_pairs
 from pveforensics.incidents.linking.order import count_recurrences, make_incident
 from pveforensics.model import Criticality, Finding, History, Incident, Interval, Link
@@ -23,11 +20,6 @@ def order_incidents(findings: Sequence[Finding], history: History, paths: Sequen
     """
     by_id = {finding.id: finding for finding in sorted(findings, key=time_order)}
     incidents = sorted(_make_incidents(tuple(by_id.values()), paths, history.intervals), key=_start_order)
-    guests = guests_hit(incidents, by_id, history.intervals)
-    backups = backups_by_guest(history.backups)
-    losses = lasting_losses(history)
-    incidents = [replace(each, guests=guests.get(each.id, ())) for each in incidents]
-    incidents = [replace(each, backups=last_backups(each, by_id, backups, losses)) for each in incidents]
     return count_recurrences(incidents, by_id, {member.name for member in history.cluster.members})
 
 

@@ -6,20 +6,18 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import (
-    begins_with_network_loss,
     has_node_survived,
     is_loss_inferred,
-    is_presumably_down,
     network_loss_before,
 )
 from pveforensics.incidents.durations import duration_of
 from pveforensics.incidents.exposed_guests import find_node_outages
-from pveforensics.incidents.guest_outages import GuestOutage, has_ended_boot
-from pveforensics.incidents.guest_surroundings import has_delayed_start, has_failed_to_start
+from pveforensics.incidents.guest_outages import has_ended_boot
+from pveforensics.incidents.guest_surroundings import has_failed_to_start
 from pveforensics.incidents.guests_at_end import SPARE_RUNNING_GUESTS
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.root_cause import Explanation
-from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestAtEnd, GuestState, ImpactRow, Phrase
+from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Phrase
 from pveforensics.summary.clauses import Tense, as_sentence, title_of, write_clause
 from pveforensics.summary.headline import state_failure
 from pveforensics.summary.one_guest.mentions import number_of
@@ -58,15 +56,15 @@ class GuestHeadline:
             return (*first, Phrase(f" {obstacle}"))
         delay = self._past_obstacle(main)
         # A planned stop that a failure prolonged does not allow the statement that no downtime was unplanned.
-        others = "" if delay and main.hit.planned else _count_others(main, outages)
+        others = "" if delay and main.planned else _count_others(main, outages)
         remarks = (self._unknown_reason(main), delay, self._outcome(main, row), others)
         return (*first, *(Phrase(f" {each}") for each in remarks if each))
 
     def _reason_after_time(self, outage: GuestOutage, row: ImpactRow) -> str:
         """Return the reason for a downtime, with the punctuation that joins it to the statement of its time."""
-        is_open_stop = outage.hit.planned and row.start is not None and row.duration_s is None and not row.ongoing
-        reason = " on request" if is_open_stop and not outage.causes else self._reason(outage)
-        loss = network_loss_before(self._index, outage.hit)
+        is_open_stop = outage.planned and row.start is not None and row.duration_s is None and not row.ongoing
+        reason = " on request" if is_open_stop and not outage.ended_by else self._reason(outage)
+        loss = network_loss_before(self._index, outage)
         if loss is not None and loss.start == row.start:
             likely = " likely" if is_loss_inferred(loss) else ""
             reason = f". It{likely} lost its network connection then, and went down later{reason}"
@@ -79,12 +77,14 @@ class GuestHeadline:
         """Return a sentence on an ongoing failure that keeps the guest from starting, other than the stated cause."""
         ongoing = self._index.ongoing
         lasting = [
-            finding for finding in outage.obstacles if finding.id in ongoing and finding not in outage.causes[:1]
+            finding
+            for finding in self._index.look_up(outage.obstacles)
+            if finding.id in ongoing and finding.id not in outage.ended_by[:1]
         ]
         if outage.interval.end is not None or not lasting:
             return ""
         obstacle = max(lasting, key=lambda finding: (self._guest in finding.guests, finding.criticality.rank))
-        clause = self._clause(obstacle, outage.hit.node_before, "present")
+        clause = self._clause(obstacle, outage.node_before, "present")
         if not clause:
             return f"Not resolved: {title_of(obstacle)}."
         because = obstacle.headline.because
@@ -92,28 +92,29 @@ class GuestHeadline:
 
     def _past_obstacle(self, outage: GuestOutage) -> str:
         """Return a sentence on the worst failure that can have delayed the restart, even if it is over."""
-        if any(map(has_failed_to_start, outage.causes[:1])):
+        if any(map(has_failed_to_start, self._index.look_up(outage.ended_by[:1]))):
             return ""
-        obstacles = (finding for finding in outage.obstacles if finding not in outage.causes)
-        delays = [finding for finding in obstacles if has_delayed_start(finding, outage.interval)]
+        delays = self._index.look_up(outage.prolonged_by)
         worst = max(delays, key=lambda finding: finding.criticality.rank, default=None)
-        clause = self._clause(worst, outage.hit.node_before) if worst else ""
+        clause = self._clause(worst, outage.node_before) if worst else ""
         return f"{'During that time' if outage.interval.end else 'After that'}, {clause}." if clause else ""
 
     def _downtime(self, outage: GuestOutage, row: ImpactRow) -> Sentence:
         """Return a statement such as `VM 105 was down for 81 s, starting at 09:02`."""
-        is_only_lost = [each.class_ for each in outage.causes] == ["node_lost"] and row.end is None
-        is_unproven = is_only_lost or (row.ongoing and is_presumably_down(self._index, self._guest))
+        is_only_lost = [each.class_ for each in self._index.look_up(outage.ended_by)] == [
+            "node_lost"
+        ] and row.end is None
+        is_unproven = is_only_lost or (row.ongoing and row.presumed)
         is_unproven = is_unproven or self._may_have_kept_running(outage)
         presumably = " presumably" if is_unproven or outage.interval.fields.get("presumed") == "yes" else ""
-        state = "unavailable" if begins_with_network_loss(self._index, row) else "down"
+        state = "unavailable" if row.lost_network_first else "down"
         if row.start is None:
             return (Phrase(f"{self._label} was{presumably} down", strong=True), *self._until(row))
         if row.ongoing:
             since = self._times.since(row.start)
             return (Phrase(f"{self._label} has{presumably} been {state}", strong=True), *since)
         when = self._times.when(row.start)
-        if row.duration_s is None and outage.hit.planned:
+        if row.duration_s is None and outage.planned:
             return (Phrase(f"{self._label} was{presumably} stopped", strong=True), *when)
         if row.duration_s is None:
             change = "went down" if state == "down" else "became unavailable"
@@ -123,8 +124,8 @@ class GuestHeadline:
 
     def _may_have_kept_running(self, outage: GuestOutage) -> bool:
         """Return whether only HA's records show a downtime, and the log of the guest's node shows no reset."""
-        is_only_reported = all(cause.class_ == "node_lost" for cause in outage.causes)
-        is_by_ha = outage.interval.fields.get("state") in ("fence", "recovery")
+        is_only_reported = all(cause.class_ == "node_lost" for cause in self._index.look_up(outage.ended_by))
+        is_by_ha = outage.state in ("fence", "recovery")
         return is_by_ha and is_only_reported and has_node_survived(self._index, outage.interval)
 
     def _until(self, row: ImpactRow) -> Sentence:
@@ -132,12 +133,12 @@ class GuestHeadline:
 
     def _reason(self, outage: GuestOutage) -> str:
         """Return the end of the first sentence, such as ` because its node pve3 was reset by its watchdog`."""
-        if not outage.causes:
-            return " because it was stopped on request" if outage.hit.planned else _logged_reason(outage)
-        cause = outage.causes[0]
-        if cause.rule in _REPORTS_OF_LOSS and outage.hit.node_before:
-            return f" because its node {outage.hit.node_before} was lost"
-        clause = self._clause(cause, outage.hit.node_before)
+        if not outage.ended_by:
+            return " because it was stopped on request" if outage.planned else _logged_reason(outage)
+        cause = self._index.findings[outage.ended_by[0]]
+        if cause.rule in _REPORTS_OF_LOSS and outage.node_before:
+            return f" because its node {outage.node_before} was lost"
+        clause = self._clause(cause, outage.node_before)
         if not clause:
             return f" after this event: {title_of(cause)}"
         return f"{Explanation(clause, cause.confidence).conjunction} {clause}"
@@ -155,10 +156,10 @@ class GuestHeadline:
 
     def _unknown_reason(self, outage: GuestOutage) -> str:
         if self._may_have_kept_running(outage):
-            return f"The log of {outage.hit.node_before} shows no reset, so the guest may have kept running there."
-        if outage.causes or outage.hit.planned or _logged_reason(outage):
+            return f"The log of {outage.node_before} shows no reset, so the guest may have kept running there."
+        if outage.ended_by or outage.planned or _logged_reason(outage):
             return ""
-        if outage.hit.planned is None:
+        if outage.planned is None:
             return "The logs do not show whether it crashed or was shut down from inside."
         return "The reason was not determined."
 
@@ -168,12 +169,12 @@ class GuestHeadline:
         if row.data_age_s:
             return "It was restarted with outdated data."
         if state.state is GuestState.RUNNING:
-            restarted_on = outage.hit.node_after
+            restarted_on = outage.node_after
             if row.end is not None and restarted_on not in ("", state.node):
                 return f"It was restarted on {restarted_on} and is now running on {state.node}."
             return f"It is now running on {state.node}."
         if state.state is GuestState.STOPPED:
-            return "It is still stopped." if outage.hit.planned and row.end is None else "It is now stopped."
+            return "It is still stopped." if outage.planned and row.end is None else "It is now stopped."
         if row.restart == "unknown":
             return "It is unknown whether HA restarted it."
         if row.recovered_to:
@@ -309,18 +310,18 @@ def _describe_effect(row: ImpactRow) -> str:
 
 def _logged_reason(outage: GuestOutage) -> str:
     """Return the reason that the line about a guest's end gives, for a downtime that no finding explains."""
-    return _LOGGED_REASONS.get(outage.interval.fields.get("state", ""), "")
+    return _LOGGED_REASONS.get(outage.state, "")
 
 
 def _count_others(main: GuestOutage, outages: Sequence[GuestOutage]) -> str:
     """Return a sentence on the downtimes other than `main`, which is planned only if all of them are."""
     others = len(outages) - 1
-    if main.hit.planned:
+    if main.planned:
         more = f"{count_words(others, 'more planned stop')} and " if others else ""
         return f"The logs show {more}no unplanned downtime."
     if not others:
         return ""
-    planned = sum(each.hit.planned is True for each in outages)
+    planned = sum(each.planned is True for each in outages)
     if planned == others:
         return f"The logs also show {count_words(planned, 'planned stop')}."
     stops = f", including {count_words(planned, 'planned stop')}" if planned else ""

@@ -8,12 +8,13 @@ from pveforensics.advice.adapt import give_advice
 from pveforensics.advice.pacemaker import drop_proxmox_steps
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.downtime_rows import row_of_outage
+from pveforensics.incidents.downtime import row_of_outages
+from pveforensics.incidents.downtime_rows import rows_of_planned_stops
 from pveforensics.incidents.failures import is_failure
-from pveforensics.incidents.guest_outages import GuestOutage, OutageFinder, find_story_findings
-from pveforensics.incidents.guest_surroundings import has_delayed_start
+from pveforensics.incidents.guest_surroundings import find_story_findings
 from pveforensics.incidents.guests_at_end import find_state_of_guest
 from pveforensics.incidents.impact_level import rate_impact
+from pveforensics.incidents.impact_rows import complete_row
 from pveforensics.incidents.incident_view import IncidentView, choose_leading_incident, is_same_failure
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import (
@@ -23,6 +24,7 @@ from pveforensics.model import (
     Downtime,
     Finding,
     GuestAtEnd,
+    GuestOutage,
     GuestState,
     GuestStory,
     ImpactRow,
@@ -37,8 +39,7 @@ from pveforensics.summary.accepted_findings import describe_accepted
 from pveforensics.summary.assemble import write_summary
 from pveforensics.summary.cause import UNDETERMINED_REASON
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
-from pveforensics.summary.impact import describe_impact
-from pveforensics.summary.impact_of_planned_work import describe_planned_downtime
+from pveforensics.summary.impact import describe_impact, describe_planned_downtime
 from pveforensics.summary.one_guest.headline import GuestHeadline
 from pveforensics.summary.one_guest.lookup import find_guest
 from pveforensics.summary.one_guest.mentions import number_of, numbers_in_event
@@ -60,8 +61,8 @@ def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
     # The state at the end of the logs is otherwise known only for the guests of an incident.
     state = find_state_of_guest(CaseIndex(advised), guest)
     index = CaseIndex(replace(advised, at_end=replace(advised.at_end, guests=(state,))))
-    outages = OutageFinder(index).find_outages(guest)
-    story = GuestStory(guest, index.record_of(guest).name, findings=find_story_findings(index, guest, outages))
+    outages = index.outages_of(guest)
+    story = GuestStory(guest, index.record_of(guest).name, findings=find_story_findings(index, guest))
     writer = _StoryWriter(index, state, outages)
     narrow = writer.narrow_case(replace(advised, guest_story=story).counted_findings)
     narrow = replace(narrow, guest_story=story, steps=_steps_of_story(unadvised, narrow.findings, guest))
@@ -70,7 +71,9 @@ def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
     facts = (_with_cause_outside_story(each, index, story) for each in written.summary.facts)
     rating = rate_impact(index, narrow.findings, writer.unplanned(impact), written.summary.status)
     if written.summary.status is Status.NO_FAILURE:
-        rating = rating._replace(reason=describe_planned_downtime(index, narrow.findings) or rating.reason)
+        rating = rating._replace(
+            reason=describe_planned_downtime(rows_of_planned_stops(index, narrow.findings)) or rating.reason
+        )
     summary = replace(
         written.summary,
         impact_level=rating.level,
@@ -167,14 +170,14 @@ class _StoryWriter:
         self._guest = state.guest
         self._record = index.record_of(state.guest)
         self._outages = outages
-        self._rows = [row_of_outage(index, outage) for outage in outages]
+        self._rows = [complete_row(index, row_of_outages(index, [outage])) for outage in outages]
         self._recorded_rows = set(self._rows)
         node = self._find_node()
         self._node = "" if node == UNKNOWN_NODE else node
 
     def unplanned(self, rows: Sequence[ImpactRow]) -> list[ImpactRow]:
         """Return the impact rows without the downtimes that were requested."""
-        planned = {row.start for row, outage in zip(self._rows, self._outages, strict=True) if outage.hit.planned}
+        planned = {row.start for row, outage in zip(self._rows, self._outages, strict=True) if outage.planned}
         return [row for row in rows if row.start is None or row.start not in planned]
 
     def _find_node(self) -> str:
@@ -231,7 +234,7 @@ class _StoryWriter:
         """Return the opening: an unplanned downtime, or else another effect, a planned stop, or no downtime."""
         headline = GuestHeadline(self._index, times, self._state, self._node)
         affected = [view for view, each in assessments.items() if any(map(_has_known_effect, each.impact))]
-        has_unplanned = any(not each.hit.planned for each in self._outages)
+        has_unplanned = any(not each.planned for each in self._outages)
         if not has_unplanned and (view := choose_leading_incident(affected)):
             return Opening(
                 headline.about_effect(assessments[view].impact[0], view), assessments[view].status, assessments[view]
@@ -253,9 +256,9 @@ class _StoryWriter:
         """Lead with the last unplanned downtime, or else the last one that may be unplanned, or else the last stop."""
         ranks = {False: 0, None: 1, True: 2}
         pairs = list(zip(self._outages, self._rows, strict=True))
-        main, row = min(reversed(pairs), key=lambda pair: ranks[pair[0].hit.planned])
+        main, row = min(reversed(pairs), key=lambda pair: ranks[pair[0].planned])
         sentence = headline.about_downtime(main, row, self._outages)
-        view = None if main.hit.planned else _view_of_outage(main, assessments)
+        view = None if main.planned else _view_of_outage(main, assessments)
         view = view or _view_of_obstacle(main, assessments)
         if view is not None:
             # The end of the failure does not show that the guest is back.
@@ -270,15 +273,15 @@ class _StoryWriter:
 
     def _rows_of_delays(self, outage: GuestOutage, view: IncidentView) -> Iterator[StoryRow]:
         """Yield a row in the timeline of an incident for each failure outside it that can have delayed the restart."""
-        for obstacle in outage.obstacles:
-            is_delay = obstacle not in view.findings and has_delayed_start(obstacle, outage.interval)
+        for obstacle in self._index.look_up(outage.prolonged_by):
+            is_delay = obstacle not in view.findings
             if is_delay and obstacle.start and (lines := self._index.lines_at(obstacle.start, obstacle.evidence)):
                 text = as_sentence(write_clause([obstacle], "past", 0) or title_of(obstacle))
                 yield StoryRow(obstacle.start, view.incident.id, "", text, obstacle.nodes, evidence=lines[:1])
 
     def _timeline_rows(self, outage: GuestOutage) -> Iterator[StoryRow]:
         """Yield the rows for the edges of a downtime, as far as a line shows the guest itself stopping or starting."""
-        hit, fields = outage.hit, outage.interval.fields
+        hit, fields = outage, outage.interval.fields
         edges = []
         is_exact = hit.down_from is not None and hit.down_from.meaning is Meaning.ITSELF
         if is_exact and fields.get("state") != "node":
@@ -299,7 +302,7 @@ class _StoryWriter:
 
     def list_downtimes(self, rows: Sequence[ImpactRow]) -> tuple[Downtime, ...]:
         """Return the downtimes in order of time, including those that only a finding shows, such as a failed start."""
-        downs = [Downtime(each.hit.down_from, each.hit.down_to, each.hit.planned) for each in self._outages]
+        downs = [Downtime(each.down_from, each.down_to, each.planned) for each in self._outages]
         others = (row for row in rows if row.effect == "down" and row not in self._recorded_rows)
         downs += (Downtime(row.start, row.end, planned=False) for row in others)
         return tuple(sorted(downs, key=lambda each: moment.us if (moment := each.start or each.end) else 0))
@@ -307,11 +310,11 @@ class _StoryWriter:
     def summarize_impact(self, rows: Sequence[ImpactRow]) -> str:
         """Return the impact in a sentence for each kind of effect. Several downtimes are counted."""
         others = (row for row in rows if row not in self._recorded_rows)
-        sentences = [sentence for row in others for sentence in describe_impact(self._index, [row])]
+        sentences = [sentence for row in others for sentence in describe_impact([row])]
         if len(self._rows) > 1:
             sentences.insert(0, f"{guest_label(self._guest)} was down {len(self._rows)} times.")
         else:
-            sentences[:0] = describe_impact(self._index, self._rows)
+            sentences[:0] = describe_impact(self._rows)
         if rows and not sentences:
             return f"The effect on {guest_label(self._guest)} is unknown."
         return " ".join(dict.fromkeys(sentences))
@@ -330,24 +333,19 @@ def _failures_that_may_stop(view: IncidentView, headline: GuestHeadline) -> list
 
 
 def _view_of_outage(outage: GuestOutage, assessments: _Assessments) -> IncidentView | None:
-    """Return the incident that has the cause of a downtime, or else the one during which it began."""
-    causes = {each.id for each in outage.causes[:1]}
-    with_cause = (view for view in assessments if any(each.id in causes for each in view.findings))
-    incident = outage.incident.id if outage.incident else None
-    return next(with_cause, None) or next((view for view in assessments if view.incident.id == incident), None)
+    return next((view for view in assessments if view.incident.id == outage.incident), None)
 
 
 def _view_of_obstacle(outage: GuestOutage, assessments: _Assessments) -> IncidentView | None:
     """Return the incident that can have kept a guest from starting again, preferably an ongoing one."""
     ongoing = (view for view, assessment in assessments.items() if assessment.status is Status.ONGOING)
-    lasting = (view for view in ongoing if any(finding in outage.obstacles for finding in view.findings))
-    delays = [finding for finding in outage.obstacles if has_delayed_start(finding, outage.interval)]
-    past = (view for view in assessments if any(finding in delays for finding in view.findings))
+    lasting = (view for view in ongoing if any(finding.id in outage.obstacles for finding in view.findings))
+    past = (view for view in assessments if any(finding.id in outage.prolonged_by for finding in view.findings))
     return next(lasting, None) or next(past, None)
 
 
 def _status_without_incident(outage: GuestOutage, row: ImpactRow) -> Status:
     """Return the status of a downtime that no failure explains."""
-    if outage.hit.planned:
+    if outage.planned:
         return Status.NO_FAILURE
     return Status.UNKNOWN if row.end is None else Status.RECOVERED

@@ -8,9 +8,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from pveforensics.findings.time_order import time_order
-from pveforensics.incidents.linking import impact, links
+from pveforensics.incidents.linking import links
 from pveforensics.incidents.linking.in_effect import CausePeriods
-from pveforensics.model import Criticality, Finding, Incident, Interval, Link
+from pveforensics.model import Criticality, Finding, Link
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant
 
@@ -91,41 +91,3 @@ def test_a_long_cause_is_found_despite_many_short_ones():
     short = [built(number, "network_failure", 10 * number, 1, ("alpha",), 0.5, ()) for number in range(1, 40)]
     lost = built(99, "quorum_loss", 4000, 10, ("alpha",), 0.5, ())
     assert [(link.cause, link.effect) for link in links._links([long, *short, lost], PATHS)] == [(long.id, lost.id)]
-
-
-def down(number, start, length, error_s, *, before, planned):
-    end = None if length is None else at((start or 0) + length, error_s)
-    fields = {"node_before": before, "planned": planned, "name": f"n{number}"}
-    return Interval(f"guest:vm:{number % 3}", "down", at(start, error_s), end, fields)
-
-
-DOWNS = st.lists(
-    st.builds(
-        lambda start, length, error_s, before, planned: (start, length, error_s, before, planned),
-        st.one_of(st.none(), st.integers(-100, 3000)),
-        st.one_of(st.none(), st.integers(0, 500)),
-        st.sampled_from([0.0, 1.0, 700.0]),
-        st.sampled_from(["", *NODES]),
-        st.sampled_from(["", "yes", "no"]),
-    ),
-    max_size=12,
-)
-
-
-@settings(max_examples=300)
-@given(FINDINGS, DOWNS)
-def test_a_guest_goes_to_the_incident_that_trying_all_would_give_it_to(findings, rows):
-    downs = [down(number, *row[:3], before=row[3], planned=row[4]) for number, row in enumerate(rows)]
-    by_id = {finding.id: finding for finding in findings}
-    incidents = [Incident("t", each.id, (each.id,), start=each.start, end=each.end) for each in findings]
-    reaches = [impact._IncidentScope(incident, incident.start, by_id) for incident in incidents if incident.start]
-    reaches.sort(key=lambda reach: (reach.start, reach.incident.id), reverse=True)
-    expected = {}
-    for each in downs:
-        nearest = next((reach.incident.id for reach in reaches if impact._is_in_scope(each, reach)), None)
-        if nearest is not None:
-            expected[each.fields["name"]] = nearest
-    found = {
-        guest.name: name for name, guests in impact.guests_hit(incidents, by_id, downs).items() for guest in guests
-    }
-    assert found == expected

@@ -6,7 +6,20 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from pveforensics.incidents import linking as ordering
-from pveforensics.model import Cause, Cluster, Criticality, Evidence, Finding, History, Interval, Member, RuledOut
+from pveforensics.incidents.guest_outages import add_guest_outages
+from pveforensics.model import (
+    Case,
+    Cause,
+    Cluster,
+    Criticality,
+    Evidence,
+    Finding,
+    History,
+    Interval,
+    Member,
+    Options,
+    RuledOut,
+)
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant
 
@@ -22,7 +35,18 @@ RANKS = {
 
 
 def order_incidents(findings, history):
-    return ordering.order_incidents(findings, history, PATHS)
+    incidents = ordering.order_incidents(findings, history, PATHS)
+    case = Case(
+        version="",
+        rules_sha256="",
+        options=Options(),
+        bundles=(),
+        history=history,
+        nodes=(),
+        findings=tuple(findings),
+        incidents=incidents,
+    )
+    return add_guest_outages(case).incidents
 
 
 def at(second, error_s=0.5):
@@ -284,10 +308,18 @@ def test_a_guest_that_a_finding_names_is_hit_wherever_it_ran():
     assert [each.guest for each in order_incidents([named], history)[0].guests] == ["vm:100"]
 
 
-def test_a_guest_stopped_intentionally_afterward_does_not_count_as_impact():
-    for second, hit in ((150, True), (300, False)):
-        (incident,) = order_incidents([CUT, LOST], History(Cluster(), (guest("vm:100", second, 900, planned="yes"),)))
-        assert bool(incident.guests) == hit
+def test_a_requested_stop_belongs_only_to_a_failure_that_was_affecting_the_guest():
+    hang = finding("storage_failure", 100, 220, guests=("vm:100",))
+    for failure, second, is_owned in ((hang, 100, True), (hang, 300, False), (LOST, 150, False)):
+        (incident,) = order_incidents([failure], History(Cluster(), (guest("vm:100", second, 900, planned="yes"),)))
+        assert bool(incident.guests) == is_owned
+
+
+def test_a_later_downtime_does_not_join_the_incident_from_which_the_guest_recovered():
+    for state in ("ended", "error"):
+        downs = (guest("vm:100", 165, 240, state="node"), guest("vm:100", 260, None, state=state))
+        (incident,) = order_incidents([CUT, LOST, FENCED], History(Cluster(), downs))
+        assert [outage.down_from for outage in incident.guests] == [at(165)]
 
 
 # --- order and clocks ------------------------------------------------------------------------

@@ -5,6 +5,7 @@ from itertools import pairwise
 from msgspec.structs import replace
 
 from pveforensics.incidents.at_end import add_state_at_end
+from pveforensics.incidents.guest_outages import add_guest_outages
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.start_times import mark_stored_starts
 from pveforensics.model import (
@@ -137,7 +138,7 @@ def account(*findings, intervals=(), nodes=(), changes=(), **keys):
         findings=findings,
         incidents=order_incidents(findings, history, (path,)),
     )
-    return add_summary(add_state_at_end(mark_stored_starts(replace(case, **keys))))
+    return add_summary(add_state_at_end(add_guest_outages(mark_stored_starts(replace(case, **keys)))))
 
 
 def chain(*findings, links=None):

@@ -252,7 +252,7 @@ def test_two_downtimes_in_one_incident_are_never_stated_as_one():
     twice = [FENCED[0], *downtime("vm:105", 700, 730, state="fence")]
     case = story("105", FENCE, intervals=twice, nodes=[rebooted("alpha")])
     assert case.summary.impact_reason == "1 guest was unavailable 2 times, once for 81 s."
-    assert "VM 105 was down 2 times." in [sentence.text for sentence in case.summary.narrative]
+    assert "VM 105 (ledger) was down 2 times." in [sentence.text for sentence in case.summary.narrative]
 
 
 def test_a_downtime_begins_with_the_loss_of_the_network():
@@ -314,5 +314,5 @@ def test_one_check_names_the_guests_of_a_planned_reboot_and_of_a_failure():
     reboot = finding("beta", 90, 200, class_="planned_shutdown", course=Course.EVENT, criticality=Criticality.INFO)
     stopped = downtime("vm:1050", 100, None, state="stopped", planned="yes", node_before="beta")
     lost = downtime("vm:105", 600, None, state="node")
-    case = account(reboot, FENCE, intervals=[*stopped, *lost], nodes=[rebooted("alpha")])
+    case = account(reboot, FENCE, intervals=[*stopped, *lost], nodes=[rebooted("alpha"), rebooted("beta", 110, 200)])
     assert case.steps[0].remedy.text.startswith("Check that VM 105 and VM 1050 are running")
