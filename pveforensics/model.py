@@ -592,6 +592,8 @@ class Change(Struct, frozen=True):
     new: str = ""
     actor: str | None = None
     """The user, API token, job or HA that the line of the change names."""
+    subject: str = ""
+    """What was changed, such as `package:corosync` or `file:/etc/hosts`. A change without one explains no failure."""
 
 
 class GoodBackup(Struct, frozen=True):

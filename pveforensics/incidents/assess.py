@@ -17,7 +17,7 @@ from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.roles import assign_roles
 from pveforensics.incidents.root_cause import decide_cause, find_node_loss, find_risks
 from pveforensics.incidents.status import status_of_incident
-from pveforensics.model import ImpactRow, IncidentCategory, Status
+from pveforensics.model import Finding, ImpactRow, IncidentCategory, Status
 
 
 def assess_incidents(index: CaseIndex) -> list[AssessedIncident]:
@@ -62,6 +62,7 @@ def assess_incident(
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),
         similar_tasks=find_similar_tasks(index, view, cause.finding),
+        changes=index.changes.candidates_for(_first_faults(view, cause.finding)),
         recurrence=find_recurrence(index, view.findings),
     )
 
@@ -74,6 +75,13 @@ def _categorize(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow
     if is_failure(view.head) and is_planned_work(view, index.ongoing):
         return IncidentCategory.PLANNED
     return IncidentCategory.OUTAGE if is_outage(view, impact) else IncidentCategory.WARNING
+
+
+def _first_faults(view: IncidentView, root: Finding) -> list[Finding]:
+    """Return the root and the problems that no logged failure explains, if they are dated."""
+    logged = {finding.id for finding in view.problems if finding.start and is_failure(finding)}
+    unexplained = (problem for problem in view.problems if logged.isdisjoint(view.causes_of.get(problem.id, ())))
+    return [fault for fault in (root, *unexplained) if fault.start]
 
 
 def _absent_nodes(index: CaseIndex, view: IncidentView) -> list[str]:

@@ -7,6 +7,7 @@ from operator import itemgetter
 from pveforensics.grouping import group_by_key
 from pveforensics.history.guests import GuestRecord, guest_records
 from pveforensics.history.sorted_times import SortedTimes
+from pveforensics.incidents.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.involvement import Involvement, find_involvements
@@ -221,6 +222,11 @@ class CaseIndex:
             for line in event.evidence
             if (location := (line.path, line.line)) in cited
         )
+
+    @cached_property
+    def changes(self) -> ChangeIndex:
+        """The changes of the case by what they touch."""
+        return ChangeIndex(self.case.history, self.case.findings)
 
     @cached_property
     def _recoveries(self) -> Recoveries:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from msgspec import Struct
 
+from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.fences import FenceFacts
 from pveforensics.incidents.impact_level import ImpactRating
 from pveforensics.incidents.incident_view import IncidentView
@@ -68,6 +69,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The tasks on other nodes that failed in the same way at about that time."""
     recurrence: Finding | None
     """The last time that the same shortage occurred again."""
+    changes: Sequence[CandidateChange]
+    """The changes that touch one of its first faults, the newest first."""
     priority: Priority = Priority()
     rank: int = 0
 

@@ -13,7 +13,6 @@ from pveforensics.incidents.failures import failure_time, is_risk
 from pveforensics.incidents.fences import add_mechanisms
 from pveforensics.incidents.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import (
-    IncidentView,
     view_alone,
 )
 from pveforensics.incidents.milestones import find_milestones
@@ -201,17 +200,13 @@ def _key_facts(
     if lead is None or is_risk(lead.view.head):
         if lead is None:
             yield key_facts.describe_configuration_risk(index)
-        yield describe_recent_changes(index, index.end)
+        else:
+            yield describe_recent_changes(index, lead)
     else:
         view = lead.view
         yield describe_root_cause(index, lead)
         yield key_facts.describe_recurrence(lead.risks, count_times(_repeats_of(lead, incidents)))
         yield key_facts.describe_configuration_risk(index, view)
-        yield describe_recent_changes(index, _start_of_first([incident.view for incident in incidents], view), lead)
+        yield describe_recent_changes(index, lead)
     yield key_facts.describe_confidence(index, lead.view if lead else None)
     yield key_facts.describe_missing_evidence(index, lead.view if lead else None, lead.cause.finding if lead else None)
-
-
-def _start_of_first(views: Sequence[IncidentView], lead: IncidentView) -> Instant | None:
-    """Return when this kind of incident first happened. A change after that cannot be its cause."""
-    return min(filter(None, (view.start for view in views if view.kind == lead.kind)), default=lead.end)

@@ -12,6 +12,7 @@ from pveforensics.incidents.root_cause import cause_name
 from pveforensics.model import CONFIRMED, NODE_ENDING_CLASSES, CauseBasis, Finding, IncidentCause, KeyFact
 from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.headline import quote_error
+from pveforensics.summary.recent_changes import name_candidate_cause
 from pveforensics.wording import repeats_error
 
 UNDETERMINED_REASON = "The underlying reason was not determined."
@@ -52,9 +53,10 @@ def word_cause(logs: LogContext, incident: AssessedIncident) -> CauseWords:
         words = _unexplained_failure(incident.view.head)
     else:
         words = _own_reason(incident)
+    candidate = "" if incident.cause.finding.headline.because else name_candidate_cause(logs, incident)
     missing_vote = describe_earlier_fault(incident.fence.lost_votes)
     mechanism = describe_mechanism(incident.fence.last_minutes, logs.nodes)
-    return words._replace(detail=" ".join(filter(None, (words.detail, missing_vote, mechanism))))
+    return words._replace(detail=" ".join(filter(None, (words.detail, candidate, missing_vote, mechanism))))
 
 
 def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:

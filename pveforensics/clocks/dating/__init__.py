@@ -243,6 +243,7 @@ def _nodes_writing_to(scan: ScannedLog, naming: NodeNames) -> set[str]:
 
 def _snapshots(documents: Sequence[Document], naming: NodeNames, zoned: ZonesByNode) -> Iterable[Snapshot]:
     """Yield the command output and status files in the documents, each with its node and time."""
+    file_times_us = {document.path: file_time_us(document.mtime) for document in documents}
     for document in documents:
         home = naming.node_of_path.get(document.path, "unknown")
         written = file_time_us(document.mtime)
@@ -258,11 +259,22 @@ def _snapshots(documents: Sequence[Document], naming: NodeNames, zoned: ZonesByN
                 node=node,
                 at=at,
                 fields=raw.fields,
-                rows=raw.rows,
+                rows=_with_file_times(raw, document.path, file_times_us)
+                if raw.kind == "collect_manifest"
+                else raw.rows,
                 evidence=(evidence,),
                 saved=saved,
                 derived_texts=raw.derived_texts,
             )
+
+
+def _with_file_times(
+    manifest: UndatedSnapshot, path: str, times_us: Mapping[str, int | None]
+) -> tuple[Mapping[str, str], ...]:
+    """Return the rows of the manifest at `path`, with `modified_us` for each file whose time the bundle has."""
+    root = path.removesuffix("collect/manifest.tsv")
+    dated = ((row, times_us.get(root + row.get("what", ""))) for row in manifest.rows)
+    return tuple(row if time_us is None else {**row, "modified_us": str(time_us)} for row, time_us in dated)
 
 
 def _snapshot_time(raw: UndatedSnapshot, zone: NodeZone) -> Instant | None:

@@ -8,17 +8,19 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.history.actors import actor_of
 from pveforensics.history.configuration import versions
 from pveforensics.history.copies_of_etc_pve import written_files
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.meanings import meaning_of
+from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.guest_changes import name_guest
 from pveforensics.history.trackers.tasks import CHANGES, NodeTask, tasks_of_node
-from pveforensics.model import Change, Event, Interval, Snapshot
+from pveforensics.model import Change, Event, Evidence, Interval, Snapshot
 from pveforensics.rulepack.package_versions import compare, is_version
-from pveforensics.timebase import DAY, SECOND, parse_local
+from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant, parse_local
 from pveforensics.wording import count_words, guest_label
 
 MOST = 2_000
@@ -37,14 +39,17 @@ _TOPICS_OF_TASKS = {
     "qmrollback": "rollback",
     "vzrollback": "rollback",
 }
-COROSYNC_RELOADED = "corosync reloaded its configuration"
-_CLUSTER_EVENTS = (
-    "pmxcfs_corosync_conf_written",
-    "corosync_config_reload",
-    "change.node_added",
-    "change.node_removed",
-    "change.network_command",
-)
+_MEMBERS = "cluster:members"
+_COROSYNC_CONF = "file:/etc/pve/corosync.conf"
+_COROSYNC_RELOAD = f"{_COROSYNC_CONF}:reload"
+_SUBJECTS_OF_EVENTS = {
+    "pmxcfs_corosync_conf_written": _COROSYNC_CONF,
+    "corosync_config_reload": _COROSYNC_RELOAD,
+    "change.node_added": _MEMBERS,
+    "change.node_removed": _MEMBERS,
+}
+_SERVICE_COMMAND = re.compile(r"systemctl \w+ (?P<unit>[\w-]+)")
+_FILES_OF_NODE = frozenset({"etc/hosts", "etc/hostname", "etc/fstab", "etc/network/interfaces"})
 
 _PAUSE_BETWEEN_RUNS_US = 600 * SECOND
 """dpkg.log does not say where a run ends, so a pause of this length separates two runs."""
@@ -54,12 +59,28 @@ PackageRow = Mapping[str, str]
 
 def changes(view: TimelineIndex, intervals: Sequence[Interval]) -> tuple[Change, ...]:
     """Return all changes sorted by time, with undated ones last."""
-    every = [*_packages(view), *_kernels(intervals), *_files(view)]
+    every = [*_packages(view), *_kernels(intervals), *_files(view), *_collected_files(view)]
     for node in view.nodes:
         for read in (_tasks, _cluster_changes, _firmware, _logins):
             every.extend(read(view, node))
     every.sort(key=lambda each: (each.at is None, each.at.us if each.at is not None else 0, each.node, each.what))
-    return tuple(every)
+    return tuple(_without_side_effects(every))
+
+
+def _without_side_effects(every: Sequence[Change]) -> Iterator[Change]:
+    """Yield the sorted changes, without the subject of those that only carry out another one.
+
+    A join rewrites corosync.conf, and corosync reloads each new version of that file.
+    """
+    joins = SortedTimes.build(change.at for change in every if change.at and change.subject == _MEMBERS)
+    edits = SortedTimes.build(change.at for change in every if change.at and change.subject == _COROSYNC_CONF)
+    for change in every:
+        if change.at is None or not change.subject.startswith(_COROSYNC_CONF):
+            yield change
+            continue
+        around = change.at.us - MINUTE, change.at.us + MINUTE
+        follows_edit = change.subject == _COROSYNC_RELOAD and edits.any_between(*around)
+        yield replace(change, subject="") if follows_edit or joins.any_between(*around) else change
 
 
 def newest_changes(every: Sequence[Change]) -> tuple[Change, ...]:
@@ -74,10 +95,10 @@ def _packages(view: TimelineIndex) -> Iterator[Change]:
         seen: set[tuple[str, str, str]] = set()
         for dump in view.snapshots_of(node, "apt_history") or view.snapshots_of(node, "dpkg_log"):
             for rows in _split_into_runs(dump, seen):
-                for row, what, topic in _describe_run(rows, has_ends=dump.kind == "apt_history"):
+                for row, what, topic, subject in _describe_run(rows, has_ends=dump.kind == "apt_history"):
                     at = row_time(view, node, row["start"])
                     kind = "kernel" if topic == "kernel" else "package"
-                    change = Change(at, node, what, kind, lines_of_rows(dump, row), topic)
+                    change = Change(at, node, what, kind, lines_of_rows(dump, row), topic, subject=subject)
                     yield _with_versions(change, dump, row)
 
 
@@ -115,8 +136,8 @@ def _is_same_run(kind: str, previous: PackageRow, row: PackageRow) -> bool:
     return abs(pause_us) < _PAUSE_BETWEEN_RUNS_US
 
 
-def _describe_run(rows: Sequence[PackageRow], *, has_ends: bool) -> Iterator[tuple[PackageRow, str, str]]:
-    """Yield the changes of one run of apt or dpkg, each as the row to cite, a description and a topic.
+def _describe_run(rows: Sequence[PackageRow], *, has_ends: bool) -> Iterator[tuple[PackageRow, str, str, str]]:
+    """Yield the changes of one run of apt or dpkg, each as the row to cite, a description, a topic and a subject.
 
     A new kernel and each package in the `package` table of meanings.toml get their own change. All other packages are
     summarized in one change with the topic `bulk`.
@@ -131,16 +152,18 @@ def _describe_run(rows: Sequence[PackageRow], *, has_ends: bool) -> Iterator[tup
     for row in rows:
         kernel = KERNEL.fullmatch(row["package"])
         if kernel is not None and row["action"] in ("install", "upgrade"):
-            yield row, f"kernel {kernel['version']}-pve {_was(is_done)} installed", "kernel"
+            yield row, f"kernel {kernel['version']}-pve {_was(is_done)} installed", "kernel", "package:kernel"
         elif meaning_of("package", row["package"]):
             topic = "cluster" if _CLUSTER_PACKAGE.match(row["package"]) else ""
-            yield row, _describe_package(row, _was(is_done)), topic
+            # A first installation replaces nothing that had been working.
+            subject = "" if row["action"] == "install" else f"package:{row['package']}"
+            yield row, _describe_package(row, _was(is_done)), topic, subject
         else:
             others.append(row)
     if others:
-        yield others[0], _describe_others(others, is_rest=len(others) < len(rows), is_done=is_done), "bulk"
+        yield others[0], _describe_others(others, is_rest=len(others) < len(rows), is_done=is_done), "bulk", ""
     if is_cut:
-        yield rows[0], "an apt run started, and its end is not logged", ""
+        yield rows[0], "an apt run started, and its end is not logged", "", "apt:unfinished"
 
 
 def _was(is_done: bool, count: int = 1) -> str:
@@ -187,7 +210,7 @@ def _kernels(intervals: Sequence[Interval]) -> Iterator[Change]:
         kernel, previous = boot.fields["kernel"], last_kernel_of_node.get(boot.node)
         if previous is not None and previous != kernel:
             what = f"the running kernel changed from {previous} to {kernel}"
-            change = Change(start, boot.node, what, "kernel", boot.evidence[:1], topic="kernel")
+            change = Change(start, boot.node, what, "kernel", boot.evidence[:1], topic="kernel", subject="boot:kernel")
             yield replace(change, component=versions.KERNEL, old=previous, new=kernel)
         last_kernel_of_node[boot.node] = kernel
 
@@ -201,8 +224,39 @@ def _files(view: TimelineIndex) -> Iterator[Change]:
             seen.add(key)
             # config.db records the corosync ID of the writer. 0 is no node's ID, so the copy's own node is assumed.
             writer = view.resolve(row["writer"]) if row["writer"] != "0" else dump.node
-            topic = "cluster" if _CLUSTER_FILE.search(row["path"]) else ""
-            yield Change(at, writer, f"/etc/pve/{row['path']} was modified", "config", dump.evidence[:1], topic)
+            yield _file_change(at, writer, f"/etc/pve/{row['path']}", dump.evidence[:1])
+
+
+def _collected_files(view: TimelineIndex) -> Iterator[Change]:
+    """Yield the last change of each relevant file whose modification time `collect` preserved."""
+    seen: set[tuple[str, str, str]] = set()
+    for manifest in view.dumps("collect_manifest"):
+        collected, saved = manifest.at, manifest.saved
+        # Files that were copied after the collection have lost their times, and so has the manifest.
+        if collected is None or saved is None or abs(saved.us - collected.us) > HOUR // 2:
+            continue
+        for row in filter(_is_dated_setting, manifest.rows):
+            path = row["what"]
+            node = manifest.node if path in _FILES_OF_NODE else ""  # Any node can have written a file in /etc/pve.
+            modified = Instant(int(row["modified_us"]), SECOND)
+            key = (node, path, row["modified_us"])
+            if key not in seen and modified.us < min(collected.us, saved.us):
+                seen.add(key)
+                yield _file_change(modified, node, f"/{path}", lines_of_rows(manifest, row))
+
+
+def _is_dated_setting(row: Mapping[str, str]) -> bool:
+    """Return whether a row of a manifest dates a relevant file. pmxcfs itself logs each new corosync.conf."""
+    path = row.get("what", "")
+    if "modified_us" not in row or path.endswith("corosync.conf"):
+        return False
+    is_of_cluster = path.startswith("etc/pve/") and bool(meaning_of("file", path.removeprefix("etc/pve/")))
+    return is_of_cluster or path in _FILES_OF_NODE
+
+
+def _file_change(at: Instant | None, node: str, path: str, evidence: tuple[Evidence, ...]) -> Change:
+    topic = "cluster" if _CLUSTER_FILE.search(path) else ""
+    return Change(at, node, f"{path} was modified", "config", evidence, topic, subject=f"file:{path}")
 
 
 def _tasks(view: TimelineIndex, node: str) -> Iterator[Change]:
@@ -214,7 +268,14 @@ def _tasks(view: TimelineIndex, node: str) -> Iterator[Change]:
         is_about_guest = task.tid.isdigit() and not task.type.startswith(("ceph", "srv", "zfs", "lvm", "dir"))
         guest = name_guest(view, task.tid, task.type) if is_about_guest else ""
         what = _describe_task(task, guest)
-        yield Change(task.start, node, what, "task", task.evidence[:1], _topic_of_task(task), guest)
+        change = Change(task.start, node, what, "task", task.evidence[:1], _topic_of_task(task), guest)
+        yield replace(change, actor=actor_of(*task.evidence), subject=_subject_of_task(task))
+
+
+def _subject_of_task(task: NodeTask) -> str:
+    if task.type.startswith("srv"):
+        return f"service:{task.tid}"
+    return _MEMBERS if task.type in ("clustercreate", "clusterjoin") else f"task:{task.type}"
 
 
 def _describe_task(task: NodeTask, guest: str) -> str:
@@ -243,8 +304,15 @@ def _topic_of_task(task: NodeTask) -> str:
 
 def _cluster_changes(view: TimelineIndex, node: str) -> Iterator[Change]:
     """Yield new versions of corosync.conf, added or removed nodes, and network or cluster commands."""
-    for at, event in view.dated_events(node, *_CLUSTER_EVENTS):
-        yield Change(at, node, _describe_cluster_change(event), "config", event.evidence[:1], topic="cluster")
+    for at, event in view.dated_events(node, *_SUBJECTS_OF_EVENTS, "change.network_command"):
+        change = Change(at, node, _describe_cluster_change(event), "config", event.evidence[:1], topic="cluster")
+        subject = _SUBJECTS_OF_EVENTS.get(event.kind) or _subject_of_command(event.fields["command"])
+        yield replace(change, actor=actor_of(*change.evidence), subject=subject)
+
+
+def _subject_of_command(command: str) -> str:
+    on_service = _SERVICE_COMMAND.match(command)
+    return f"service:{on_service['unit']}" if on_service else f"command:{command}"
 
 
 def _describe_cluster_change(event: Event) -> str:
@@ -254,7 +322,7 @@ def _describe_cluster_change(event: Event) -> str:
         case "pmxcfs_corosync_conf_written":
             return f"corosync.conf was updated to version {fields['version']}"
         case "corosync_config_reload":
-            return COROSYNC_RELOADED
+            return "corosync reloaded its configuration"
         case "change.network_command":
             return f"user {fields['user']} ran `{fields['command'][:100]}`"
         case "change.node_added":
@@ -270,7 +338,8 @@ def _firmware(view: TimelineIndex, node: str) -> Iterator[Change]:
         version = event.fields.get("version", "")
         if before and version and before != version:
             what = f"the BIOS version changed from {before} to {version}"
-            yield Change(at, node, what, "kernel", event.evidence[:1], component=versions.BIOS, old=before, new=version)
+            change = Change(at, node, what, "kernel", event.evidence[:1], subject="boot:bios")
+            yield replace(change, component=versions.BIOS, old=before, new=version)
         before = version or before
 
 

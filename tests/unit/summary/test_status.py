@@ -131,14 +131,14 @@ def test_recent_changes_are_real_changes_before_the_incident():
         return Change(at(seconds), "alpha", what, evidence=(line("alpha", seconds),), **keys)
 
     changes = [
-        change(100, "corosync was upgraded", topic="cluster"),
-        change(200, "vim was upgraded"),
+        change(100, "corosync was upgraded", subject="package:corosync"),
+        change(200, "vim was upgraded", subject="package:vim"),
         change(500, "root logged in", kind="login", topic="login"),
-        change(700, "corosync.conf was edited", topic="cluster"),
+        change(700, "corosync.conf was edited", subject="file:/etc/pve/corosync.conf"),
     ]
     text = fact(account(finding(), changes=changes), "changes")
-    assert text.startswith("corosync was upgraded. This was logged on alpha at 2026-03-14 02:01:40 UTC.")
-    assert "1 more change " in text
+    assert text.startswith("corosync was upgraded on alpha at 2026-03-14 02:01:40 UTC. This change is a candidate")
+    assert "Before that" not in text
 
 
 def test_the_last_of_repeated_incidents_leads_and_all_have_a_timeline():
@@ -267,9 +267,14 @@ def test_a_guest_that_is_down_is_not_followed_by_doubt_that_the_problem_persists
 
 
 def test_a_task_on_a_guest_is_a_recent_change_only_for_an_incident_of_that_guest():
-    created = [Change(at(100), "alpha", "VM 7 was created", "task", (line("alpha", 100),), guest="vm:7")]
-    assert "changes" not in [known.topic for known in account(finding(), changes=created).summary.facts]
-    assert fact(account(finding(guests=("vm:7",)), changes=created), "changes").startswith("VM 7 was created.")
+    changes = [
+        Change(at(100), "alpha", "VM 7 was restored", "task", guest="vm:7", actor="ada@pve", subject="task:qmrestore")
+    ]
+    own, other = (replace(finding(guests=(guest,)), class_="task_failure") for guest in ("vm:7", "vm:8"))
+    assert "changes" not in [known.topic for known in account(other, changes=changes).summary.facts]
+    case = account(own, changes=changes)
+    assert fact(case, "changes").startswith("VM 7 was restored by ada@pve on alpha at ")
+    assert "A candidate cause is that VM 7 was restored" in fact(case, "root_cause")
 
 
 @pytest.mark.parametrize(("second_node", "is_repeated"), [("alpha", True), ("beta", False)])
