@@ -1,13 +1,17 @@
 """The `render` command."""
 
 import shlex
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from pveforensics.cli import arguments, notices, outputs, reports
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
+from pveforensics.errors import UsageError
 from pveforensics.outputs import STDOUT, check_outputs, check_postmortem_output
+
+if TYPE_CHECKING:
+    from pveforensics.case.schema import Document
 
 
 def render(
@@ -24,6 +28,7 @@ def render(
     jira: arguments.Jira = None,
     postmortem: arguments.Postmortem = None,
     downtime: arguments.Downtime = None,
+    at: arguments.At = None,
     no_logs: arguments.NoLogs = False,
     redact: Redact = False,
     redact_map: RedactMap = None,
@@ -44,6 +49,8 @@ def render(
     redaction = Redaction([case], redact_map, output, redact=redact)
     with redaction.learning_secrets():
         document = read_document(case, f"run: pveforensics analyze {shlex.quote(case)}")
+    if at:
+        document = _lead_with(document, at)
     if no_logs:
         document = replace(document, log_excerpts=[])
     is_redacted = document.redaction is not None or redaction.redactor is not None
@@ -60,3 +67,19 @@ def render(
         notices.warn_about_pdf_name(report)
     if show:
         reports.open_in_browser(report)
+
+
+def _lead_with(document: "Document", time: str) -> "Document":
+    """Return the report led by the incident at the time of --at. Raises UsageError if that is invalid."""
+    from pveforensics.clocks.dating.window import parse_incident_time
+    from pveforensics.report.phrases import time_us
+    from pveforensics.summary.migration import complete_document, lead_with_time
+    from pveforensics.timebase import Instant
+
+    if document.guest_story is not None:
+        raise UsageError("--at cannot change a saved report about one guest. Analyze the bundle again.")
+    document = complete_document(document)
+    end_us = time_us(document.at_end.at)
+    end_of_logs = None if end_us is None else Instant(end_us)
+    at = parse_incident_time(time, end_of_logs, document.summary.clock).iso()
+    return lead_with_time(document, at)

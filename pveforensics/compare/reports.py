@@ -4,8 +4,10 @@ import functools
 from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
+from pveforensics.case.incident_lookup import incidents_by_finding
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Ending
+from pveforensics.model import Ending, IncidentCategory
+from pveforensics.summary.migration import complete_document
 from pveforensics.timebase import SECOND, Instant, merge_spans, parse_moment
 
 Spans = tuple[tuple[Instant, Instant], ...]
@@ -55,10 +57,25 @@ class ComparedReport:
         return [source for source in self.document.sources if source.path not in damaged]
 
     @functools.cached_property
-    def accompanying(self) -> frozenset[str]:
-        """The ids of the findings that belong to an incident whose head is another finding."""
-        incidents = (incident for incident in self.document.incidents if incident.head)
-        return frozenset(each for incident in incidents for each in incident.findings if each != incident.head)
+    def incident_of(self) -> dict[str, schema.IncidentSummary]:
+        """The incident of each finding that has one, by the ID of the finding."""
+        return incidents_by_finding(complete_document(self.document)) if self.document.incidents else {}
+
+    def is_main(self, finding: schema.Finding) -> bool:
+        """Return whether a finding is the main failure of its incident, or belongs to none."""
+        incident = self.incident_of.get(finding.id)
+        return incident is None or incident.head == finding.id
+
+    def is_in_outage(self, finding: schema.Finding) -> bool:
+        """Return whether a finding belongs to an outage."""
+        incident = self.incident_of.get(finding.id)
+        return incident is not None and incident.category == IncidentCategory.OUTAGE
+
+    def best_rank(self, findings: Iterable[schema.Finding]) -> int | None:
+        """Return the rank of the most important incident of these findings. Planned work does not count."""
+        incidents = filter(None, (self.incident_of.get(finding.id) for finding in findings))
+        ranks = (incident.rank for incident in incidents if incident.category != IncidentCategory.PLANNED)
+        return min(ranks, default=None)
 
     @functools.cached_property
     def spans(self) -> Spans:

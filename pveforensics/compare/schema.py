@@ -9,6 +9,7 @@ from typing import Literal
 
 import msgspec
 
+from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.case.schema import AtEnd, Evidence, Generator, Remedy, Span, Time
 from pveforensics.compare.identity import ClusterMatch
 from pveforensics.model import Acceptance, BundleInfo, Phrase, WallClock
@@ -72,6 +73,7 @@ class Row(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     `earlier` is True for an event that only the new bundle shows, but that was over or quiet before the old logs end.
     `too_soon` is True for a past event whose absence means nothing, because the new logs add less than an hour.
     `recurred` is True for an event that happened again after the old logs end, and is not worse.
+    `incident_rank` is the rank of its incident in the newer report that has the finding, or None without an incident.
     """
 
     id: str = ""
@@ -96,6 +98,12 @@ class Row(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     earlier: bool = False
     too_soon: bool = False
     recurred: bool = False
+    incident_rank: int | None = None
+
+    @property
+    def order_in_report(self) -> tuple[bool, int]:
+        """A sort key that puts the main failures first, in the order of their incidents."""
+        return not self.head, self.incident_rank or UNRANKED
 
     @property
     def may_be_new(self) -> bool:

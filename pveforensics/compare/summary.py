@@ -109,7 +109,7 @@ def _is_ended_failure(row: Row) -> bool:
 
 
 def _by_weight(rows: Sequence[Row]) -> list[Row]:
-    return sorted(rows, key=lambda row: (not row.head, -_rank(row)))
+    return sorted(rows, key=lambda row: (row.order_in_report, -_rank(row)))
 
 
 def _rank(row: Row) -> int:

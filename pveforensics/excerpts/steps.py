@@ -3,16 +3,15 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from pveforensics.case.incident_lookup import MOST_IN_FULL, listed_incidents
 from pveforensics.excerpts.log_lines import ExcerptPeriod
 from pveforensics.grouping import group_by_key
-from pveforensics.model import NODE_ENDING_CLASSES, Case, Evidence, IncidentSummary, NarrativeRole, Status
+from pveforensics.model import Case, Evidence, NarrativeRole, Status
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
-MOST_OTHER_INCIDENTS = 10
 _SAME_FAULT_US = 30 * SECOND
 """An incident that shows this shortly before another one may be a part of the same fault."""
 _BACKGROUND = frozenset({NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN})
-_OUTAGE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss"}
 
 
 class ExcerptExtent(NamedTuple):
@@ -27,7 +26,12 @@ class ExcerptExtent(NamedTuple):
 
 LEADING = ExcerptExtent(3 * MINUTE, MINUTE, 3 * MINUTE, 1_000, 120_000)
 """The kernel reports a hang only after two minutes, so the lines that explain it are older than that."""
-OTHER = ExcerptExtent(20 * SECOND, 10 * SECOND, 2 * MINUTE, 60, 8_000)
+LINES_OF_OTHERS = 1_200
+"""The other incidents share this many lines."""
+_MOST_LINES_OF_OTHER = 300
+_LEAST_LINES_FOR_WIDE_MARGINS = 150
+_CHARACTERS_PER_LINE = LEADING.characters // LEADING.lines
+_NARROW = ExcerptExtent(20 * SECOND, 10 * SECOND, 2 * MINUTE, 0, 0)
 BACKGROUND = ExcerptExtent(0, 0, MINUTE, 0, 0)
 """The lines of a background fact get no margin, and share the limits of their incident."""
 
@@ -45,22 +49,17 @@ class IncidentStep(NamedTuple):
 
 
 def choose_incidents(case: Case) -> Iterator[tuple[str, ExcerptExtent]]:
-    """Yield the leading incident, and then the most severe and most recent of the other outages."""
+    """Yield the leading incident, and then the other listed ones. The nth of these gets 1/n of the first one's share."""
     leading = case.summary.incident
     if leading is not None:
         yield leading, LEADING
-    failures = {finding.id for finding in case.findings if finding.class_ in _OUTAGE_CLASSES}
-    outages = {incident.id for incident in case.incidents if not failures.isdisjoint(incident.findings)}
-    outages |= {row.incident for row in case.impact if row.effect != "unknown"}
-    others = [summary for summary in case.summary.incidents if summary.incident in outages - {leading}]
-    newest = max(others, key=_start_us, default=None)
-    others.sort(key=lambda summary: (summary is newest, summary.severity.rank, _start_us(summary)), reverse=True)
-    for summary in others[:MOST_OTHER_INCIDENTS]:
-        yield summary.incident, OTHER
-
-
-def _start_us(summary: IncidentSummary) -> int:
-    return summary.start.us if summary.start else 0
+    others = listed_incidents(case.summary)[:MOST_IN_FULL]
+    weights = [1 / position for position in range(1, len(others) + 1)]
+    total_weight = sum(weights)
+    for incident, weight in zip(others, weights, strict=True):
+        lines = min(int(LINES_OF_OTHERS * weight / total_weight), _MOST_LINES_OF_OTHER)
+        margins = LEADING if lines >= _LEAST_LINES_FOR_WIDE_MARGINS else _NARROW
+        yield incident, margins._replace(lines=lines, characters=lines * _CHARACTERS_PER_LINE)
 
 
 def steps_of(case: Case, incident: str) -> list[IncidentStep]:

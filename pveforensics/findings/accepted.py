@@ -12,7 +12,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.model import Acceptance, Case, Finding
 from pveforensics.wording import count_words
 
-OUTAGE_CLASSES = frozenset({"fencing", "unclean_boot", "quorum_loss", "node_lost", "kernel_crash"})
+_OUTAGE_CLASSES = frozenset({"fencing", "unclean_boot", "quorum_loss", "node_lost", "kernel_crash"})
 
 
 class AcceptEntry(Struct, frozen=True):
@@ -78,7 +78,7 @@ def _is_outage(finding: Finding) -> bool:
     """Return whether a finding shows an outage by itself. No other line may show the downtime of a killed guest."""
     has_happened = finding.start is not None and finding.class_ not in ("misconfiguration", "planned_shutdown")
     took_guests_down = has_happened and bool(finding.guests) and finding.impact.effect == "down"
-    return took_guests_down or finding.class_ in OUTAGE_CLASSES
+    return took_guests_down or finding.class_ in _OUTAGE_CLASSES
 
 
 def _covering_entries(finding: Finding, entries: Sequence[AcceptEntry]) -> list[AcceptEntry]:

@@ -36,6 +36,9 @@ def sum_by_rule(recurrences: Iterable[FleetRecurrence]) -> list[RecurringRule]:
 
 def _recurrence(cluster_id: str, occurrences: Sequence[FaultOccurrence], cases: int) -> FleetRecurrence:
     findings = [occurrence.finding for occurrence in occurrences]
+    # If the incidents had different main failures, only the finding that they share has recurred.
+    if len({finding.main_rule for finding in findings}) == 1:
+        findings = [finding.named_by_incident() for finding in findings]
     last = findings[-1]
     return FleetRecurrence(
         cluster_id=cluster_id,

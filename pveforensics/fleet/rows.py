@@ -8,6 +8,7 @@ from typing import TypeVar
 import msgspec
 
 from pveforensics.case import schema
+from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.compare.identity import ClusterIdentity
 from pveforensics.grouping import group_by_key
 from pveforensics.model import POSSIBLE, BootManner, Criticality, FindingKind, Outcome
@@ -38,12 +39,22 @@ class FileRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     document: str = ""
 
 
+class MainFailure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The finding after which the report names an incident, with the title of its root cause if that is another one."""
+
+    rule: str
+    title: str
+    confidence: float
+    began_with: str = ""
+
+
 class FindingRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """One finding. It is a `head` if its incident is counted by it, or if it belongs to no incident.
 
     A head has the first `action` of its whole incident, and in `began_with` the title of the root cause, if that is
     another finding. An ongoing finding has that title too. The root cause, `incident_severity` and `recovered` are
-    those of the report. `leads_report` marks the failure that its headline is about.
+    those of the report. `leads_report` marks the failure that its headline is about. `incident_rank` is that of the
+    report, and `main` is None if the finding is the main failure itself.
     """
 
     finding_id: str
@@ -69,6 +80,22 @@ class FindingRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     incident_severity: str = ""
     recovered: bool = False
     leads_report: bool = False
+    incident_rank: int = UNRANKED
+    main: MainFailure | None = None
+
+    @property
+    def main_rule(self) -> str:
+        """The rule of the main failure of this finding's incident."""
+        return self.main.rule if self.main else self.rule
+
+    def named_by_incident(self) -> "FindingRow":
+        """Return the row with the title and the root cause that the report gives its incident."""
+        if self.main is None:
+            return self
+        confidence = min(self.confidence, self.main.confidence)
+        return msgspec.structs.replace(
+            self, title=self.main.title, began_with=self.main.began_with, confidence=confidence
+        )
 
     @property
     def level(self) -> int:
@@ -117,6 +144,7 @@ class ChangeRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     old: str = ""
     new: str = ""
     text: str = ""
+    actor: str = ""
 
 
 class CheckGroup(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -234,6 +262,8 @@ def _finding_rows(document: schema.Document) -> Iterator[FindingRow]:
             incident_severity=facts.severity,
             recovered=facts.recovered,
             leads_report=finding.id in leading,
+            incident_rank=facts.rank,
+            main=None if finding.id == facts.main_id else facts.main,
         )
 
 
@@ -245,17 +275,24 @@ class _IncidentFacts(msgspec.Struct, frozen=True, gc=False):
     root_id: str = ""
     severity: str = ""
     recovered: bool = False
+    rank: int = UNRANKED
+    main_id: str = ""
+    main: MainFailure | None = None
 
 
 def _incident_facts_by_finding(document: schema.Document) -> Iterator[tuple[str, _IncidentFacts]]:
     """Yield the id of each finding that belongs to an incident, with the facts of that incident."""
     summaries = {summary.incident: summary for summary in document.summary.incidents}
+    findings = {finding.id: finding for finding in document.findings}
     for incident in document.incidents:
-        facts = _IncidentFacts(incident.head or incident.root, incident.id, incident.root)
+        facts = _IncidentFacts(incident.head or incident.root, incident.id)
         if summary := summaries.get(incident.id):
             facts = msgspec.structs.replace(
                 facts,
-                root_id=_root_in_report(summary) or incident.root,
+                root_id=summary.cause.finding,
+                rank=summary.rank,
+                main_id=summary.head,
+                main=_main_failure(summary, findings),
                 severity=summary.severity,
                 recovered=summary.status == "recovered",
             )
@@ -263,10 +300,13 @@ def _incident_facts_by_finding(document: schema.Document) -> Iterator[tuple[str,
             yield finding_id, facts
 
 
-def _root_in_report(summary: schema.IncidentSummary) -> str:
-    """Return the id of the root cause that the report names. That is the main failure if nothing led to it."""
-    causes = (name for role in summary.roles if role.role == "root_cause" for name in role.findings)
-    return next(causes, summary.head)
+def _main_failure(summary: schema.IncidentSummary, findings: Mapping[str, schema.Finding]) -> MainFailure | None:
+    main = findings.get(summary.head)
+    if main is None:
+        return None
+    root = findings.get(summary.cause.finding, main)
+    began_with = "" if root is main else root.title
+    return MainFailure(rule=main.rule, title=main.title, confidence=main.confidence, began_with=began_with)
 
 
 def _first_actions(document: schema.Document, incident_facts: Mapping[str, _IncidentFacts]) -> dict[str, str]:
@@ -307,6 +347,7 @@ def _change_row(change: schema.Change) -> ChangeRow:
         old=change.old,
         new=change.new,
         text=change.what,
+        actor=change.actor or "",
     )
 
 

@@ -96,7 +96,9 @@ def _describe_cluster(cluster: ClusterRecord, now_us: int) -> FleetCluster:
     newest = cluster.cases[-1]
     age_days = age_in_days(newest.rows.as_of_us, now_us)
     ongoing = [finding for finding in newest.rows.findings if finding.ongoing and finding.is_significant]
-    ongoing.sort(key=lambda finding: (not finding.leads_report, -finding.level, not finding.head))
+    ongoing.sort(
+        key=lambda finding: (not finding.leads_report, finding.incident_rank, bool(finding.main), -finding.level)
+    )
     periods = merge_spans((Instant(start), Instant(end)) for case in cluster.cases for start, end in case.rows.periods)
     # A truncated bundle or one without corosync.conf may lack the names.
     named = next((case for case in reversed(cluster.cases) if case.rows.identity.name), newest)
@@ -119,21 +121,25 @@ def _describe_cluster(cluster: ClusterRecord, now_us: int) -> FleetCluster:
         headline=newest.rows.headline,
         ongoing=[_describe_fault(finding) for finding in ongoing],
         periods=[Span(start=start.iso(), end=end.iso()) for start, end in periods],
-        faults=[_describe_fault(occurrence.finding) for occurrence in cluster.faults],
+        faults=[_describe_fault(occurrence.finding.named_by_incident()) for occurrence in cluster.faults],
         new_faults=[_describe_fault(finding) for finding in _new_faults(cluster, now_us)],
     )
 
 
 def _new_faults(cluster: ClusterRecord, now_us: int) -> Iterator[FindingRow]:
     """Yield the recent faults that are the first of their rule, if an earlier case could have shown that rule."""
-    for same_rule in group_by_key((each.finding.rule, each) for each in cluster.occurrences).values():
+    by_rule = group_by_key((each.finding.rule, each) for each in cluster.occurrences)
+    for same_rule in by_rule.values():
         first = same_rule[0]
         start_us = first.start_us
         if start_us is None or not first.counts or now_us - start_us > RECENT_DAYS * DAY:
             continue
         earlier = (case.rows for case in cluster.cases if case.rows.periods and (case.rows.as_of_us or 0) < start_us)
         if any(first.finding.rule in rows.checked_rules() for rows in earlier):
-            yield first.finding
+            # A main failure that had happened before must not be called new.
+            first_main = by_rule.get(first.finding.main_rule, same_rule)[0]
+            is_main_new = first_main.finding.incident_id == first.finding.incident_id
+            yield first.finding.named_by_incident() if is_main_new else first.finding
 
 
 def _describe_fault(finding: FindingRow) -> FleetFault:

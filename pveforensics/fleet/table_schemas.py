@@ -72,6 +72,7 @@ _CHANGES = {
     "old": _TEXT,
     "new": _TEXT,
     "text": _TEXT,
+    "actor": _TEXT,
 }
 _CHECKS = {**_KEYS, "rule": _TEXT, "node": _TEXT, "outcome": _TEXT}
 

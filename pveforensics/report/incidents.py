@@ -5,16 +5,17 @@ from itertools import zip_longest
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.case.incident_lookup import MOST_IN_FULL, listed_incidents
 from pveforensics.grouping import group_by_key
 from pveforensics.model import FindingRole, join_names
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent, paragraphs_of
 from pveforensics.report.impact_table import impact_cells
-from pveforensics.report.labels import STATUSES, label_of
-from pveforensics.report.overview import MOST_DATES
+from pveforensics.report.labels import status_of_incident
+from pveforensics.report.phrases import time_us
+from pveforensics.report.timeline_command import option_time
 from pveforensics.wording import sort_names
 
-MOST_IN_FULL = 60
 MOST_LISTED = 300
 _MOST_CARDS = 20
 _MOST_ROWS = 100
@@ -47,8 +48,6 @@ class IncidentPart:
         self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]
         self.cards_left_out = len(groups[_MOST_CARDS:])
         record = report.incidents.get(incident)
-        # The title describes the whole incident, of which the story of one guest may be only a part.
-        self.chain_title = record.title if record and report.doc.guest_story is None else ""
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
 
 
@@ -73,6 +72,12 @@ class OtherIncident(NamedTuple):
     status: str
     part: IncidentPart | None
 
+    @property
+    def at_value(self) -> str:
+        """The value of `--at` that makes this incident lead, or nothing if it has no time."""
+        us = time_us(self.summary.start or self.summary.end)
+        return "" if us is None else option_time(us)
+
 
 class IncidentKind(NamedTuple):
     """Equal incidents, newest first. `total` includes those that are left to the JSON report."""
@@ -85,21 +90,24 @@ class IncidentKind(NamedTuple):
 
 
 def other_incidents(report: ReportContent) -> list[IncidentKind]:
-    """Return the other incidents by kind, newest first, with outages before warnings.
+    """Return the other incidents by kind, newest first, with outages and current problems before warnings.
 
-    The incidents of the overview get up to half of the available space first. After them, the kinds take turns.
+    The space goes to each row of the overview, then to each kind, and then to the remaining outages. After them, the
+    kinds take turns.
     """
     others = [each for each in report.summary.incidents if each.incident != report.lead_id]
     others.sort(key=lambda each: each.start or each.end or "", reverse=True)
-    others.sort(key=lambda incident: not incident.chart_label)
-    kinds = list(group_by_key(((each.kind, bool(each.chart_label)), each) for each in others).values())
+    listed = dict.fromkeys(listed_incidents(report.summary))
+    others.sort(key=lambda incident: incident.incident not in listed)
+    kinds = list(group_by_key(((each.kind, each.incident in listed), each) for each in others).values())
     in_turns = (each for turn in zip_longest(*kinds) for each in turn if each is not None)
-    linked = [
-        key for row in report.summary.overview.rows for key in row.incidents[:MOST_DATES] if key != report.lead_id
-    ]
-    ordered = dict.fromkeys([*linked[: MOST_IN_FULL // 2], *(incident.incident for incident in in_turns)])
+    newest_of_rows = {key for row in report.summary.overview.rows for key in row.incidents[:1]}
+    rows_by_rank = (key for key in listed if key in newest_of_rows)
+    newest_of_kinds = (members[0].incident for members in kinds)
+    ordered = dict.fromkeys([*rows_by_rank, *newest_of_kinds, *listed, *(incident.incident for incident in in_turns)])
     places = {key: position for position, key in enumerate(ordered)}
-    return [_group_of_equal_incidents(report, members, places) for members in kinds[:MOST_LISTED]]
+    groups = (_group_of_equal_incidents(report, members, places) for members in kinds)
+    return [group for group in groups if group.incidents]
 
 
 def _group_of_equal_incidents(
@@ -115,7 +123,7 @@ def _group_of_equal_incidents(
         position = places[each.incident]
         part = IncidentPart(report, each.incident, each.roles) if position < MOST_IN_FULL else None
         if position < MOST_LISTED:
-            listed.append(OtherIncident(each, label_of(STATUSES, each.status), part))
+            listed.append(OtherIncident(each, status_of_incident(each), part))
     is_one_title = len({each.title for each in members}) == 1
     return IncidentKind(
         title=members[0].title if is_one_title else members[0].kind_title,

@@ -19,7 +19,7 @@ from pveforensics.report.content import (
 )
 from pveforensics.report.details import accepted_findings
 from pveforensics.report.impact_table import impact_sentence
-from pveforensics.report.labels import OTHER_PROBLEMS, STATUSES, TOPICS, label_of
+from pveforensics.report.labels import OTHER_PROBLEMS, TOPICS, label_of, status_of_incident
 from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.overview import listed_outages, outage_sentences
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
@@ -77,12 +77,12 @@ class _Postmortem:
         """Return the heading of an incident within a section. A single incident needs none."""
         return f"### {self._name(chapter)}" if self.outline.has_several else ""
 
-    def _facts(self, *topics: str, is_labeled: bool = True) -> Iterator[str]:
+    def _facts(self, *topics: str) -> Iterator[str]:
         """Yield the key facts of the first screen that are about these topics."""
         for fact in self.report.summary.facts:
             if fact.topic in topics:
                 text = self._prose(f"{fact.answer} {fact.detail}", self.report.near(fact.findings))
-                yield _labeled(label_of(TOPICS, fact.topic), text) if is_labeled else text
+                yield _labeled(label_of(TOPICS, fact.topic), text)
 
     def _time_cell(self, time: str | None) -> str:
         """Return a time with seconds. If any row is from another day than the report, every row has its date."""
@@ -168,7 +168,7 @@ class _Postmortem:
             self._time_cell(incident.start),
             MARKDOWN.cell(incident.title, self.clock, time_us(incident.start)),
             _literal(capitalize(incident.impact_level)),
-            _literal(label_of(STATUSES, incident.status)),
+            _literal(status_of_incident(incident)),
         )
 
     def _impact(self) -> Iterator[str]:
@@ -213,8 +213,7 @@ class _Postmortem:
             yield from self._facts("root_cause", "changes", "missing_evidence")
         for chapter in outline.failures:
             yield self._subheading(chapter)
-            if chapter is outline.lead:
-                yield from self._facts("root_cause", is_labeled=False)
+            yield self._prose(chapter.summary.cause.text, time_us(chapter.summary.start))
             yield _bullets(self._finding(card) for card in chapter.cards)
             yield from self._reasoning(chapter)
             if chapter is outline.lead:

@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
-from pveforensics.findings.accepted import OUTAGE_CLASSES
 from pveforensics.grouping import group_by_key
+from pveforensics.model import IncidentCategory
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import known_times, time_us
@@ -30,15 +30,8 @@ class Chapter:
 
     @property
     def is_failure(self) -> bool:
-        """Whether something failed, as opposed to planned work."""
-        return self.summary.status != "no_failure"
-
-    @property
-    def is_outage(self) -> bool:
-        """Whether the failure had a known effect on a guest, ended a node or cost quorum."""
-        has_outage_class = any(card.finding.class_ in OUTAGE_CLASSES for card in self.cards)
-        has_known_effect = any(row.effect != "unknown" for row in self.impact)
-        return self.is_failure and (has_outage_class or has_known_effect)
+        """Whether something failed, as opposed to a risk or planned work."""
+        return self.summary.category in (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 
 
 class Outline:
@@ -58,7 +51,7 @@ class Outline:
         self.has_several = len(self.chapters) > 1
         self.failures = [each for each in self.chapters if each.is_failure]
         self.lead = next((each for each in self.failures if each.summary.incident == report.lead_id), None)
-        self.has_outage = any(each.is_outage for each in self.chapters)
+        self.has_outage = any(incident.category == IncidentCategory.OUTAGE for incident in incidents)
         self.story = sorted(report.doc.story, key=lambda row: _time_order(row.at))
         self.loose_story = [row for row in self.story if row.incident not in self.numbers]
         self.other_cards = self._find_other_cards()

@@ -15,11 +15,12 @@ def timeline_command(doc: schema.Document, times: Sequence[int]) -> str:
     """Return the shell command for the whole seconds that include these times, in microseconds since 1970."""
     arguments = ["pveforensics", "timeline", *_bundle_names(doc), "--all"]
     if times:
-        arguments += ["--since", _option_time(min(times)), "--until", _option_time(max(times) + SECOND - 1)]
+        arguments += ["--since", option_time(min(times)), "--until", option_time(max(times) + SECOND - 1)]
     return shlex.join([*arguments, *_clock_options(doc.generator.options)])
 
 
-def _option_time(us: int) -> str:
+def option_time(us: int) -> str:
+    """Return the whole second of a time as the value of an option."""
     return f"{stamp_words(us).replace(' ', 'T')}Z"
 
 

@@ -11,7 +11,7 @@ from pveforensics.errors import PveForensicsError
 from pveforensics.inventory.collection import CollectionRequest, collect_archive
 from pveforensics.model import NodeEndQuery
 from pveforensics.timebase import SECOND
-from pveforensics.unattended.boot_state import MailedFinding, UnexpectedReboot
+from pveforensics.unattended.boot_state import MailedFinding, RebootAnalysis, UnexpectedReboot
 from pveforensics.unattended.journal import log_error, log_info, log_warning
 from pveforensics.unattended.limited import run_limited
 from pveforensics.unattended.peers import configured_nodes
@@ -27,6 +27,7 @@ _LEAD_UP_S = 7 * 86_400
 _MOST_LOGS_MIB = 512
 _NODE_LIMIT_S = 900
 _WIDTH = 78
+_LONGEST_OUTCOME = 160
 
 
 class BootMail(NamedTuple):
@@ -48,12 +49,14 @@ def prepare_mail(reboots: RebootsByNode, settings: UnattendedSettings, store: Re
         available_mib = store.available_mib()
         result = store.new_result(now)
         gaps = _collect(result / ARCHIVE, _start_of_evidence(reboots), available_mib)
-        summary, findings = run_limited(partial(_analyze, result, reboots, settings))
+        analysis = run_limited(partial(_analyze, result, reboots, settings))
     except (PveForensicsError, OSError) as error:
         log_error(str(error))
         return short_notice(reboots, str(error), result)
-    text = "\n\n".join(filter(None, (_describe_reboots(reboots), gaps, summary)))
-    return BootMail(_subject(reboots), text, result, result / HTML_REPORT, findings)
+    text = "\n\n".join(filter(None, (_describe_reboots(reboots), gaps, analysis.summary)))
+    outcome = textwrap.shorten(analysis.outcome.removesuffix("."), _LONGEST_OUTCOME, placeholder=" ...")
+    subject = ". ".join(filter(None, (_subject(reboots), outcome)))
+    return BootMail(subject, text, result, result / HTML_REPORT, analysis.findings)
 
 
 def short_notice(reboots: RebootsByNode, reason: str, result: Path | None = None) -> BootMail:
@@ -85,7 +88,7 @@ def _collect(archive: Path, since_s: int, available_mib: int) -> str:
     return "\n".join(map(_wrap, gaps))
 
 
-def _analyze(result: Path, reboots: RebootsByNode, settings: UnattendedSettings) -> tuple[str, list[MailedFinding]]:
+def _analyze(result: Path, reboots: RebootsByNode, settings: UnattendedSettings) -> RebootAnalysis:
     """Write the reports, and return the summary and its events. Only the child process loads the analysis."""
     from pveforensics.unattended.boot_analysis import analyze_reboots  # noqa: PLC0415
 

@@ -2,6 +2,7 @@
 
 import os
 from pathlib import Path
+from typing import NamedTuple
 
 import msgspec
 
@@ -34,6 +35,14 @@ class MailedFinding(msgspec.Struct, frozen=True, kw_only=True):
     affected: frozenset[str]
     first_us: int
     last_us: int
+
+
+class RebootAnalysis(NamedTuple):
+    """What the analysis gives the mail: the guests and the cause for its subject, its text, and the events in it."""
+
+    outcome: str
+    summary: str
+    findings: tuple[MailedFinding, ...] = ()
 
 
 class BootState(msgspec.Struct, frozen=True, kw_only=True):

@@ -12,7 +12,6 @@ from pveforensics.compare.recoveries import DATA_SAVED_RULE, join_outcomes, show
 from pveforensics.compare.reports import ComparedReport, moment_of
 from pveforensics.compare.rows import MISSING_LOG_RULE, judge_pair
 from pveforensics.compare.schema import Row
-from pveforensics.findings.accepted import OUTAGE_CLASSES
 from pveforensics.model import Ending, join_names
 from pveforensics.timebase import DAY
 from pveforensics.unattended.boot_state import MailedFinding
@@ -187,7 +186,7 @@ class _NewsJudge:
 
     def _has_returned(self, known: KnownProblem, active: Sequence[Finding], recurrences: Sequence[Finding]) -> bool:
         """Return whether a problem is back. An event that recurs every day is reported once, unless it is an outage."""
-        if any(map(_is_outage, recurrences)):
+        if any(map(self.report.is_in_outage, recurrences)) or _rank(recurrences) == SEVERITY_RANKS["catastrophic"]:
             return True
         if known.is_confirmed:
             return False
@@ -273,10 +272,6 @@ def _pause_us(known: KnownProblem, recurrences: Sequence[Finding]) -> int:
 def _has_worse_outcome(row: Row, findings: Sequence[Finding]) -> bool:
     """Return whether a worse finding of another rule has replaced a problem, as when data at risk is overwritten."""
     return row.status == "worse" and any(finding.rule != row.rule for finding in findings)
-
-
-def _is_outage(finding: Finding) -> bool:
-    return finding.class_ in OUTAGE_CLASSES or finding.impact.effect == "down" or finding.criticality == "catastrophic"
 
 
 def _join_problems(problems: Sequence[KnownProblem]) -> KnownProblem | None:

@@ -4,8 +4,11 @@ import textwrap
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
+from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.case.schema import Document, Finding
+from pveforensics.compare.reports import ComparedReport
 from pveforensics.report.clock import ReportClock
+from pveforensics.report.labels import OTHER_PROBLEMS
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.text_screen import TextScreen, command_lines, join_blocks
@@ -34,7 +37,9 @@ def news_mail(
     if news.items and before.result and before.rules_sha256 != news.memory.rules_sha256:
         notices.append("The rules have changed since the previous check, so a new finding may be an older problem.")
     sections = (screen.section(kind, reasons) for kind in _KINDS)
-    text = join_blocks([screen.introduction(before, notices), *sections, screen.actions(), screen.status()])
+    text = join_blocks(
+        [screen.introduction(before, notices), *sections, screen.other_problems(), screen.actions(), screen.status()]
+    )
     return CheckMail(screen.subject(notices), text)
 
 
@@ -87,9 +92,14 @@ class _NewsScreen(TextScreen):
         self.now_us = now_us
         nodes = list_nodes(node.name for node in document.nodes)
         self.scope = f"cluster {document.cluster.name}" if document.cluster.name else nodes
-        heads = {incident.head for incident in document.incidents}
-        self.items = sorted(news.items, key=lambda item: (-item.rank, item.main.id not in heads))
+        self.report = ComparedReport(document, "new")
+        self.items = sorted(news.items, key=self._order)
         self.problems = [item for item in self.items if item.kind != "resolved"]
+
+    def _order(self, item: NewsItem) -> tuple[bool, int, int]:
+        """Return a sort key that puts the main failures first, in the order of their incidents."""
+        is_main = any(map(self.report.is_main, item.findings))
+        return not is_main, self.report.best_rank(item.findings) or UNRANKED, -item.rank
 
     def subject(self, notices: Sequence[str]) -> str:
         counts = Counter(item.kind for item in self.items)
@@ -120,6 +130,19 @@ class _NewsScreen(TextScreen):
         if omitted := items[_MOST_ITEMS:]:
             lines += self._wrap(f"The report has {count_words(len(omitted), 'more finding')}.", _BULLET)
         return [kind.upper(), *lines] if lines else []
+
+    def other_problems(self) -> Iterator[str]:
+        """Yield what is wrong now although it is not among the news."""
+        reported = {finding.id for item in self.problems for finding in item.findings}
+        problems = [
+            problem for problem in self.document.summary.other_problems if reported.isdisjoint(problem.findings)
+        ]
+        if problems:
+            yield OTHER_PROBLEMS.upper()
+        for problem in problems[:_MOST_ITEMS]:
+            yield from self._wrap(problem.text, _BULLET)
+        if omitted := problems[_MOST_ITEMS:]:
+            yield from self._wrap(f"The report has {count_words(len(omitted), 'more problem')}.", _BULLET)
 
     def actions(self) -> Iterator[str]:
         steps = self._steps()
@@ -166,6 +189,9 @@ class _NewsScreen(TextScreen):
         yield from self._wrap(f"{self._title(item)} ({self._describe(item)})", _BULLET)
         summary = main.summary if item in self.problems[:_MOST_SUMMARIES] else ""
         yield from self._wrap(f"{item.remark} {summary}".strip(), _INDENT, near)
+        incident = self.report.incident_of.get(main.id)
+        if incident and incident.kind == main.rule and incident.cause.brief:
+            yield from self._wrap(f"Cause: {as_sentence(incident.cause.brief)}", _INDENT, near)
 
     def _title(self, item: NewsItem) -> str:
         return plain_prose(item.main.claim, self.clock, time_us(item.main.start))

@@ -324,16 +324,20 @@ def test_a_fence_is_listed_with_the_start_and_the_first_step_of_its_incident():
         schema="pveforensics.case/1",
         findings=[finding("hang", "NIC eno1 hung"), finding("fence", "pve1 was fenced")],
         incidents=[schema.Incident(id="i1", root="hang", head="fence", findings=["hang", "fence"])],
+        summary=summary_of("fence", cause="hang"),
         steps=steps,
     )
     hang, fence = rows_of_document(document).findings
     assert (fence.began_with, fence.action, hang.began_with) == ("NIC eno1 hung", "Check the NIC", "")
 
 
-@pytest.mark.parametrize(
-    ("main", "roles"), [("panic", []), ("quorum", [schema.FindingRole(role="root_cause", findings=["panic"])])]
-)
-def test_the_root_cause_and_the_leading_failure_are_those_of_the_report(main, roles):
+def summary_of(main, cause):
+    incident = schema.IncidentSummary(incident="i1", head=main, cause=schema.IncidentCause(finding=cause))
+    return schema.Summary(incident="i1", incidents=[incident])
+
+
+@pytest.mark.parametrize(("main", "began_with"), [("panic", ""), ("quorum", "panic")])
+def test_the_root_cause_and_the_leading_failure_are_those_of_the_report(main, began_with):
     names = ["reboot", "panic", "quorum"]
     findings = [
         schema.Finding(id=name, rule=name, class_="fencing", criticality="high", confidence=0.9, title=name)
@@ -343,10 +347,10 @@ def test_the_root_cause_and_the_leading_failure_are_those_of_the_report(main, ro
         schema="pveforensics.case/1",
         findings=findings,
         incidents=[schema.Incident(id="i1", root="reboot", head="quorum", findings=names)],
-        summary=schema.Summary(
-            incident="i1", incidents=[schema.IncidentSummary(incident="i1", head=main, roles=roles)]
-        ),
+        summary=summary_of(main, cause="panic"),
     )
     rows = rows_of_document(document).findings
     assert [row.began_with for row in rows] == ["", "", "panic"]
     assert [row.finding_id for row in rows if row.leads_report] == [main]
+    (counted,) = (row.named_by_incident() for row in rows if row.head)
+    assert (counted.rule, counted.title, counted.began_with) == ("quorum", main, began_with)

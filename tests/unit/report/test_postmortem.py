@@ -75,9 +75,12 @@ def test_several_incidents_are_numbered_and_every_row_has_its_date():
 def test_a_failure_with_an_unknown_effect_on_a_guest_is_no_outage():
     document = read_report(make_document(cases.fenced())).doc
     findings = [replace(each, class_="task_failure") for each in document.findings]
-    assert "No outage" not in postmortem_markdown(replace(document, findings=findings))
+    # Incidents without a rank get their category when the report is read.
+    unranked = [replace(incident, rank=0) for incident in document.summary.incidents]
+    document = replace(document, findings=findings, summary=replace(document.summary, incidents=unranked))
+    assert "No outage" not in postmortem_markdown(document)
     impact = [replace(row, effect="unknown") for row in document.impact]
-    assert "No outage" in postmortem_markdown(replace(document, findings=findings, impact=impact))
+    assert "No outage" in postmortem_markdown(replace(document, impact=impact))
 
 
 def test_an_immediate_action_is_not_repeated_as_a_follow_up():

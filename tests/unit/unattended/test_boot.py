@@ -14,7 +14,14 @@ from pveforensics.inventory.collection import CollectionResult
 from pveforensics.inventory.received_archive import MissingNode
 from pveforensics.unattended import boot, boot_report, election, peers
 from pveforensics.unattended.__main__ import dispatch
-from pveforensics.unattended.boot_state import WATCH_FILE, BootState, MailedFinding, UnexpectedReboot, read_state
+from pveforensics.unattended.boot_state import (
+    WATCH_FILE,
+    BootState,
+    MailedFinding,
+    RebootAnalysis,
+    UnexpectedReboot,
+    read_state,
+)
 from pveforensics.unattended.limited import AnalysisFailedError
 from pveforensics.unattended.previous_boot import CurrentBoot
 
@@ -78,7 +85,7 @@ class Node:
 
     def _analyze(self, result, *_):
         (result / "report.html").write_text("<html>")
-        return "The summary.", [RESET]
+        return RebootAnalysis("Cause: unknown.", "The summary.", (RESET,))
 
     def restart(self, *, stops_unit=False, stops_sysinit=False, journal="persistent", uptime_s=30):
         """End the boot ten minutes after its start, and begin the next one."""
@@ -162,7 +169,7 @@ def test_a_reset_is_mailed_once_and_a_clean_reboot_never(node, journal):
     node.run()
     node.reboot_cleanly(journal)
     node.run()
-    assert node.subjects == ["Unexpected reboot of lime"]
+    assert node.subjects == ["Unexpected reboot of lime. Cause: unknown"]
     assert "The summary." in node.text
     assert [part.get_filename() for part in node.mails[0].iter_attachments()] == ["report.html"]
     assert (len(node.collections), node.waited_s) == (1, 300)
@@ -171,7 +178,7 @@ def test_a_reset_is_mailed_once_and_a_clean_reboot_never(node, journal):
 def test_the_first_boot_after_enabling_is_judged_by_the_journal(node):
     node.restart()
     node.run()
-    assert node.subjects == ["Unexpected reboot of lime"]
+    assert node.subjects == ["Unexpected reboot of lime. Cause: unknown"]
     assert node.collections[0].since_epoch_s == 1_800_000_600 - 7 * 86_400
 
 
@@ -265,7 +272,7 @@ def test_the_first_rebooted_node_mails_for_all(fenced):
     fenced.set_peer("fig", "exited", rebooted=False)
     fenced.set_peer("plum-ring")
     fenced.run()
-    assert fenced.subjects == ["Unexpected reboot of lime, plum"]
+    assert fenced.subjects == ["Unexpected reboot of lime, plum. Cause: unknown"]
     assert set(read_state(fenced.state_directory).mailed) == {"boot0", "plum-ring0"}
     assert read_state(fenced.state_directory).mailed_findings == (RESET,)
     assert "-oHostKeyAlias=plum -- root@plum-ring" in (fenced.root / "ssh-calls").read_text()
@@ -317,4 +324,4 @@ def test_a_node_takes_over_from_a_sender_that_does_not_cover_it(fenced, monkeypa
 def test_a_node_without_the_unit_is_not_waited_for(fenced):
     (fenced.root / "peers" / "fig").write_text("\ndead\n")
     fenced.run()
-    assert (fenced.subjects, fenced.waited_s) == (["Unexpected reboot of lime"], 300)
+    assert (fenced.subjects, fenced.waited_s) == (["Unexpected reboot of lime. Cause: unknown"], 300)

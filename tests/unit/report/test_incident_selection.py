@@ -1,0 +1,111 @@
+"""Every output takes its incidents from the summary, here that of a cluster with a past."""
+
+import pytest
+from lived_in import lived_in_case
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.case.document import make_document
+from pveforensics.compare.reports import ComparedReport
+from pveforensics.compare.rows import compare_findings
+from pveforensics.excerpts.steps import LINES_OF_OTHERS, choose_incidents
+from pveforensics.model import IncidentCategory, IncidentSummary, Overview, OverviewRow, Summary
+from pveforensics.report.content import ReportContent
+from pveforensics.report.downtime_table import downtime_csv
+from pveforensics.report.html import prose_html, report_html
+from pveforensics.report.markdown import MARKDOWN, markdown_summary
+from pveforensics.report.phrases import time_us
+from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.terminal import terminal_summary
+from pveforensics.unattended.boot_text import describe_outcome, mail_body
+
+CASE = "qemu-process-killed"
+
+
+@pytest.fixture(scope="module")
+def report():
+    return ReportContent(make_document(lived_in_case(CASE)))
+
+
+@pytest.fixture(scope="module")
+def past_outages(report):
+    others = (incident for incident in report.summary.incidents if incident.incident != report.lead_id)
+    outages = [incident for incident in others if incident.category == "outage"]
+    assert outages
+    return outages
+
+
+def test_every_outage_can_be_read_on_the_page(report, past_outages):
+    page = report_html(report)
+    for outage in past_outages:
+        assert f'href="#{outage.incident}"' in page
+        part = page.partition(f'id="{outage.incident}"')[2].partition("Findings and evidence")[0]
+        assert f"Root cause:</b> {prose_html(report.clock, outage.cause.text, time_us(outage.start))}" in part
+        for element in ('class="headline"', 'class="guests"', 'class="story"', 'class="pane', "--at 2026-12-27T"):
+            assert element in part
+
+
+def test_every_outage_has_its_cause_in_the_postmortem(report, past_outages):
+    text = postmortem_markdown(report)
+    for outage in past_outages:
+        assert f"\n\n{MARKDOWN.prose(outage.cause.text, report.clock, time_us(outage.start))}\n\n" in text
+
+
+def test_many_outages_share_the_log_lines_and_repeats_come_last():
+    ids = [f"i{rank}" for rank in range(1, 101)]
+    incidents = [IncidentSummary(key, "", "", category=IncidentCategory.OUTAGE, rank=int(key[1:])) for key in ids]
+    rows = (OverviewRow(tuple(ids[:-1]), "Repeated"), OverviewRow(("i100",), "Single"))
+    summary = Summary(incident="i1", incidents=tuple(incidents), overview=Overview(rows))
+    _, *others = choose_incidents(replace(lived_in_case(CASE), summary=summary))
+    shares = [extent.lines for _, extent in others]
+    assert [key for key, _ in others[:3]] == ["i100", "i2", "i3"]
+    assert shares[0] > shares[1] > shares[-1] > 0
+    assert sum(shares) <= LINES_OF_OTHERS
+
+
+@pytest.mark.parametrize("write", [terminal_summary, markdown_summary, report_html])
+def test_other_problems_precede_the_status_at_the_end(report, write):
+    problems = [schema.OtherProblem(text=f"Pool tank{number} is full.") for number in range(9)]
+    text = write(replace(report.doc, summary=replace(report.summary, other_problems=problems)))
+    parts = ("Also wrong now", "Pool tank0 is full.", "4 more problems", "Status at end of logs")
+    assert tuple(sorted(parts, key=text.index)) == parts
+
+
+def test_the_actor_is_the_last_column_of_the_downtimes(report):
+    row = replace(report.doc.downtimes[0], actor="helpdesk@pve")
+    header, line = downtime_csv(ReportContent(replace(report.doc, downtimes=[row]))).splitlines()
+    assert header.endswith('"incident","actor"')
+    assert line.endswith('"helpdesk@pve"')
+
+
+def test_a_comparison_ranks_the_main_failure_of_the_report_first(report):
+    empty = replace(report.doc, findings=[], incidents=[])
+    # The released `head` of an incident can be another finding.
+    incidents = [replace(incident, head="f-other") for incident in report.doc.incidents]
+    rows = compare_findings(
+        ComparedReport(empty, "old"), ComparedReport(replace(report.doc, incidents=incidents), "new")
+    )
+    first = min(rows, key=lambda row: row.order_in_report)
+    assert first.head
+    assert first.rule == report.findings[report.lead.head].rule
+
+
+def test_the_subject_of_the_boot_mail_has_guests_and_cause(report):
+    (fence,) = (incident for incident in report.summary.incidents if incident.kind == "self-fence")
+    guests, cause = describe_outcome(report, [fence]).split(" Cause: ")
+    assert guests.startswith("Affected: CT 200, CT 201")
+    assert "corosync" in cause
+
+
+def test_the_boot_mail_keeps_only_the_safeguards_of_past_incidents(report, past_outages):
+    def step(text, kind, haste):
+        remedy = schema.Remedy(text=text, step=kind)
+        return schema.AdvisedStep(haste=haste, remedy=remedy, findings=[past_outages[0].head], immediate=True)
+
+    steps = [
+        step("Check the fans.", "look", "again"),
+        step("Copy the disk.", "press", "overwritten"),
+        step("Do not replicate.", "hold", "again"),
+    ]
+    body = mail_body(ReportContent(replace(report.doc, steps=steps)), [report.lead])
+    assert [step.remedy.text in body for step in steps] == [False, True, True]
