@@ -53,7 +53,7 @@ from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import NodeNames
-from pveforensics.summary.assemble import add_summary
+from pveforensics.summary.assemble import add_summary, settle_case
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
 
 if TYPE_CHECKING:
@@ -206,10 +206,10 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     case = _date_incident_time(case)
     case = accept_findings(case, entries)
     findings, steps = give_advice(drop_node_steps(case.findings, history.backup_servers), history, case.at_end)
-    advised = add_downtimes(add_summary(replace(case, findings=findings, steps=steps)))
+    advised = replace(case, findings=findings, steps=steps)
     if options.guest is not None:
-        return restrict_to_guest(advised, case, options.guest)
-    return _add_next_failure(advised, reconstruction)
+        return restrict_to_guest(settle_case(advised), case, options.guest)
+    return _add_next_failure(add_downtimes(add_summary(advised)), reconstruction)
 
 
 def _date_incident_time(case: Case) -> Case:

@@ -49,6 +49,7 @@ def assess_incident(
         status=status,
         cause=cause,
         roles=assign_roles(view, cause.finding, risks),
+        guests=tuple(index.outages_in(view.incident.id)),
         impact=impact,
         rating=rate_impact(index, view.findings, impact, status),
         at=failed_at or view.start or view.end,

@@ -63,7 +63,7 @@ def row_of_outage(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:
 
 def rows_of_planned_stops(index: CaseIndex, stops: Sequence[Finding]) -> list[DowntimeRow]:
     """Return a row for each guest that these planned shutdowns stopped, with its last such downtime."""
-    ids = {stop.id for stop in stops}
+    ids = {stop.id for stop in stops if stop.class_ == "planned_shutdown"}
     planned = (outage for outage in index.case.guest_outages if outage.planned)
     last = {outage.guest: outage for outage in planned if not ids.isdisjoint(outage.ended_by)}
     return [row_of_outage(index, outage) for outage in last.values()]
@@ -85,10 +85,7 @@ def _rows_of_guest(
     """Return the downtimes in the guest's record, and the rest of the time for which the report calls it unavailable."""
     rows = [row_of_outage(index, outage) for outage in outages]
     taken = SpanIndex(_spans_of_recorded(outages, rows), lambda span: open_span(span.start, span.end))
-    covered = {outage.incident for outage in outages if not outage.planned or outage.down_to is None}
-    obstructing = (index.incident_of(key) for outage in outages for key in outage.obstacles)
-    covered.update(incident.id for incident in obstructing if incident)
-    others = [row for row in impact if row.incident not in covered or row.effect not in ("down", "unknown")]
+    others = select_other_effects(index, outages, impact)
     unavailable = (row for effect in _UNAVAILABLE for row in others if row.effect == effect)
     for row in unavailable:
         for part in _outside(_row_of_finding(index, row), taken):
@@ -98,10 +95,21 @@ def _rows_of_guest(
     for row in others:
         if row.effect == "unknown" and (doubt := _row_of_doubt(index, row, node_outages)):
             rows += _outside(doubt, taken)
-    return sorted(rows, key=_order_of_time)
+    return sorted(rows, key=order_of_time)
 
 
-def _order_of_time(row: DowntimeRow) -> tuple[bool, int]:
+def select_other_effects(
+    index: CaseIndex, outages: Sequence[GuestOutage], impact: Sequence[ImpactRow]
+) -> list[ImpactRow]:
+    """Return the impact rows of a guest that add to its outages, such as a hang."""
+    covered = {outage.incident for outage in outages if not outage.planned or outage.down_to is None}
+    obstructing = (index.incident_of(key) for outage in outages for key in outage.obstacles)
+    covered.update(incident.id for incident in obstructing if incident)
+    return [row for row in impact if row.incident not in covered or row.effect not in ("down", "unknown")]
+
+
+def order_of_time(row: ImpactRow) -> tuple[bool, int]:
+    """Return the key that sorts rows by time, with the undated ones last."""
     at = row.start or row.end
     return at is None, at.us if at else 0
 

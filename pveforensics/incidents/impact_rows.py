@@ -57,7 +57,7 @@ def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
     exposed = rows_of_exposed_guests(index, view)
     spares_guests = are_operations(view.findings)
     rows = []
-    for guest in _guests_in_scope(index, [*unplanned, *naming, *exposed]):
+    for guest in sort_names([*unplanned, *naming, *exposed]):
         failures = naming.get(guest, [])
         if twice := _second_instances(index, guest, failures):
             row = _row_of_second_instance(index, view, guest, twice)
@@ -108,12 +108,6 @@ def complete_row(index: CaseIndex, row: ImpactRow) -> ImpactRow:
     backups = (backup.at for backup in index.involvement(row.incident, row.guest).backups if backup.age_s is not None)
     row = replace(row, name=row.name or index.record_of(row.guest).name, last_backup=next(backups, None))
     return _with_duration(row, _observed_until(index, row))
-
-
-def _guests_in_scope(index: CaseIndex, guests: Sequence[str]) -> list[str]:
-    """Return the guests sorted by name, or only the one that the report is about."""
-    story = index.case.guest_story
-    return [guest for guest in sort_names(guests) if story is None or guest == story.guest]
 
 
 def _second_instances(index: CaseIndex, guest: str, findings: Sequence[Finding]) -> list[tuple[Finding, Interval]]:

@@ -196,26 +196,6 @@ def _is_side_effect(problem: Finding, stops: Iterable[Finding]) -> bool:
     return returned_at is None or (problem.start.us < returned_at.us and problem.end.us <= returned_at.us + _SETTLED_US)
 
 
-def choose_leading_incident(views: Sequence[IncidentView]) -> IncidentView | None:
-    """Return the worst incident, or the last of its kind if it happened again."""
-
-    def time_us(view: IncidentView) -> int:
-        moment = view.start or view.end
-        return moment.us if moment else 0
-
-    def weight(view: IncidentView) -> int:
-        """A rule adds weight for a problem that needs action, which a repaired one no longer does."""
-        return view.weight - (view.head.headline.weight if view.head.recovered_by else 0)
-
-    worst = max(views, key=lambda view: (weight(view), view.head.criticality.rank, time_us(view)), default=None)
-    if worst is None:
-        return None
-    # A repeat may weigh less by the bonus for affected guests. One that is lighter still, for example because it has
-    # ended and the worst one has not, does not take the lead.
-    repeats = [view for view in views if view.kind == worst.kind and view.weight >= worst.weight - _AFFECTS_GUESTS]
-    return max(repeats, key=time_us)
-
-
 def is_mirror(one: Finding, other: Finding) -> bool:
     """Return whether two findings report the same lost connection from opposite sides (A lost B, and B lost A).
 

@@ -13,7 +13,7 @@ from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutageLength
 from pveforensics.incidents.root_cause import RootCause
-from pveforensics.model import Finding, FindingRole, ImpactRow, IncidentCategory, Status
+from pveforensics.model import Finding, FindingRole, GuestOutage, ImpactRow, IncidentCategory, Status
 from pveforensics.timebase import Instant
 
 
@@ -48,6 +48,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     status: Status
     cause: RootCause
     roles: tuple[FindingRole, ...]
+    guests: tuple[GuestOutage, ...]
     impact: Sequence[ImpactRow]
     rating: ImpactRating
     at: Instant | None

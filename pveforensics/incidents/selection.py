@@ -4,8 +4,8 @@ from collections.abc import Collection, Iterable, Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import NODE_ENDING_CLASSES, Finding, NodeEndQuery
-from pveforensics.timebase import MINUTE, SECOND, Instant, parse_moment
+from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestOutage, NodeEndQuery
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, parse_moment
 
 
 def find_requested(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
@@ -29,15 +29,24 @@ def find_incident_at(incidents: Sequence[AssessedIncident], moment: Instant) -> 
 
 def distance_us(incident: AssessedIncident, moment: Instant) -> int:
     """Return how far a time is from an incident, or 0 if the incident was in progress then."""
+    is_lasting = bool(incident.ongoing) or incident.is_requested_stop
+    end_us = incident.end.us if incident.end else incident.start_us
+    return _distance_to_span_us(_first_sign_us(incident), FOREVER_US if is_lasting else end_us, moment)
+
+
+def distance_to_outage_us(outage: GuestOutage, moment: Instant) -> int:
+    """Return how far a time is from the outage of a guest, or 0 if the guest was down then."""
+    first = outage.down_from or outage.down_to
+    if first is None:
+        return FOREVER_US
+    return _distance_to_span_us(first.us, outage.down_to.us if outage.down_to else FOREVER_US, moment)
+
+
+def _distance_to_span_us(first_us: int, last_us: int, moment: Instant) -> int:
     # A time that is given without seconds stands for its whole minute.
     is_whole_minute = moment.us % MINUTE == 0
     latest_us = moment.us + (MINUTE if is_whole_minute else SECOND) - 1
-    if latest_us < _first_sign_us(incident):
-        return _first_sign_us(incident) - moment.us
-    if incident.ongoing or incident.is_requested_stop:
-        return 0
-    end_us = incident.end.us if incident.end else incident.start_us
-    return max(0, moment.us - end_us)
+    return first_us - moment.us if latest_us < first_us else max(0, moment.us - last_us)
 
 
 def _first_sign_us(incident: AssessedIncident) -> int:

@@ -44,7 +44,7 @@ def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Sta
         return Status.UNKNOWN
     if leading is not Status.NO_FAILURE:
         return leading
-    if not any(map(is_failure, index.case.findings)):
+    if not any(map(is_failure, index.case.counted_findings)):
         return Status.NO_FAILURE
     return Status.UNKNOWN if Status.UNKNOWN in of_incidents else Status.RECOVERED
 

@@ -53,7 +53,12 @@ ChooseOpening = Callable[[CaseIndex, TimePhrases, Sequence[AssessedIncident]], O
 
 def add_summary(case: Case) -> Case:
     """Return a case that has `at_end` and its advice with the summary, the impact, the story and ordered actions."""
-    return write_summary(add_mechanisms(settle_causes(drop_proxmox_steps(case))), choose_opening)
+    return write_summary(settle_case(case), choose_opening)
+
+
+def settle_case(case: Case) -> Case:
+    """Return a case that has its advice with its causes settled, so that its incidents can be assessed."""
+    return add_mechanisms(settle_causes(drop_proxmox_steps(case)))
 
 
 def write_summary(case: Case, choose: ChooseOpening) -> Case:
@@ -62,13 +67,18 @@ def write_summary(case: Case, choose: ChooseOpening) -> Case:
     times = TimePhrases(index.clock, index.start, index.end)
     incidents = assess_incidents(index)
     opening = choose(index, times, incidents)
-    described = replace(
+    return write_first_screen(describe_incidents(case, index, incidents, opening), index, incidents, opening)
+
+
+def describe_incidents(case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident], opening: Opening) -> Case:
+    """Return the case with the summary, the impact and the story of each of these incidents."""
+    times = TimePhrases(index.clock, index.start, index.end)
+    return replace(
         case,
         summary=Summary(incidents=tuple(summarize_incident(index, incident, times) for incident in incidents)),
         impact=tuple(row for incident in incidents for row in incident.impact),
         story=_merge_stories(index, opening, incidents),
     )
-    return write_first_screen(described, index, incidents, opening)
 
 
 def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident], opening: Opening) -> Case:

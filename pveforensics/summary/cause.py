@@ -15,7 +15,7 @@ from pveforensics.summary.headline import quote_error
 from pveforensics.summary.recent_changes import name_candidate_cause
 from pveforensics.wording import repeats_error
 
-UNDETERMINED_REASON = "The underlying reason was not determined."
+_UNDETERMINED_REASON = "The underlying reason was not determined."
 _QUOTED_WORDS = 30
 _AS_CAUSE = {"likely": "the likely cause", "possible": "a possible cause"}
 
@@ -124,7 +124,7 @@ def _underlying_cause(root: Finding) -> str:
         return f"{root.headline.lead} {as_sentence(root.headline.known)}".lstrip()
     if root.class_ == "planned_shutdown" or is_risk(root):
         return ""
-    return f"{root.headline.lead} {UNDETERMINED_REASON}".lstrip()
+    return f"{root.headline.lead} {_UNDETERMINED_REASON}".lstrip()
 
 
 def _hedge(clause: str, confidence: float) -> str:

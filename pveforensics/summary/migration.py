@@ -80,7 +80,7 @@ def lead_with_time(document: schema.Document, at: str) -> schema.Document:
     """Return a stored report with the incident at a time (RFC 3339) as its subject. Its incidents stay as they are."""
     document = complete_document(document)
     case = restore_summary(restore_case(document), document)
-    case = replace(case, options=replace(case.options, at=at))
+    case = replace(restore_outages(case), options=replace(case.options, at=at))
     index = CaseIndex(without_accepted(case))
     incidents = assess_stored_incidents(index)
     opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)

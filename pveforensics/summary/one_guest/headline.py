@@ -15,11 +15,11 @@ from pveforensics.incidents.exposed_guests import find_node_outages
 from pveforensics.incidents.guest_outages import has_ended_boot
 from pveforensics.incidents.guest_surroundings import has_failed_to_start
 from pveforensics.incidents.guests_at_end import SPARE_RUNNING_GUESTS
-from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.root_cause import Explanation
 from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Phrase
 from pveforensics.summary.clauses import Tense, as_sentence, title_of, write_clause
 from pveforensics.summary.headline import state_failure
+from pveforensics.summary.impact import REASONS_TO_STAY_DOWN
 from pveforensics.summary.one_guest.mentions import number_of
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.wording import count_words, guest_label
@@ -63,7 +63,7 @@ class GuestHeadline:
     def _reason_after_time(self, outage: GuestOutage, row: ImpactRow) -> str:
         """Return the reason for a downtime, with the punctuation that joins it to the statement of its time."""
         is_open_stop = outage.planned and row.start is not None and row.duration_s is None and not row.ongoing
-        reason = " on request" if is_open_stop and not outage.ended_by else self._reason(outage)
+        reason = f" {name_requester(outage)}" if is_open_stop and self._is_own_stop(outage) else self._reason(outage)
         loss = network_loss_before(self._index, outage)
         if loss is not None and loss.start == row.start:
             likely = " likely" if is_loss_inferred(loss) else ""
@@ -81,7 +81,7 @@ class GuestHeadline:
             for finding in self._index.look_up(outage.obstacles)
             if finding.id in ongoing and finding.id not in outage.ended_by[:1]
         ]
-        if outage.interval.end is not None or not lasting:
+        if outage.down_to is not None or outage.removed or not lasting:
             return ""
         obstacle = max(lasting, key=lambda finding: (self._guest in finding.guests, finding.criticality.rank))
         clause = self._clause(obstacle, outage.node_before, "present")
@@ -133,8 +133,10 @@ class GuestHeadline:
 
     def _reason(self, outage: GuestOutage) -> str:
         """Return the end of the first sentence, such as ` because its node pve3 was reset by its watchdog`."""
+        if self._is_own_stop(outage):
+            return f" because it was stopped {name_requester(outage)}"
         if not outage.ended_by:
-            return " because it was stopped on request" if outage.planned else _logged_reason(outage)
+            return _logged_reason(outage) or self._circumstance(outage)
         cause = self._index.findings[outage.ended_by[0]]
         if cause.rule in _REPORTS_OF_LOSS and outage.node_before:
             return f" because its node {outage.node_before} was lost"
@@ -142,6 +144,16 @@ class GuestHeadline:
         if not clause:
             return f" after this event: {title_of(cause)}"
         return f"{Explanation(clause, cause.confidence).conjunction} {clause}"
+
+    def _is_own_stop(self, outage: GuestOutage) -> bool:
+        """Return whether the guest was stopped on request, and not with its node."""
+        ends = self._index.look_up(outage.ended_by)
+        return bool(outage.planned) and all(end.class_ == "guest_stopped" for end in ends)
+
+    def _circumstance(self, outage: GuestOutage) -> str:
+        """Return the failure that was affecting the guest, although no line shows that it ended the guest."""
+        clause = self._clause(self._index.findings[outage.caused_by], outage.node_before) if outage.caused_by else ""
+        return f" after {clause}" if clause else ""
 
     def _clause(self, finding: Finding, node: str, tense: Tense = "past") -> str:
         """Return what a finding says about this guest and its node, even if it covers others too."""
@@ -157,15 +169,22 @@ class GuestHeadline:
     def _unknown_reason(self, outage: GuestOutage) -> str:
         if self._may_have_kept_running(outage):
             return f"The log of {outage.node_before} shows no reset, so the guest may have kept running there."
-        if outage.ended_by or outage.planned or _logged_reason(outage):
+        if outage.caused_by or outage.planned or _logged_reason(outage):
             return ""
         if outage.planned is None:
             return "The logs do not show whether it crashed or was shut down from inside."
         return "The reason was not determined."
 
     def _outcome(self, outage: GuestOutage, row: ImpactRow) -> str:
-        """Return a sentence on what became of the guest. One that is still down needs none."""
+        """Return a sentence on what became of the guest."""
         state = self._state
+        if outage.removed:
+            return f"It was then removed by {outage.removed_by}." if outage.removed_by else "It was then removed."
+        if row.end is None and row.stays_down in REASONS_TO_STAY_DOWN:
+            reason, _ = REASONS_TO_STAY_DOWN[row.stays_down]
+            return as_sentence(reason)
+        if self._index.outages_of(self._guest)[-1].removed and state.state is not GuestState.RUNNING:
+            return "It has since been removed."
         if row.data_age_s:
             return "It was restarted with outdated data."
         if state.state is GuestState.RUNNING:
@@ -181,20 +200,18 @@ class GuestHeadline:
             return f"HA recovered it to {row.recovered_to}, but its start is not in the logs."
         return "The logs show no restart." if row.restart == "not_logged" else ""
 
-    def about_effect(self, row: ImpactRow, view: IncidentView) -> Sentence:
+    def about_effect(self, row: ImpactRow, group: Sequence[Finding]) -> Sentence:
         """Return the headline for a guest that a failure affected, although the logs do not show it going down."""
-        statement, *when = state_failure(self._index, view.group, self._times)
+        statement, *when = state_failure(self._index, group, self._times)
         subject = f"{guest_label(self._guest)} "
         # A failure that is about this guest alone already states the effect.
-        if {guest for each in view.group for guest in each.guests} == {self._guest} and statement.text.startswith(
-            subject
-        ):
+        if {guest for each in group for guest in each.guests} == {self._guest} and statement.text.startswith(subject):
             return (
                 replace(statement, text=f"{self._label} {statement.text.removeprefix(subject)}"),
                 *when,
                 Phrase("."),
             )
-        return (Phrase(f"{self._label} {_describe_effect(row)}.", strong=True), *self._failure(view.group))
+        return (Phrase(f"{self._label} {_describe_effect(row)}.", strong=True), *self._failure(group))
 
     def without_downtime(self, group: Sequence[Finding]) -> Sentence:
         """Return the headline for a guest without downtime. `group` is the main failure in its story, if any."""
@@ -308,21 +325,26 @@ def _describe_effect(row: ImpactRow) -> str:
     return _PAST_EFFECTS[row.effect] + duration
 
 
+def name_requester(stop: GuestOutage) -> str:
+    """Return `by helpdesk@pve`, or `on request` if no line names who asked for the stop."""
+    return f"by {stop.actor}" if stop.actor else "on request"
+
+
 def _logged_reason(outage: GuestOutage) -> str:
     """Return the reason that the line about a guest's end gives, for a downtime that no finding explains."""
     return _LOGGED_REASONS.get(outage.state, "")
 
 
 def _count_others(main: GuestOutage, outages: Sequence[GuestOutage]) -> str:
-    """Return a sentence on the downtimes other than `main`, which is planned only if all of them are."""
+    """Return a sentence on the downtimes other than `main`."""
     others = len(outages) - 1
-    if main.planned:
+    if all(outage.planned for outage in outages):
         more = f"{count_words(others, 'more planned stop')} and " if others else ""
         return f"The logs show {more}no unplanned downtime."
     if not others:
         return ""
     planned = sum(each.planned is True for each in outages)
-    if planned == others:
+    if planned == others and not main.planned:
         return f"The logs also show {count_words(planned, 'planned stop')}."
     stops = f", including {count_words(planned, 'planned stop')}" if planned else ""
     return f"It was down {len(outages)} times in these logs{stops}."

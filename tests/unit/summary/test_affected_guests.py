@@ -53,3 +53,17 @@ def test_a_guest_no_longer_hangs_once_it_has_left_the_nodes_of_a_failed_storage(
     ]
     case = account(replace(outage, nodes=("alpha", "gamma")), intervals=stays)
     assert (case.at_end.guests[0].state == "hung") is is_hung
+
+
+@pytest.mark.parametrize(("restart", "effects"), [(None, []), (630, ["hung"])])
+def test_a_stopped_guest_does_not_hang_on_its_storage(restart, effects):
+    stall = finding(class_="storage_failure", guests=("vm:101",), impact=GuestEffect("hung"))
+    case = account(stall, intervals=downtime("vm:101", 100, restart, state="stopped", planned="yes"))
+    assert [row.effect for row in case.impact] == effects
+
+
+def test_the_impact_says_why_a_guest_stays_down():
+    listing = interval("guest:vm:101", "listed", 3590, 3590, node="alpha", status="stopped")
+    intervals = [*downtime("vm:101", 600, None, state="node", stays_down="no_onboot"), listing]
+    case = account(reset(), intervals=intervals, nodes=[rebooted("alpha")])
+    assert case.summary.impact == "VM 101 is still down because it is not set to start at boot."

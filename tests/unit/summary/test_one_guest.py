@@ -8,7 +8,7 @@ from small_cases import NIC_HANG, account, at, downtime, finding, interval, line
 
 from pveforensics.case.document import document_json, make_document
 from pveforensics.errors import UsageError
-from pveforensics.model import Course, Criticality, Downtime, Event, GuestEffect, Headline, Remedy, Status
+from pveforensics.model import Course, Criticality, Downtime, Event, GuestEffect, Headline, Options, Remedy, Status
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.summary.one_guest.mentions import numbers_in_event
@@ -141,11 +141,36 @@ def test_a_second_instance_leads_the_headline():
     assert case.summary.headline.startswith("VM 105 (ledger) ran on two nodes at once")
 
 
-def test_a_cause_outside_the_story_is_not_called_undetermined():
-    case = story("105", NETWORK, finding(guests=("vm:105",)))
-    root_cause = next(each for each in case.summary.facts if each.topic == "root_cause")
-    assert NETWORK.id not in case.guest_story.findings
-    assert root_cause.detail == "It is linked to a finding outside this summary: A title."
+def test_the_main_failure_and_the_cause_are_those_of_the_whole_report():
+    findings = (NETWORK, finding(guests=("vm:105",)))
+    (selected,) = story("105", *findings).summary.incidents
+    (whole,) = account(*findings).summary.incidents
+    assert (selected.head, selected.cause) == (whole.head, whole.cause)
+    assert selected.cause.finding == NETWORK.id
+
+
+@pytest.mark.parametrize(("asked", "start", "relation"), [(620, "02:10", "in progress"), (2800, "02:50", "nearest")])
+def test_a_time_selects_among_the_downtimes(asked, start, relation):
+    stop = downtime("vm:105", 3000, 3060, state="stopped", planned="yes", node_before="beta")
+    summary = story("105", FENCE, intervals=[*FENCED, *stop], options=Options(at=at(asked).iso())).summary
+    assert f"starting at {start}" in summary.headline
+    assert "no unplanned" not in summary.headline
+    assert relation in summary.selection
+
+
+def test_a_removal_leads_over_an_earlier_outage_and_names_the_actors():
+    keys = {"state": "stopped", "planned": "yes", "actor": "ann@pve", "removed": "yes", "removed_by": "bob@pve"}
+    case = after_outage("105", downtime("vm:105", 3000, None, stays_down="removed", **keys))
+    assert "was stopped at 02:50 by ann@pve. It was then removed by bob@pve." in case.summary.headline
+    assert (case.downtimes[-1].actor, case.downtimes[-1].text) == ("ann@pve", "Stopped by ann@pve, then removed")
+
+
+def test_a_step_that_protects_the_data_of_another_guest_stays():
+    remedies = (Remedy("Do not replicate", step="hold", haste="overwritten"), Remedy("Read the log", step="look"))
+    threat = finding("gamma", 900, None, class_="replication_divergence", guests=("vm:110",), remedies=remedies)
+    case = story("105", FENCE, threat, intervals=FENCED, nodes=[rebooted("alpha")])
+    assert [step.remedy.text for step in case.steps] == ["Do not replicate", "Check the watchdog"]
+    assert case.steps[0].immediate
 
 
 def test_a_guest_that_stays_down_is_ongoing():
