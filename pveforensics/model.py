@@ -441,11 +441,12 @@ class NodeState(enum.StrEnum):
 
 
 class PeriodBasis(enum.StrEnum):
-    """What shows the state of a node: its own log, a last line that it cannot have survived, or its peers."""
+    """What shows the state of a node: its own log, a last line that it cannot have survived, its peers, or commands."""
 
     OWN_LOG = "own_log"
     FATAL_LINE = "fatal_line"
     PEERS = "peers"
+    OUTPUT = "output"
 
 
 class NodePeriod(Struct, frozen=True):

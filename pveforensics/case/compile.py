@@ -6,14 +6,13 @@ from itertools import chain
 
 from msgspec.structs import asdict, replace
 
+from pveforensics.history.node_periods import latest_line
 from pveforensics.model import (
     LIKELY,
     Boot,
     BootManner,
     Case,
-    Coverage,
     Event,
-    Evidence,
     Finding,
     History,
     Incident,
@@ -173,7 +172,7 @@ def _node(name: str, naming: NodeNames, timeline: Timeline, history: History) ->
         clock_offsets=clock.offsets,
         boots=tuple(boot for boot in history.boots if boot.node == name),
         coverage=merge_spans((span.start, span.end) for span in spans),
-        last_line=_latest_line(spans),
+        last_line=latest_line(spans),
         logs=tuple(spans),
         machine_id=history.machine_ids.get(name, ""),
         addresses=next((member.addresses for member in history.cluster.members if member.name == name), ()),
@@ -193,9 +192,3 @@ def _name_basis(name: str, naming: NodeNames, timeline: Timeline) -> str:
     cells = (cell for dump in timeline.snapshots for row in dump.rows for cell in row.values())
     is_stated = any(word.search(text) for text in chain(lines, cells) if name in text)
     return "stated" if is_stated else "id"
-
-
-def _latest_line(spans: Iterable[Coverage]) -> Evidence | None:
-    """Return the latest of the spans' last lines. At equal times, a complete system log is preferred."""
-    candidates = [(line.at.us, span.whole, line) for span in spans if (line := span.last_line) and line.at]
-    return max(candidates, key=lambda candidate: candidate[:2])[2] if candidates else None

@@ -53,13 +53,6 @@ def has_logged_recovery(finding: Finding) -> bool:
     return finding.ending is Ending.RECOVERY and finding.class_ not in _REPORT_FAILED_TASKS
 
 
-def is_ended_by_output(state: Interval, working: Mapping[str, Interval]) -> bool:
-    """Return whether later output shows that a state, such as the lack of quorum, is over."""
-    failure = FactMatch.of_interval(state)
-    last_us = _last_sign_us(failure)
-    return last_us is not None and bool(find_proof_of_recovery(_things_that_failed(failure), last_us, working))
-
-
 def join_recoveries(merged: Finding, members: Sequence[Finding]) -> Finding:
     """Return a merged finding that has recovered only if each of its members has."""
     is_checkable = all(member.needs_working for member in members)

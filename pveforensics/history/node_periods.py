@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.corosync_runs import corosync_runs
+from pveforensics.history.last_period import LAST_PERIOD_EVENTS, add_last_periods
 from pveforensics.history.nodes import (
     LOSS_NOTICED_US,
     NodeCondition,
@@ -21,7 +22,18 @@ from pveforensics.history.nodes import (
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.sorted_times import SortedTimes, TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Boot, BootManner, ClosedBy, Interval, NodePeriod, NodeState, PeriodBasis
+from pveforensics.model import (
+    Boot,
+    BootManner,
+    ClosedBy,
+    Coverage,
+    Evidence,
+    Interval,
+    NodeInfo,
+    NodePeriod,
+    NodeState,
+    PeriodBasis,
+)
 from pveforensics.span_index import index_intervals
 from pveforensics.timebase import Instant, merge_spans
 
@@ -33,7 +45,25 @@ def record_node_periods(view: TimelineIndex, intervals: Sequence[Interval]) -> d
     """Return the periods of each node in order of time, including the nodes that only their peers mention."""
     of_nodes = (interval for interval in intervals if interval.subject.startswith("node:"))
     by_node = group_by_key((interval.node, interval) for interval in of_nodes)
-    return {node: _Recorder(view, node, by_node[node]).periods() for node in dict.fromkeys((*view.nodes, *by_node))}
+    nodes = []
+    for name in dict.fromkeys((*view.nodes, *by_node)):
+        logs = view.coverage_of(name)
+        node = NodeInfo(
+            name,
+            boots=view.boots_of(name),
+            coverage=merge_spans((log.start, log.end) for log in logs),
+            last_line=latest_line(logs),
+            periods=_Recorder(view, name, by_node[name]).periods(),
+        )
+        nodes.append(node)
+    events = (event for name in view.nodes for event in view.events_of(name, *LAST_PERIOD_EVENTS))
+    return {node.name: node.periods for node in add_last_periods(nodes, intervals, events)}
+
+
+def latest_line(spans: Iterable[Coverage]) -> Evidence | None:
+    """Return the latest of the spans' last lines. At equal times, a complete system log is preferred."""
+    candidates = [(line.at.us, span.whole, line) for span in spans if (line := span.last_line) and line.at]
+    return max(candidates, key=lambda candidate: candidate[:2])[2] if candidates else None
 
 
 def join_periods(answers: Iterable[tuple[Instant, NodePeriod | None]]) -> tuple[NodePeriod, ...]:
@@ -49,12 +79,6 @@ def join_periods(answers: Iterable[tuple[Instant, NodePeriod | None]]) -> tuple[
             periods.append(replace(answer, start=edge))
         previous = answer
     return tuple(periods)
-
-
-def last_logged_period(periods: Sequence[NodePeriod]) -> NodePeriod | None:
-    """Return the last period in which a node wrote its own log."""
-    own = (period for period in reversed(periods) if period.basis is PeriodBasis.OWN_LOG)
-    return next((period for period in own if period.state not in (NodeState.DOWN, NodeState.SHUT_DOWN)), None)
 
 
 class _Recorder:

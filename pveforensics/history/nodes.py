@@ -42,7 +42,7 @@ _HA_REPORT_DELAY_US = 10 * MINUTE
 """HA may log the consequences of a shutdown this long after it."""
 LOSS_NOTICED_US = 30 * SECOND
 """Corosync forms a membership without a dead node within this time, unless its token timeout is unusually long."""
-_WRITES_UNTIL_RESET_US = 3 * MINUTE
+WRITES_UNTIL_RESET_US = 3 * MINUTE
 """A node that lost its peers keeps logging for at most this long before its watchdog resets it."""
 _LEAVE_SEEN_US = 3 * SECOND
 """Peers log a clean leave within this time after the last line of the node's corosync."""
@@ -183,7 +183,7 @@ def may_have_gone_down(view: TimelineIndex, node: str, since: Instant) -> bool:
     losses = (loss for loss in losses_of_node(view, node) if not _is_logged_leave(loss, last_sign))
     departures = (loss.start for loss in losses if loss.start is not None)
     # A node that kept logging long after it left the cluster survived that departure, so only later ones count.
-    earliest_fatal_us = last_sign.us - _WRITES_UNTIL_RESET_US if last_sign is not None else 0
+    earliest_fatal_us = last_sign.us - WRITES_UNTIL_RESET_US if last_sign is not None else 0
     return any(departure.us > since.us and departure.us >= earliest_fatal_us for departure in departures)
 
 
@@ -613,7 +613,7 @@ def _death_seen_by_peers(
         return None
     own_lines = view.events_between(node, start.us - _BEFORE_RING_US, FOREVER_US if end is None else end.us - 1)
     own_line_times = [at for at, _ in own_lines]
-    has_outlived_reset = any(at.us > start.us + _WRITES_UNTIL_RESET_US for at in own_line_times)
+    has_outlived_reset = any(at.us > start.us + WRITES_UNTIL_RESET_US for at in own_line_times)
     if has_outlived_reset or _kept_running_while_absent(view, gone, start):
         return None
     last_contact, evidence = _last_contact(view, gone, start)

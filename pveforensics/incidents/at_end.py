@@ -4,10 +4,10 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
-from pveforensics.incidents.case_index import CURRENT_US, CaseIndex
+from pveforensics.history.last_period import CURRENT_US, node_at_end
+from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.guests_at_end import find_guests_at_end, find_nodes_of_guests
-from pveforensics.incidents.nodes_at_end import find_nodes_at_end
 from pveforensics.incidents.start_times import first_seen, mark_starts
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
@@ -21,6 +21,7 @@ from pveforensics.model import (
     NodeState,
 )
 from pveforensics.timebase import Instant, Meaning
+from pveforensics.wording import sort_names
 
 _NEED_A_RUNNING_NODE = frozenset({"replication_failure", "task_failure", "service_failure", "clock_jump"})
 
@@ -32,7 +33,7 @@ def add_state_at_end(case: Case) -> Case:
     """
     case = mark_starts(case)
     index = CaseIndex(case)
-    nodes = find_nodes_at_end(index)
+    nodes = tuple(node_at_end(index.nodes[name]) for name in sort_names(index.nodes))
     by_name = {node.name: node for node in nodes}
     ongoing = [finding for finding in case.findings if _persists(index, finding, by_name)]
     guests = find_guests_at_end(index, nodes, ongoing)

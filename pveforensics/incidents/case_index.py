@@ -6,6 +6,7 @@ from operator import itemgetter
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.guests import GuestRecord, guest_records
+from pveforensics.history.last_period import CURRENT_US
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.incidents.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
@@ -27,11 +28,7 @@ from pveforensics.model import (
     working_things,
 )
 from pveforensics.span_index import SpanIndex, span_of_times
-from pveforensics.timebase import MINUTE, SECOND, Instant
-
-CURRENT_US = 15 * MINUTE
-"""A log that ends this close to the end of all logs is current. Nodes are collected one after another."""
-
+from pveforensics.timebase import SECOND, Instant
 
 _SAME_TIME_US = 3 * SECOND // 2
 
@@ -328,14 +325,6 @@ class CaseIndex:
     @cached_property
     def _incidents(self) -> Mapping[str, Sequence[Incident]]:
         return group_by_key((key, incident) for incident in self.case.incidents for key in incident.findings)
-
-    def last_line(self, name: str) -> tuple[Evidence, ...]:
-        """Return the node's last log line, or its last known message where a JSON report lacks that line."""
-        if line := self.nodes[name].last_line:
-            return (line,)
-        own = (event for event in self.case.events if event.node == name and event.at and event.evidence)
-        last = max(own, key=lambda event: event.at.us if event.at else 0, default=None)
-        return last.evidence[:1] if last else ()
 
     def count_nodes(self) -> int:
         """Return the size of the cluster, or 0 if it is unknown. No sentence may then speak of all nodes."""

@@ -12,6 +12,7 @@ from pveforensics.case.restore import restore_case, restore_summary
 from pveforensics.findings.course import ending_of_state
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.grouping import group_by_key
+from pveforensics.history.last_period import add_last_periods
 from pveforensics.history.node_periods import join_periods
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.case_index import CaseIndex
@@ -26,6 +27,7 @@ from pveforensics.model import (
     ClosedBy,
     Course,
     Ending,
+    Event,
     Finding,
     Headline,
     Interval,
@@ -66,7 +68,7 @@ def complete_document(document: schema.Document) -> schema.Document:
     case = restore_case(document)
     intervals = _mark_stopped_observers([_mark_downtime(interval) for interval in case.history.intervals])
     if not has_periods:
-        case = replace(case, nodes=tuple(add_periods(node, intervals) for node in case.nodes))
+        case = replace(case, nodes=add_periods(case.nodes, intervals, case.events))
         document = replace_periods(document, case)
     if is_current:
         return document
@@ -115,7 +117,17 @@ def _mark_starts(case: Case) -> Case:
     return mark_stored_starts(replace(case, findings=findings))
 
 
-def add_periods(node: NodeInfo, intervals: Sequence[Interval]) -> NodeInfo:
+def add_periods(
+    nodes: Sequence[NodeInfo], intervals: Sequence[Interval], events: Sequence[Event]
+) -> tuple[NodeInfo, ...]:
+    """Return the nodes with their periods. A report lacks the last line of a log, so the last event stands for it."""
+    dated = [(event.at.us, event) for event in events if event.at and event.evidence]
+    last_lines = {event.node: event.evidence[0] for _, event in sorted(dated, key=lambda pair: pair[0])}
+    with_lines = (replace(node, last_line=node.last_line or last_lines.get(node.name)) for node in nodes)
+    return add_last_periods([_with_logged_periods(node, intervals) for node in with_lines], intervals, events)
+
+
+def _with_logged_periods(node: NodeInfo, intervals: Sequence[Interval]) -> NodeInfo:
     """Return a node with the periods that its boots, its logs and the stored intervals imply."""
     layers = [period for period in _layers_of_node(node, intervals) if period.start is not None]
     edges = sorted({edge for period in layers for edge in (period.start, period.end) if edge is not None})

@@ -11,9 +11,9 @@ from pveforensics.history.cluster_state.network import links_of_member, subnets_
 from pveforensics.history.cluster_state.recency import Observation, first_line, newest, quorate_dumps, time_of_dump_us
 from pveforensics.history.cluster_state.settings import FileSettings
 from pveforensics.history.evidence import evidence_of_row, line_of_field, whole_number
-from pveforensics.history.node_periods import last_logged_period
+from pveforensics.history.last_period import last_logged_period
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, History, Interval, Member, NodePeriod, NodeState, Snapshot
+from pveforensics.model import ClosedBy, History, Interval, Member, NodePeriod, NodeState, PeriodBasis, Snapshot
 
 _OFFLINE_FOR_HA = ("unknown", "fence", "gone")
 """The states that the HA master gives a node that is not a member (pve-ha-manager:src/PVE/HA/NodeStatus.pm)."""
@@ -131,7 +131,8 @@ def _is_out_of_cluster(last: NodePeriod) -> bool:
     """Return whether a node gives no vote. After a clean stop of corosync, it is expected to be started again."""
     if last.state is NodeState.CLUSTER_STOPPED:
         return not last.planned
-    return last.end is None and (last.absent or last.state in (NodeState.DOWN, NodeState.SHUT_DOWN))
+    has_ended = last.state in (NodeState.DOWN, NodeState.SHUT_DOWN) or last.basis is PeriodBasis.FATAL_LINE
+    return last.end is None and (last.absent or has_ended)
 
 
 def _last_state(periods: Sequence[NodePeriod], offline: Observation[bool] | None) -> NodeState:

@@ -21,12 +21,13 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
 def _counts(view: TimelineIndex) -> Iterator[Interval]:
     """Yield the number of nodes in each output of `pvecm status` or `pvecm nodes`."""
     for dump in view.dumps("quorum_status"):
-        if members := _members(dump):
+        if members := member_rows(dump):
             fields = {"members": str(len(members))}
             yield Interval(f"node:{dump.node}", "members_counted", dump.at, dump.at, fields, dump.evidence[:1])
 
 
-def _members(dump: Snapshot) -> list[Mapping[str, str]]:
+def member_rows(dump: Snapshot) -> list[Mapping[str, str]]:
+    """Return the rows of a quorum status that are nodes."""
     return [row for row in dump.rows if row.get("nodeid", "0") != "0"]  # The QDevice has the id 0.
 
 
@@ -50,6 +51,6 @@ def _listings(view: TimelineIndex) -> Iterator[Interval]:
     for dump in view.dumps("quorum_status"):
         if dump.fields.get("quorate") != "yes":
             continue
-        for row in _members(dump):
+        for row in member_rows(dump):
             subject = f"node:{view.resolve(row['nodeid'])}"
             yield Interval(subject, "listed", dump.at, dump.at, evidence=lines_of_rows(dump, row))

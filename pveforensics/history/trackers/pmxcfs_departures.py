@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.rings import names_in, ring_memberships
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.listed_members import member_rows
 from pveforensics.model import Event, Interval
 from pveforensics.timebase import SECOND, Instant
 
@@ -35,7 +36,7 @@ def _seen_by(view: TimelineIndex, peer: str) -> Iterator[tuple[str, Interval]]:
         return
     until = status.at.plus(-_RESTART_S)
     changes_us = [ring.at.us for ring in ring_memberships(view, peer) if ring.by_corosync]
-    members = {view.resolve(row.get("nodeid", "")): row for row in status.rows}
+    members = {view.resolve(row["nodeid"]): row for row in member_rows(status)}
     for node, (at, event) in _last_departures(view, peer, members).items():
         follows_corosync = any(change_us >= at.us - _SAME_CHANGE_US for change_us in changes_us)
         if node in members and not follows_corosync and at.us < until.us and view.covered(peer, at, until):

@@ -120,7 +120,7 @@ def rebooted(name, down=600, up=720):
 def account(*findings, intervals=(), nodes=(), changes=(), **keys):
     """The case of three nodes with an hour of logs, in which a network failure leads to any failure within 5 minutes."""
     given = {each.name: each for each in nodes}
-    infos = tuple(add_periods(given.get(name) or node(name), intervals) for name in NODES)
+    infos = add_periods([given.get(name) or node(name) for name in NODES], intervals, keys.get("events", ()))
     history = History(Cluster(expected_votes=3), tuple(intervals), changes=tuple(changes))
     path = CausalPath(("network_failure",), ("quorum_loss", "fencing"), "any", "it follows", within=300)
     case = Case(
