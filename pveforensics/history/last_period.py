@@ -136,9 +136,10 @@ class _LastEvidence:
         if state is None:
             basis = PeriodBasis.OWN_LOG if self._has_outlived(last.since) else last.basis
             state = replace(last, state=NodeState.UNKNOWN, basis=basis, absent=self._is_absent(last))
-        if last.end is None and (state.state, state.basis) == (last.state, last.basis):
-            return (*earlier, replace(state, start=last.start, end=None))
         start = max(filter(None, (last.start, last.end, self._cluster.end)), default=None)
+        reaches_end = last.end is None or last.end == start
+        if reaches_end and (state.state, state.basis) == (last.state, last.basis):
+            return (*earlier, replace(state, start=last.start, end=None))
         return (*earlier, replace(last, end=last.end or start), replace(state, start=start, end=None))
 
     def _by_logs(self) -> NodePeriod | None:

@@ -611,14 +611,17 @@ def _death_seen_by_peers(
         return None
     if _has_time_near(unclean_ends, node, start, _TREATED_AS_DOWN_US):
         return None
-    own_lines = view.events_between(node, start.us - _BEFORE_RING_US, FOREVER_US if end is None else end.us - 1)
+    # The lines of a later boot say nothing about how long the lost one lasted.
+    over = min(filter(None, (end, view.starts_of_boots(node).after(start.us))), default=None)
+    own_lines = view.events_between(node, start.us - _BEFORE_RING_US, FOREVER_US if over is None else over.us - 1)
     own_line_times = [at for at, _ in own_lines]
     has_outlived_reset = any(at.us > start.us + WRITES_UNTIL_RESET_US for at in own_line_times)
     if has_outlived_reset or _kept_running_while_absent(view, gone, start):
         return None
     last_contact, evidence = _last_contact(view, gone, start)
     last_sign = last_contact.meant_as(Meaning.PEER_REPORT)
-    last_line = max((*own_line_times, *_log_ends_during(view, gone, start)), key=lambda at: at.us, default=None)
+    log_ends = _log_ends_during(view, replace(gone, end=over), start)
+    last_line = max((*own_line_times, *log_ends), key=lambda at: at.us, default=None)
     if last_line is not None and last_line.us > last_contact.us:
         last_sign = last_line.meant_as(Meaning.LAST_LINE_BEFORE_LOSS)
     lag_s = max(0, round(start.seconds_since(last_sign)) + WATCHDOG_S)

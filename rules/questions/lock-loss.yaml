@@ -130,7 +130,8 @@ hypotheses:
     cause: operator
     prior: -2.0
     for:
-      - {weight: 4.0, because: "corosync was stopped cleanly shortly before, and stayed stopped", state: service.down, on: same, where: {unit: corosync, ended: clean}, min: 30s, between: [end.start - 90s, end.start]}
+      # A stop that was over before the last update of the watchdog did not make it expire.
+      - {weight: 4.0, because: "corosync was stopped cleanly shortly before, and stayed stopped", state: service.down, on: same, where: {unit: corosync, ended: clean}, min: 30s, between: [end.start - 60s, end.start]}
     excluded_by:
       - {because: "corosync was running again, but its key did not match", state: node.key_refused, on: same, between: [end.start - 3m, end.start]}
     decided_by: "the shell history and the task log of the node"

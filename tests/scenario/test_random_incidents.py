@@ -3,7 +3,7 @@
 import os
 
 import pytest
-from cluster_story import write_tree
+from cluster_story import Story, write_tree
 from msgspec.structs import replace
 from random_incidents import false_claims, random_incident, random_views
 
@@ -33,3 +33,16 @@ def test_the_judge_rejects_the_report_of_another_incident(tmp_path):
     assert any(claim.endswith("the fault was: isolation") for claim in false_claims(isolation, case))
     shortened = replace(case, impact=tuple(replace(row, duration_s=5) for row in case.impact))
     assert any("instead of" in claim for claim in false_claims(fence, shortened))
+
+
+def test_a_planned_reboot_is_not_the_cause_of_a_fence_in_the_next_boot(tmp_path):
+    story = Story("oak", "elm", "fir")
+    story.quiet(story.start_all(master="fir"), 1500, nodes=("elm", "fir"), every=60)
+    story.shut_down("oak", 500)
+    story.rejoin("oak", 600, ha=False)
+    story.arm("oak", 630)
+    story.expire("oak", 640, 630)
+    story.lose((("elm", "fir"),), 700, quorate=("elm", "fir"))
+    story.rejoin("oak", 900, dirty=True)
+    (fence,) = (finding for finding in case_of(story.tree(), tmp_path).findings if finding.class_ == "fencing")
+    assert fence.causes[0].cause != "operator"

@@ -16,10 +16,12 @@ from pveforensics.history.trackers.services import unit_of
 from pveforensics.history.trackers.storage_signs import is_healthy_pool
 from pveforensics.history.trackers.tasks import storage_of_backup_job
 from pveforensics.model import Evidence, Interval, Snapshot
-from pveforensics.timebase import MINUTE, Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _MOST_PERCENT_USED = 95
 _SAME_COLLECTION_US = MINUTE
+_SAME_MEMBERSHIP_US = 5 * SECOND
+"""A node can rejoin while the nodes are being collected, so a list of members supersedes one that is this much older."""
 
 _FAILED_STARTS = (
     "ha_service_start_failed",
@@ -79,7 +81,9 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
 
 def _disputes(reading: _OutputReading, newest: Instant) -> bool:
     """Return whether an output shows a fault and may be as new as the newest output. An undated one may be newer."""
-    return not reading.is_working and (reading.at is None or newest.us - reading.at.us < _SAME_COLLECTION_US)
+    is_membership = reading.thing.startswith(("quorum@", "member@"))
+    margin_us = _SAME_MEMBERSHIP_US if is_membership else _SAME_COLLECTION_US
+    return not reading.is_working and (reading.at is None or newest.us - reading.at.us < margin_us)
 
 
 def _pools(view: TimelineIndex) -> Iterator[_OutputReading]:

@@ -286,10 +286,15 @@ def _rings_with_members(view: TimelineIndex, node: str) -> TimeSequence[RingMemb
 
 
 def members_before(view: TimelineIndex, signs: Sequence[NetworkSign]) -> tuple[str, ...]:
-    """Return the members of the cluster before these signs: the last logged membership, or else all known nodes."""
+    """Return the members of the cluster before these signs: by a logged membership, or else all known nodes."""
     first = signs[0]
     if ring := _rings_with_members(view, first.reporter).last_until(first.at.us - 1):
         return ring.members
+    # A log may begin while a node is already missing. The membership that the fault led to shows who was there.
+    following = _rings_with_members(view, first.reporter).first_from(first.at.us)
+    if following is not None and following.departed and following.at.us - first.at.us <= MINUTE:
+        stayed = (name for name in following.members if name not in following.joined)
+        return tuple(dict.fromkeys((*stayed, *following.departed)))
     return tuple(member.name for member in view.cluster.members) or tuple(view.nodes)
 
 

@@ -5,7 +5,7 @@ from factory import at, naming
 from nodelog import event
 
 from pveforensics.history.node_periods import record_node_periods
-from pveforensics.history.nodes import corosync_at, state_at, went_down
+from pveforensics.history.nodes import corosync_at, find_node_deaths, state_at, went_down
 from pveforensics.history.timeline_index import index_timeline
 from pveforensics.history.trackers import guest_changes, guests, lost_votes, membership, quorum
 from pveforensics.history.trackers.node_life import find_boots
@@ -183,3 +183,8 @@ def test_a_node_has_no_quorum_from_its_boot_until_it_gains_it():
 def test_a_node_without_a_log_is_recorded_as_online_when_it_rejoins_in_the_last_line():
     view = view_of(beta=(0, 500, *vanishes(100), *joins(500)))
     assert periods_of(view, "alpha")[-2:] == [("unknown", True, at(100)), ("online", False, at(500))]
+
+
+def test_the_lines_of_the_next_boot_do_not_date_the_end_of_a_node():
+    view = view_of(alpha=(140, 900, (140, BOOT), (150, STARTED)), beta=(0, 900, *vanishes(100), *joins(160)))
+    assert [death.at.us for death in find_node_deaths(view)] == [at(100).us]

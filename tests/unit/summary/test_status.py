@@ -51,7 +51,8 @@ def test_a_failure_that_persists_leads_over_one_that_recovered():
 
 
 def test_a_node_whose_log_ends_with_its_reset_is_not_online():
-    case = account(reset(start=3590, end=3590), nodes=[node("alpha", log_end=3590)])
+    fence = interval("node:alpha", "fence_claimed", 3540, 3600, "beta", acknowledged="yes")
+    case = account(reset(start=3590, end=3590), intervals=[fence], nodes=[node("alpha", log_end=3590)])
     assert (case.summary.status, case.at_end.nodes[0].state) == ("unknown", "unknown")
 
 
