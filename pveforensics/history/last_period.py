@@ -205,7 +205,9 @@ class _LastEvidence:
             return None  # Its own log says why it left.
         end = self._cluster.end
         has_had_time = end is not None and end.us - last.since.us >= _REBOOT_US
-        is_down = has_had_time and self._log_end is not None and bool(self._final_failures())
+        # A log that ends earlier is merely old. The node may have booted since, and still be cut off.
+        ends_with_loss = self._log_end is not None and last.since.us - self._log_end.us <= _LAST_LINES_US
+        is_down = has_had_time and ends_with_loss and bool(self._final_failures())
         losses = (loss for loss in self._states("unreachable") if loss.start == last.since)
         lines = next((loss.evidence[::-1][:3] for loss in losses), last.evidence)
         state = NodeState.DOWN if is_down else NodeState.UNKNOWN
