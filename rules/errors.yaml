@@ -685,6 +685,36 @@
   press:
     - text: "Check which task on any node is using the same storage or configuration, and wait until it has finished"
 
+- id: guest-undefined
+  means: missing
+  match: 'Configuration file ''nodes/[^/'']+/(?:qemu-server|lxc)/\d+\.conf'' does not exist|unable to find configuration file for (?:VM|CT) \d+'
+  general: true
+  sample: "Configuration file 'nodes/alpha/qemu-server/130.conf' does not exist"
+
+- id: guest-already-running
+  means: exists
+  match: '^(?:VM|CT) \d+ already running$'
+  general: true
+  sample: "VM 101 already running"
+
+- id: guest-not-running
+  means: unsupported
+  match: '^(?:VM|CT) \d+ not running$'
+  general: true
+  sample: "CT 101 not running"
+
+- id: guest-id-taken
+  means: exists
+  match: '\b(?:VM|CT) \d+ already exists'
+  general: true
+  sample: "unable to create VM 101 - VM 101 already exists on node 'alpha'"
+
+- id: snapshot-name-taken
+  means: exists
+  match: 'snapshot name ''[^'']+'' already used'
+  general: true
+  sample: "snapshot name 'before' already used"
+
 - id: guest-protected
   means: protected
   match: 'protection mode enabled'

@@ -180,7 +180,7 @@ states:
     unresponsive: {fields: guest sporadic backing_up count closed_by}
     stuck: {fields: guest ha node lacks_quorum watchdog, seen_by: any}
     unreplicated: {fields: guest basis may_be_shared, shown_by: pvesm_status}
-    placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there why disk storage first lower, shown_by: ha_resources}
+    placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there missing why disk storage first lower, shown_by: ha_resources}
 
   storage:
     offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
@@ -234,7 +234,7 @@ states:
 
   task:
     breaks_off: {}
-    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved failed_part, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved failed_part ordinary full_storage, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}
@@ -254,7 +254,7 @@ states:
     mounts: {fields: what present why storage path, shown_by: storage_cfg}
     capacity: {fields: what present why storage percent metadata guests, shown_by: pvesm_status lvs}
     root: {fields: what present why percent, shown_by: df}
-    backup: {fields: what present why job storage fault guests count, shown_by: jobs_cfg}
+    backup: {fields: what present why all_guests total job storage fault guests count, shown_by: jobs_cfg}
     unwatched: {fields: what present why guests count, shown_by: ha_resources}
     cache: {fields: what present why guest disks, shown_by: guest_config}
     replication: {fields: what present why guest target others, shown_by: replication_cfg}

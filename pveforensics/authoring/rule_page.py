@@ -172,6 +172,8 @@ def _detection_section(rule: Rule, pack: RulePack) -> Iterator[str]:
             else f"are less than {rule.merge.within_s:g} s apart"
         )
         yield f"\nOccurrences {'on any node' if rule.merge.on == 'any' else 'on the same node'} are merged into one finding if they {edges}."
+        if rule.merge.by:
+            yield f"They must agree in these fields: {', '.join(rule.merge.by)}."
     for question in pack.questions:
         if question.id in questions:
             yield f"\nThe question `{question.id}` compares several possible answers. This rule uses the following:\n"

@@ -146,6 +146,8 @@ def _devices(primary: FactMatch, bound: Mapping[str, FactMatch]) -> tuple[str, .
         devices.add(subjects[0].partition("@")[0])
     if primary.subject.startswith("service:") and primary.fields.get("own"):  # Each daemon has its own recovery.
         devices.add(primary.subject.partition("@")[0])
+    if primary.what == "placement" and primary.fields.get("missing"):  # A guest can lack several devices.
+        devices.add(f"missing:{primary.fields['missing']}")
     if primary.what == "pressure":  # One listing holds the CPU, memory and I/O pressure.
         devices.add(f"resource:{primary.fields.get('resource', '')}")
     return tuple(sorted(devices))

@@ -24,13 +24,14 @@ from pveforensics.findings.time_order import time_order
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Course, Ending, Finding, join_names
 from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import FOREVER_US, SECOND, Instant
 from pveforensics.wording import list_guests, sort_names
 
 EVIDENCE_LINES = 40  # A finding cites at most this many lines.
 GUESTS_TOLD = 7  # A sentence names at most this many guests. The finding itself lists all of them.
 _MOST_SUMMARIES = 2  # A merged finding gives the times of at most this many groups of nodes.
 _AT_ONCE_S = 5  # Guests that failed within this many seconds are reported with one time.
+_SAME_HA_ACTION_S = 120  # HA moves on to the next guest of one recovery within this time.
 _GUEST = re.compile(r"(?P<kind>vm|ct):(?P<vmid>\d+)")
 
 # A draft is compared with this many of the latest groups, which can be open on different nodes at once.
@@ -116,7 +117,8 @@ def _merge_drafts(drafts: list[FindingDraft], merge: MergeRule | None, first: st
     newest: dict[tuple[object, ...], list[_FindingGroup]] = {}
     for draft in drafts:
         # What happened to two storages, disks, file systems, devices or HA rules is never one finding.
-        things = (frozenset(draft.finding.storages), draft.finding.devices)
+        own_values = tuple(draft.bound[first].fields.get(name, "") for name in merge.by)
+        things = (frozenset(draft.finding.storages), draft.finding.devices, own_values)
         near = newest.setdefault((draft.bound[first].node if merge.on == "same" else "", *things), [])
         group = next(
             (each for each in reversed(near[-_GROUPS_OPEN:]) if _is_close_to_group(draft.finding, each, merge)), None
@@ -146,7 +148,7 @@ def _is_close_to_group(finding: Finding, group: _FindingGroup, merge: MergeRule)
     if finding.start is None or first.start is None:
         both_end = finding.end is not None and first.end is not None
         return finding.start is first.start and (not both_end or _times_agree(finding.end, first.end, merge.within_s))
-    if _has_succeeded_since(finding, group):
+    if _has_succeeded_since(finding, group) or _is_later_ha_failure_of_other_guest(finding, group):
         return False
     if group.end is None and _is_task_of_another_guest(finding, group):
         # A task with an unknown end has still ended, so it does not absorb every later one.
@@ -160,6 +162,14 @@ def _has_succeeded_since(finding: Finding, group: _FindingGroup) -> bool:
     """Return whether the job of a finding ran successfully after its failure in the group, and then failed again."""
     interrupted_at = group.interrupted_at.get(finding.jobs)
     return interrupted_at is not None and finding.start is not None and interrupted_at < finding.start
+
+
+def _is_later_ha_failure_of_other_guest(finding: Finding, group: _FindingGroup) -> bool:
+    """Return whether HA failed for a new guest well after the group had ended, which is no retry of the same work."""
+    if finding.class_ != "ha_failure" or finding.start is None or group.end is None:
+        return False
+    is_new_guest = bool(finding.guests) and finding.guests not in group.guest_lists
+    return is_new_guest and finding.start.seconds_since(group.end) > _SAME_HA_ACTION_S
 
 
 def _is_task_of_another_guest(finding: Finding, group: _FindingGroup) -> bool:
@@ -189,6 +199,7 @@ def _join_drafts(group: list[FindingDraft], end: Instant | None, first: str) -> 
     primary = replace(group[0].bound[first], end=end, count=sum(draft.bound[first].count for draft in group))
     last = _last_to_end(findings, end)
     primary = _with_ending_of(group[findings.index(last)].bound[first], primary)
+    primary = _with_outages_of(group, first, primary)
     return FindingDraft(
         replace(
             join_recoveries(findings[0], findings),
@@ -250,6 +261,27 @@ def _with_ending_of(last: FactMatch, joined: FactMatch) -> FactMatch:
     if "closed_by" not in last.fields:
         return joined
     return replace(joined, fields={**joined.fields, "closed_by": last.fields["closed_by"]})
+
+
+def _with_outages_of(group: list[FindingDraft], first: str, joined: FactMatch) -> FactMatch:
+    """Return a joined network problem with the number of outages of all members in its field `repeated`.
+
+    Members that overlap in time are the same outages, as seen from different nodes.
+    """
+    if joined.what != "network_trouble":
+        return joined
+    counts: list[int] = []
+    latest_end_us = 0
+    for draft in group:
+        match = draft.bound[first]
+        repeated = match.fields.get("repeated", "")
+        count = int(repeated) if repeated.isdecimal() else 1
+        if counts and (match.start is None or match.start.us <= latest_end_us + _AT_ONCE_S * SECOND):
+            counts[-1] = max(counts[-1], count)
+        else:
+            counts.append(count)
+        latest_end_us = max(latest_end_us, match.end.us if match.end else FOREVER_US)
+    return replace(joined, fields={**joined.fields, "repeated": str(sum(counts))}) if len(counts) > 1 else joined
 
 
 def _union(groups: Iterable[tuple[str, ...]]) -> tuple[str, ...]:

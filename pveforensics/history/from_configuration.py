@@ -164,12 +164,12 @@ def _placement_intervals(places: Iterable[GuestPlacement]) -> Iterator[Interval]
     problem (`row`) and the same verdict are merged into one state for all affected nodes. The worst check of a node is
     taken first, and others of the same kind and verdict on that node are dropped.
     """
-    grouped: dict[tuple[str, PlacementRow, str], list[tuple[GuestPlacement, PlacementCheck]]] = defaultdict(list)
+    grouped: dict[tuple[str, PlacementRow, str, str], list[tuple[GuestPlacement, PlacementCheck]]] = defaultdict(list)
     for target in places:
         decisive = target.verdict
         others = (each for each in target.all if (each.row, each.verdict) != (decisive.row, decisive.verdict))
         for check in filter(_is_worth_reporting, (decisive, *others)):
-            grouped[target.guest.sid, check.row, check.verdict].append((target, check))
+            grouped[target.guest.sid, check.row, check.verdict, check.missing].append((target, check))
     return map(_placement_interval, grouped.values())
 
 
@@ -198,6 +198,7 @@ def _placement_interval(group: Sequence[tuple[GuestPlacement, PlacementCheck]]) 
         "never_copied": "yes" if check.never_copied else "no",
         "moved_there": "yes" if guest.landed in nodes else "no",
         "why": check.why,
+        "missing": check.missing,
         "disk": check.subject,
         "storage": check.storage,
         "first": "yes" if any(target.first for target in targets) else "no",

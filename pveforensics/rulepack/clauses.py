@@ -217,12 +217,13 @@ class MergeRule(Struct, frozen=True):
     """Which findings of a rule become one.
 
     `edges` is `gap` (closer than `within_s`) or `both` (starts and ends each differ by no more than their errors plus
-    `within_s`); `on` is `same` (node) or `any`.
+    `within_s`); `on` is `same` (node) or `any`. `by` names fields of the first step in which they must agree.
     """
 
     within_s: float = 0.0
     on: str = "same"
     edges: str = "gap"
+    by: tuple[str, ...] = ()
 
 
 class Example(Struct, frozen=True):

@@ -347,6 +347,7 @@ _MERGE: Table = {
     "within": fields.parse_duration,
     "on": fields.parse_one_of(("same", "any")),
     "edges": fields.parse_one_of(("gap", "both")),
+    "by": fields.parse_one_or_more(fields.parse_text),
 }
 
 

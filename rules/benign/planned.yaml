@@ -348,3 +348,39 @@
           Mar 14 02:08:46 alpha kernel: ata3.00: disable device
           Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
       expect: {fires: false}
+- id: certificate-during-cluster-setup
+  event: service.proxy_certificate
+  unless: {absence: {event: task.end, where: {type: [clustercreate, clusterjoin], status: OK}, on: same, between: [line.end - 30s, line.start + 5m]}, coverage: best_effort}
+  text: "pveproxy could not load its certificate"
+  why: "The node created or joined a cluster at that time. This restarts pve-cluster, which provides the certificate."
+  examples:
+    - name: during a join
+      lines:
+        alpha: |
+          2026-03-14T02:10:00+00:00 alpha pveproxy[1620]: /etc/pve/local/pve-ssl.key: failed to load local private key (key_file or key) at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 1998.
+          2026-03-14T02:10:10+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C382:clusterjoin::root@pam: OK
+      expect: {fires: true}
+    - name: after the join
+      lines:
+        alpha: |
+          2026-03-14T02:10:10+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C382:clusterjoin::root@pam: OK
+          2026-03-14T02:20:00+00:00 alpha pveproxy[1620]: /etc/pve/local/pve-ssl.key: failed to load local private key (key_file or key) at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 1998.
+      expect: {fires: false}
+- id: backup-query-before-migration
+  event: guest.qmp_error
+  where: {cmd: query-backup, reason: {lacks: timeout}}
+  unless: {absence: {event: task.start, where: {type: qmigrate, tid: "{line.fields.vmid}"}, on: same, between: [line.start - 30s, line.start + 1s]}, coverage: best_effort}
+  text: "A query for a running backup failed"
+  why: "A migration of the VM had just started. It checks for a leftover backup job and continues if that check fails."
+  examples:
+    - name: at the start of a migration
+      lines:
+        alpha: |
+          2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> starting task UPID:alpha:00001A01:00011000:69B4C378:qmigrate:101:root@pam:
+          2026-03-14T02:10:01+00:00 alpha pvedaemon[6657]: VM 101 qmp command failed - VM 101 qmp command 'query-backup' failed - The command query-backup has not been found
+      expect: {fires: true}
+    - name: without a migration
+      lines:
+        alpha: |
+          2026-03-14T02:10:01+00:00 alpha pvedaemon[6657]: VM 101 qmp command failed - VM 101 qmp command 'query-backup' failed - The command query-backup has not been found
+      expect: {fires: false}

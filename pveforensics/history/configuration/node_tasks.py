@@ -12,7 +12,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.tasks import SETTERS, NodeTask, tasks_of_node, when_overtaken
 from pveforensics.model import GoodBackup, Interval
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _LOCKS_WITHOUT_TASK = frozenset({"fstrim", "mounted", "destroyed", "import", "restore"})
 """These locks are set without a task or by several kinds of tasks, so task lists do not show their holder."""
@@ -27,6 +27,11 @@ class _LockHolder(NamedTuple):
     is_held: str
     why: str = ""
     task: NodeTask | None = None
+
+
+_FAILED_DURING_COLLECTION = _LockHolder(
+    "unknown", "its task failed during the collection and may have removed the lock"
+)
 
 
 def why_ended(view: TimelineIndex, task: NodeTask) -> str:
@@ -104,7 +109,7 @@ def _backups_in_task_lists(view: TimelineIndex) -> Iterator[GoodBackup]:
     for node in view.nodes:
         for task in tasks_of_node(view, node):
             start = task.start or task.end
-            if task.type == "vzdump" and task.tid and start is not None and task.status.startswith(("OK", "WARNINGS")):
+            if task.type == "vzdump" and task.tid and start is not None and task.has_succeeded:
                 yield GoodBackup(task.tid, start, task.evidence[:1])
 
 
@@ -213,7 +218,7 @@ def _holder(view: TimelineIndex, guest: Guest) -> _LockHolder:
     nodes = view.nodes if guest.lock == "migrate" else (home,)
     candidates = (task for node in nodes for task in _tasks_that_may_lock(view, node, guest))
     setters = [task for task in candidates if _is_about(view, task, guest)]
-    if holder := _unfinished_holder(view, setters):
+    if holder := _holder_during_collection(view, guest, setters) or _unfinished_holder(view, setters):
         return holder
     last = _last_task_of(guest, setters)
     # The lack of a running task proves a stale lock only if the bundle would show such a task.
@@ -222,6 +227,57 @@ def _holder(view: TimelineIndex, guest: Guest) -> _LockHolder:
         why = f"the list of running tasks (/var/log/pve/tasks/active) of {home} is not in the bundle"
         return _LockHolder("unknown", why)
     return _LockHolder("no", "task_ended" if last is not None else "no_task", last)
+
+
+def _holder_during_collection(view: TimelineIndex, guest: Guest, setters: Sequence[NodeTask]) -> _LockHolder | None:
+    """Return the holder that a list of the guest's running tasks misses: a clone, or a task that has just ended.
+
+    The configuration is copied before the logs and task lists, so it can have a lock that was released in between.
+    """
+    home = guest.landed or guest.node
+    # A clone has the ID of its source, but locks the new guest.
+    is_new_guest = guest.lock == ("create" if guest.sid.startswith("ct:") else "clone")
+    if is_new_guest and (clone := _clone_in_progress(view, home, "vzclone" if guest.lock == "create" else "qmclone")):
+        return _LockHolder("yes", task=clone)
+    for task in setters:
+        if _has_ended_during_collection(view, task) and not _is_refusal_by_lock(task.reason):
+            return _LockHolder("yes", task=task) if task.has_succeeded else _FAILED_DURING_COLLECTION
+    return _backup_during_collection(view, home, guest.vmid) if guest.lock == "backup" else None
+
+
+def _backup_during_collection(view: TimelineIndex, node: str, vmid: str) -> _LockHolder | None:
+    """Return the holder if a job for several guests was done with this one only after the collection had begun."""
+    for at, event in view.events_with(node, "vmid", vmid, "backup.guest_end", "backup.guest_failed"):
+        if at.us >= _start_of_collection_us(view) and not _is_refusal_by_lock(event.fields.get("reason", "")):
+            return _LockHolder("yes") if event.kind == "backup.guest_end" else _FAILED_DURING_COLLECTION
+    return None
+
+
+@remembered
+def _clone_in_progress(view: TimelineIndex, node: str, task_type: str) -> NodeTask | None:
+    """Return a clone that may have been running when the configuration was copied."""
+    for task in tasks_of_node(view, node):
+        if task.type != task_type:
+            continue
+        if _has_ended_during_collection(view, task) or (_is_unfinished(task) and not why_ended(view, task)):
+            return task
+    return None
+
+
+def _has_ended_during_collection(view: TimelineIndex, task: NodeTask) -> bool:
+    return task.end is not None and task.end.us >= _start_of_collection_us(view)
+
+
+def _is_refusal_by_lock(error: str) -> bool:
+    return "is locked (" in error
+
+
+@remembered
+def _start_of_collection_us(view: TimelineIndex) -> int:
+    """Return when the latest collection began on its first node, or `FOREVER_US` if no manifest shows that."""
+    starts = [manifest.at.us for manifest in view.dumps("collect_manifest") if manifest.at is not None]
+    earliest_us = max(starts, default=0) - HOUR
+    return min((start for start in starts if start >= earliest_us), default=FOREVER_US)
 
 
 def _tasks_that_may_lock(view: TimelineIndex, node: str, guest: Guest) -> list[NodeTask]:

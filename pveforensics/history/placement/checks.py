@@ -93,6 +93,8 @@ class PlacementCheck(Struct, frozen=True):
     sure: float = 0.9
     bad: bool = True
     never_copied: bool = False
+    missing: str = ""
+    """The bridge or device that the node lacks, such as `bridge vmbr1`."""
 
 
 class _OptionVerdict(NamedTuple):
@@ -101,6 +103,7 @@ class _OptionVerdict(NamedTuple):
     row: PlacementRow
     verdict: str
     why: str
+    missing: str = ""
 
 
 def check_guest(
@@ -438,7 +441,7 @@ def _check_options(configuration: Configuration, guest: Guest, node: str) -> Ite
         if key in ("hookscript", "cicustom"):
             yield from _snippets(configuration, guest, key, value, node)
         elif found := _check_option(configuration, guest, key, value, node):
-            yield _check_result(key, *found, guest.lines.get(key))
+            yield _check_result(key, found.row, found.verdict, found.why, guest.lines.get(key), missing=found.missing)
     for disk in guest.disks:
         if disk.kind in ("bind", "device") and guest.sid.startswith("ct:"):
             how = (
@@ -517,7 +520,7 @@ def _check_bridge(configuration: Configuration, guest: Guest, key: str, value: s
     if bridge not in missing:
         return None
     why = f"{key} needs bridge {bridge}, which {node} does not have"
-    return _OptionVerdict(PlacementRow.BRIDGE_MISSING, "start_fails", why)
+    return _OptionVerdict(PlacementRow.BRIDGE_MISSING, "start_fails", why, f"bridge {bridge}")
 
 
 def _check_mapping(configuration: Configuration, key: str, mapping_type: str, name: str, node: str) -> _OptionVerdict:
@@ -528,7 +531,7 @@ def _check_mapping(configuration: Configuration, key: str, mapping_type: str, na
         return _OptionVerdict(PlacementRow.RESOURCE_MAPPING, "unknown", why)
     if (mapping_type, name, node) not in entries:
         why = f"the mapping {name} of {key} has no entry for {node}"
-        return _OptionVerdict(PlacementRow.RESOURCE_MAPPING, "start_fails", why)
+        return _OptionVerdict(PlacementRow.RESOURCE_MAPPING, "start_fails", why, f"resource mapping {name}")
     return _OptionVerdict(PlacementRow.RESOURCE_MAPPING, "ok", f"the mapping {name} has an entry for {node}")
 
 
@@ -542,7 +545,8 @@ def _check_pci_device(configuration: Configuration, guest: Guest, key: str, valu
     at_home = _pci_device_at(configuration, guest.node, address)
     at_target = _pci_device_at(configuration, node, address)
     if not at_target:
-        return _OptionVerdict(PlacementRow.PCI_DEVICE, "start_fails", f"{node} has no device at {address} for {key}")
+        why = f"{node} has no device at {address} for {key}"
+        return _OptionVerdict(PlacementRow.PCI_DEVICE, "start_fails", why, f"PCI device {address}")
     if not at_home:
         return _OptionVerdict(PlacementRow.PCI_DEVICE, "unknown", f"{unlisted} on {guest.node}")
     if at_home != at_target:

@@ -3,6 +3,8 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.grouping import group_by_key
 from pveforensics.history.configuration import Configuration, Guest, is_set, name_guests, split_words
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
@@ -190,7 +192,11 @@ def _guests_without_backup(
     unprotected = [(guest, guest.evidence) for guest in guests if not is_selected(guest)]
     options = ("exclude", "vmid", "node")
     selections = [line for job in jobs for line in lines_of_options(view, evidence_of_row(dump, job), *options)[:1]]
-    yield from _by_node("backup", "none", unprotected, tuple(selections[:2]) or dump.evidence[:1])
+    # Backup jobs belong to the cluster, so the risks of all nodes become one finding.
+    in_order = sorted((guest for guest, _ in unprotected), key=lambda guest: guest.sid)
+    of_cluster = {"all_guests": name_guests(in_order, 12), "total": str(len(in_order))}
+    for risk in _by_node("backup", "none", unprotected, tuple(selections[:2]) or dump.evidence[:1]):
+        yield replace(risk, fields={**risk.fields, **of_cluster})
 
 
 def _is_backed_up_by(job: Mapping[str, str], guest: Guest) -> bool:

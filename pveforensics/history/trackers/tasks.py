@@ -14,6 +14,7 @@ from msgspec.structs import replace
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import first_lines, for_every_node, remembered
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
+from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
@@ -22,7 +23,7 @@ from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import Event, Evidence, Interval, NodeClock, Snapshot
 from pveforensics.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
 from pveforensics.resources import read_table
-from pveforensics.rulepack.errors import look_up_error
+from pveforensics.rulepack.errors import look_up_error, what_error_means
 from pveforensics.sources.documents.dumps.task_files import upid_of_file
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.task_types import CONSOLE_TASKS
@@ -39,6 +40,11 @@ NO_FAILURE = (
 """The results that are not failures: success, warnings, an abort by the user, and an unknown outcome."""
 
 _DETAILS = ("started_by", "said_by", "left_stopped", "restart_reason", "stopped_for_s", "guest_stopped", "undated_end")
+
+_EXCERPT_S = 30 * 60
+"""A complete log that extends this far before or after an error was not cut out for that error."""
+_START_RETRY_US = 15 * MINUTE
+"""If a start succeeds only later than this, its guest had an outage."""
 
 _TYPES = read_table(__file__, "tasks.toml")
 SETTERS = {lock: frozenset(types.split()) for lock, types in _TYPES["locks"].items()}
@@ -80,6 +86,11 @@ class NodeTask(Struct):
             return str(int(self.upid.split(":")[1], 16))
         except (IndexError, ValueError):
             return ""
+
+    @property
+    def has_succeeded(self) -> bool:
+        """Whether the task ended without an error."""
+        return self.status.startswith(("OK", "WARNINGS"))
 
     def add(self, other: NodeTask) -> None:
         """Merge in what another source shows about the end of the same task."""
@@ -228,6 +239,7 @@ def _logs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:
 
 def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield each failed task from its start to its failure. The interval has no end if that time is unknown."""
+    failures = []
     for task in tasks_of_node(view, node):
         if not task.status or task.type in CONSOLE_TASKS or task.status.startswith(NO_FAILURE):
             continue
@@ -237,7 +249,89 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
         if task.type == "vzstart" and is_vague(task.reason):
             failure = replace(failure, reason=_error_of_hook(view, node, failure) or task.reason)
         if not _is_outside_window(view, failure):
-            yield _failure_interval(failure, _guests_of_undated_errors(view, node))
+            failures.append(_mark_ordinary_work(view, failure))
+    for failure in _join_guest_backup_logs(failures):
+        yield _failure_interval(failure, _guests_of_undated_errors(view, node))
+
+
+def _join_guest_backup_logs(failures: list[NodeTask]) -> list[NodeTask]:
+    """Return the failures without those that only repeat a backup task. vzdump also logs each guest without a UPID."""
+    jobs = [task for task in failures if task.type == "vzdump" and task.upid and task.start]
+    jobs.sort(key=lambda job: job.start or Instant(0))
+    jobs_by_start = TimeSequence(jobs, lambda job: job.start)
+    distinct = []
+    for task in failures:
+        if task.type != "vzdump" or task.upid or task.end is None:
+            distinct.append(task)
+            continue
+        job = jobs_by_start.last_until(task.end.us + SECOND)
+        if job is None or not _is_part_of_job(task.guest, task.end, job):
+            distinct.append(task)
+        elif job.guest == task.guest:
+            job.add(task)
+        elif job.reason != task.reason:  # A job for several guests states only the reason of the first.
+            distinct.append(replace(task, target=job.target))
+    return distinct
+
+
+def _is_part_of_job(guest: str, failed_at: Instant, job: NodeTask) -> bool:
+    return guest in job.guest.split() and job.end is not None and failed_at.us <= job.end.us + SECOND
+
+
+def _mark_ordinary_work(view: TimelineIndex, task: NodeTask) -> NodeTask:
+    """Set the detail `ordinary` if a failed task was an invalid request (`refused`) or then succeeded (`repeated`)."""
+    # A failed backup leaves a gap between restore points, and HA makes no typing mistakes.
+    is_unattended = PURPOSES.get(task.type) == "backup" or task.details.get("started_by") == "ha"
+    failed_at = task.end or task.start
+    if is_unattended or "guest_stopped" in task.details or failed_at is None:
+        return task
+    if _is_picked_by_user(view, task.node, failed_at):
+        return task
+    known = look_up_error(task.reason)
+    error_id = known.meaning.id if known else ""
+    if not {"*", task.type}.isdisjoint(_TYPES["invalid_requests"].get(error_id, "").split()):
+        return replace(task, details={**task.details, "ordinary": "refused"})
+    retry = _successful_retry(view, task, failed_at)
+    if retry is None or error_id in _TYPES["retries"]["serious_errors"]:
+        return task
+    lines = distinct_lines(*task.evidence[:3], *retry.evidence[:1])
+    return replace(task, details={**task.details, "ordinary": "repeated"}, evidence=lines)
+
+
+def _is_picked_by_user(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether the input is only an excerpt around an error. That error is then what the user asks about."""
+    if view.snapshots_of(node, "collect_manifest"):
+        return False
+    return not view.covered(node, at.plus(-_EXCERPT_S), at) and not view.covered(node, at, at.plus(_EXCERPT_S))
+
+
+def _successful_retry(view: TimelineIndex, task: NodeTask, failed_at: Instant) -> NodeTask | None:
+    """Return the task that soon completed the same operation, unless a guest may have been needed in between."""
+    successes = _successes_by_id(view, task.node).get(task.tid)
+    if successes is None or not (task.tid or task.type in _TYPES["retries"]["types_without_id"]):
+        return None
+    is_start = PURPOSES.get(task.type) == "start"
+    if is_start and not _was_off_on_purpose(view, task.node, successes, failed_at):
+        return None
+    last_us = failed_at.us + (_START_RETRY_US if is_start else DAY)
+    return next((later for later in successes.between(failed_at.us + 1, last_us) if later.type == task.type), None)
+
+
+def _was_off_on_purpose(view: TimelineIndex, node: str, successes: TimeSequence[NodeTask], at: Instant) -> bool:
+    """Return whether the last task of a guest left it stopped, and its node has not rebooted since."""
+    last = successes.last_until(at.us)
+    if last is None or last.end is None or last.type not in _TYPES["retries"]["types_that_leave_stopped"]:
+        return False
+    return not view.starts_of_boots(node).any_between(last.end.us, at.us)
+
+
+@remembered
+def _successes_by_id(view: TimelineIndex, node: str) -> Mapping[str, TimeSequence[NodeTask]]:
+    """Return the successful tasks of a node by the ID in their UPID, for queries by their end."""
+    tasks = [task for task in tasks_of_node(view, node) if task.has_succeeded and task.type not in CONSOLE_TASKS]
+    tasks.sort(key=lambda task: task.end.us if task.end else 0)
+    by_id = group_by_key((task.tid, task) for task in tasks)
+    return {tid: TimeSequence(own, lambda task: task.end) for tid, own in by_id.items()}
 
 
 def _is_outside_window(view: TimelineIndex, task: NodeTask) -> bool:
@@ -366,6 +460,16 @@ def _missing_disk(error: str) -> dict[str, str]:
     return {"lacks": "disk" if _volume_in(error) else "unnamed_disk"}
 
 
+_ARCHIVE_WRITER = LazyPattern(r"\b(?:zstd|gzip|pigz|lzop|vma_queue_write): .*No space left")
+
+
+def _full_backup_storage(task: NodeTask) -> str:
+    """Return the storage of one guest's backup if its archive did not fit. Other writes go to a temporary directory."""
+    if task.type != "vzdump" or len(task.guest.split()) > 1 or what_error_means(task.reason) != "full":
+        return ""
+    return task.target if any(_ARCHIVE_WRITER.search(line.text) for line in task.evidence) else ""
+
+
 def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -> Interval:
     """Return the state of a failed task. Its `reason` is the original error, without the lines that passed it on."""
     error = shorten_command(task.status)[:300]
@@ -390,6 +494,7 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
         "target": task.target,
         "reason": reason,
         "volume": _volume_in(reason),
+        "full_storage": _full_backup_storage(task),
         **_missing_disk(reason),
         "upid": f"UPID:{task.upid}:{task.user}:" if task.upid and task.user else "",
     }

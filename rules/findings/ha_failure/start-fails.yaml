@@ -19,6 +19,9 @@ find:
   - {as: fail, event: [ha_service_start_failed, ha_service_relocating], on: same}
   - {as: place, state: guest.placement, where: {guest: "{fail.fields.sid}", about: disk, verdict: start_fails}, on: any, optional: true}
   - {as: image, state: guest.placement, where: {guest: "{fail.fields.sid}", about: image, verdict: start_fails, row: "14"}, on: any, optional: true}
+  # A missing disk has findings of its own, which explain more than the error does.
+  - {as: task, state: task.failed, where: {how: start, guest: "{fail.fields.sid}", lacks: ""}, on: any, between: [fail.at - 30s, fail.at], pick: last, optional: true}
+error: {text: "{task.fields.reason}", said_by: "{task.node}", during: start}
 guests: "{fail.fields.sid}"
 causes:
   - name: missing

@@ -1,6 +1,6 @@
 id: device-in-the-way
 class: ha_replication_mismatch
-title: "A device or bridge needed by {guests} is missing on {place.fields.nodes}"
+title: "{guests} needs {place.fields.missing}, which is missing on {place.fields.nodes}"
 summary: "An HA start on {place.fields.nodes} would fail because {place.fields.why}."
 headline:
   subject: "{guests}"
@@ -8,7 +8,7 @@ headline:
   since: "has been unable to fail over to {place.fields.nodes}"
   since_many: "have been unable to fail over to {place.fields.nodes}"
   now: "cannot fail over to {place.fields.nodes}"
-  because: "a required device or bridge is missing there"
+  because: "{place.fields.missing} is missing there"
 check: "Devices and bridges on failover nodes"
 component: ha
 course: fault
@@ -17,7 +17,7 @@ criticality: high
 severity_reason: "HA may choose a node on which the guest cannot start"
 confidence: 0.85
 per: node
-merge: 0s
+merge: {within: 0s, by: [missing, nodes]}
 find:
   - {as: place, state: guest.placement, where: {about: device, verdict: start_fails}, on: same}
 look:
@@ -27,7 +27,7 @@ look:
 hold: []
 press: []
 later:
-  - text: "Add the device or bridge that {guests} needs to the other nodes, or restrict the guest to {place.fields.home} with a strict HA rule"
+  - text: "Add {place.fields.missing} to {place.fields.nodes}, or restrict {guests} to {place.fields.home} with a strict HA rule"
 why: |
   HA does not check devices or bridges when it selects a node. The start fails on a node that lacks one of them.
 not_to_confuse:

@@ -1,15 +1,16 @@
 id: guest-without-backup
 class: misconfiguration
-title: "No backup job covers {risk.fields.count} of the guests on {nodes}"
-summary: "No enabled backup job in jobs.cfg covers {risk.fields.guests}."
+title: "No backup job covers {risk.fields.total} of the guests on {nodes}"
+summary: "No enabled backup job in jobs.cfg covers {risk.fields.all_guests}."
 check: "Backup coverage of guests"
 course: fault
 phrases:
-  risk.fields.count: {"1": "one"}
+  risk.fields.total: {"1": "one"}
 criticality: low
 severity_reason: "it only matters when a guest has to be restored"
 confidence: 0.75
 per: node
+merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.backup, where: {what: none}, on: same}
 look:

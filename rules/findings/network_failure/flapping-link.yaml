@@ -2,8 +2,8 @@ id: flapping-link
 class: network_failure
 check: "Flapping corosync links"
 component: cluster
-title: "A corosync link of {nodes} {trouble.fields.shape}[[ at least {trouble.fields.repeated} times]]"
-summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The connection to {trouble.fields.peer_names} was affected.]][[ The problem was detected at {trouble.start}.]][[ {again.node} logged at least {again.count} link-down messages.]][[ {trouble.fields.redundancy}]]"
+title: "A corosync link of {nodes} {trouble.fields.shape}[[ at least {trouble.fields.repeated} times]][[ after NIC {nic.fields.ifname} lost its link]]"
+summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The connection to {trouble.fields.peer_names} was affected.]][[ The problem was detected at {trouble.start}.]][[ {again.node} logged at least {again.count} link-down messages in the first 10 minutes.]][[ NIC {nic.fields.ifname} on {nic.node} lost its link when the problem began.]][[ {trouble.fields.redundancy}]]"
 phrases:
   trouble.fields.shape: {flapping: "flapped", link: "went down"}
   trouble.fields.link_state: {"": "unreliable"}
@@ -13,10 +13,11 @@ phrases:
     unknown: "It is unknown whether another link stayed up."
 headline:
   subject: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]]"
-  says: "{trouble.fields.shape}"
+  says: "{trouble.fields.shape}[[ at least {trouble.fields.repeated} times]]"
   since: "has been {trouble.fields.link_state}"
   now: "is {trouble.fields.link_state}"
   recovered: "came up again"
+  lead: "[[NIC {nic.fields.ifname} on {nic.node} lost its link when the problem began.]]"
   consequence: "[[{trouble.fields.redundancy}]]"
   reason: "a corosync link[[ of {elsewhere}]] {trouble.fields.shape}"
 criticality: high
@@ -27,10 +28,11 @@ confidence: 0.92
 course: outage
 intermittent: {flaps: {above: 1}}
 per: node
-merge: {within: 10m, on: any}
+merge: {within: 10m, on: any, by: [numbers]}
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: [flapping, link], pattern: "", explained_by: ""}, on: same}
   - {as: again, threshold: {event: knet_link_down, on: same, between: [trouble.start, trouble.start + 10m]}, count: 3, within: 10m, optional: true}
+  - {as: nic, event: nic_link_down, on: same, between: [trouble.start - 5s, trouble.start + 1s], pick: last, optional: true}
 causes:
   - name: network
     cause: network

@@ -16,9 +16,13 @@ criticality: medium
 severity_reason: "the web interface and API need the certificate"
 confidence: 0.92
 per: node
-merge: 1h
+merge: 10m
 find:
   - {as: error, event: service.proxy_certificate, on: same}
+  - {as: setup, absence: {event: task.end, where: {type: [clustercreate, clusterjoin], status: OK}, on: same, between: [error.end - 30s, error.start + 5m]}, coverage: best_effort}
+  # The certificate is in /etc/pve, so it is unavailable for as long as pve-cluster is down.
+  - {as: pmxcfs, state: service.down, where: {unit: pve-cluster}, on: same, between: [error.end, error.end], optional: true}
+end: pmxcfs.end
 look:
   - text: "Check that pve-cluster is running and that the certificate and key exist"
     on: "{node}"
@@ -79,3 +83,23 @@ examples:
       alpha: |
         Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
     expect: {could_not_check: true}
+  - name: during a cluster join
+    lines:
+      alpha: |
+        2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:10:00+00:00 alpha pveproxy[1620]: /etc/pve/local/pve-ssl.key: failed to load local private key (key_file or key) at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 1998.
+        2026-03-14T02:10:10+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C382:clusterjoin::root@pam: OK
+        2026-03-14T02:30:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T03:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+    expect: {fires: false}
+  - name: the errors outlast the join
+    lines:
+      alpha: |
+        2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:10:00+00:00 alpha pveproxy[1620]: /etc/pve/local/pve-ssl.key: failed to load local private key (key_file or key) at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 1998.
+        2026-03-14T02:10:10+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C382:clusterjoin::root@pam: OK
+        2026-03-14T02:10:30+00:00 alpha pveproxy[1620]: /etc/pve/local/pve-ssl.key: failed to load local private key (key_file or key) at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 1998.
+        2026-03-14T02:11:00+00:00 alpha pveproxy[1620]: /etc/pve/local/pve-ssl.key: failed to load local private key (key_file or key) at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 1998.
+        2026-03-14T02:30:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T03:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha]}}

@@ -18,7 +18,7 @@ per: node
 merge: 1h
 find:
   - {as: failed, event: storage.volume_error, on: same}
-  - {as: alone, absence: {state: [task.failed, storage.offline], on: same, between: [failed.start - 10m, failed.end + 10m]}, coverage: best_effort}
+  - {as: alone, absence: {state: [task.failed, storage.offline], where: {ordinary: {not: refused}}, on: same, between: [failed.start - 10m, failed.end + 10m]}, coverage: best_effort}
 look:
   - text: "Check that all storages are active, and whether a task failed"
     on: "{node}"

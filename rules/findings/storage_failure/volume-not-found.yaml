@@ -19,7 +19,7 @@ find:
   - as: known
     absence:
       any:
-        - {state: task.failed, on: same, between: [gone.start - 10m, gone.end + 10m]}
+        - {state: task.failed, where: {ordinary: {not: refused}}, on: same, between: [gone.start - 10m, gone.end + 10m]}
         - {state: task.failed, where: {error: {contains: "{gone.fields.lv}"}}, on: same}
         - {state: task.failed, where: {error: {contains: "{gone.fields.volid}"}}, on: same}
         - {state: [storage.offline, storage.degraded], on: same, between: [gone.start - 10m, gone.end + 10m]}

@@ -23,7 +23,9 @@ find:
           - {event: backup.job_end, where: {result: {not: successfully}}, on: same}
           - {absence: {state: task.failed, where: {undated_end: "yes"}, on: same}, coverage: best_effort}
       - {event: guest.qmp_error, where: {cmd: [backup, query-backup, backup-cancel]}, on: same}
-  - {as: task, absence: {state: task.failed, on: same, between: [broken.start - 10m, broken.end + 10m]}, coverage: best_effort}
+  - {as: task, absence: {state: task.failed, where: {ordinary: ""}, on: same, between: [broken.start - 10m, broken.end + 10m]}, coverage: best_effort}
+  # A migration first asks QEMU whether a backup is still running.
+  - {as: migration, absence: {event: task.start, where: {type: qmigrate, tid: "{broken.fields.vmid}"}, on: same, between: [broken.start - 30s, broken.start + 1s]}, coverage: best_effort}
   - {as: guest, absence: {event: backup.guest_failed, on: same, between: [broken.start - 10m, broken.end + 10m]}, coverage: best_effort}
 look:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"

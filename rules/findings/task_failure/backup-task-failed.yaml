@@ -5,6 +5,7 @@ summary: "A backup[[ {task.fields.failed_part}]][[ of {guests}]][[ on {node}]][[
 headline:
   subject: "A backup[[ {task.fields.failed_part}]][[ of {guests}]][[ on {node}]]"
   says: "failed"
+  because: "[[storage {task.fields.full_storage} was full]]"
   detail: "[[{task.fields.reason}]]"
 check: "Failed backup tasks"
 course: event

@@ -29,7 +29,7 @@ find:
       # The hook passes on the exit status of mount(8), which is 32 for a mount failure.
       - {event: guest.container_start_failed, where: {vmid: "{failed.fields.vmid}", reason: "Script exited with status 32"}, on: same, between: [failed.start - 10s, failed.end + 2s]}
   - {as: refused, event: filesystem.not_mounted, on: same, between: [mount.start - 2s, mount.end + 2s], optional: true}
-  - {as: task, absence: {state: task.failed, on: same, between: [failed.start - 10m, failed.end + 10m]}, coverage: best_effort}
+  - {as: task, absence: {state: task.failed, where: {ordinary: {not: refused}}, on: same, between: [failed.start - 10m, failed.end + 10m]}, coverage: best_effort}
 guests: "ct:{failed.fields.vmid}"
 look:
   - text: "Review the start log of the container and the disks and bridges in its configuration"

@@ -18,7 +18,7 @@ confidence: 0.95
 per: node
 merge: 1m
 find:
-  - {as: task, state: task.failed, where: {how: start}, on: same}
+  - {as: task, state: task.failed, where: {how: start, ordinary: ""}, on: same}
 guests: "{task.fields.guest}"
 look:
   - text: "Review the complete task log"

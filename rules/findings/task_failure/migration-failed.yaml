@@ -20,7 +20,7 @@ confidence: 0.95
 per: node
 merge: 1m
 find:
-  - {as: task, state: task.failed, where: {how: migration}, on: same}
+  - {as: task, state: task.failed, where: {how: migration, ordinary: ""}, on: same}
 guests: "{task.fields.guest}"
 look:
   - text: "Review the complete task log"

@@ -1,0 +1,88 @@
+"""Ordinary administration is no failure, and the real failures next to it are reported once and by name."""
+
+import pytest
+from cluster_story import write_tree
+from growing_clusters import link_flaps
+from lived_in import lived_in_case
+
+from pveforensics.incidents.failures import is_failure, is_risk
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
+
+PACK = load_pack(examples=False)
+MANIFEST = "# pveforensics collect 0.2.0 on oak\n# began 2026-03-14T02:10:00+0000\noutcome\twhat\twhy\n"
+COLLECTED_S = 1773454200
+
+
+def findings_of(case, rule):
+    return [finding for finding in case.findings if finding.rule == rule]
+
+
+def analyze_node(folder, files):
+    for name, text in files.items():
+        path = folder / "oak" / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+    return analyze([str(folder)], PACK)
+
+
+def test_the_first_failure_of_a_lived_in_cluster_is_its_failed_backup():
+    case = lived_in_case("half-repaired")
+    (backup,) = findings_of(case, "backup-task-failed")
+    assert next(filter(is_failure, case.findings)) is backup
+    assert backup.headline.because == "storage nas-backup was full"
+    assert len(findings_of(case, "harmless-task-error")) == 4
+
+
+def test_the_guests_without_a_backup_are_one_finding():
+    (gap,) = findings_of(lived_in_case("half-repaired"), "guest-without-backup")
+    assert all(str(vmid) in gap.summary for vmid in range(100, 106))
+
+
+@pytest.mark.parametrize("rule", ["device-in-the-way", "start-fails"])
+def test_the_missing_bridge_is_named(rule):
+    (finding,) = findings_of(lived_in_case("half-repaired"), rule)
+    assert "bridge vmbr1" in finding.headline.because
+
+
+def test_only_the_real_errors_of_the_own_units_are_listed(tmp_path):
+    log = (
+        "Mar 14 02:00:00 oak pveforensics-boot[910]: Mailed to root: Unexpected reboot of oak\n"
+        "Mar 14 02:05:00 oak pveforensics-check[990]: The mail to root was not sent: sendmail failed.\n"
+    )
+    case = analyze_node(tmp_path, {"var/log/syslog": log})
+    assert [error.program for error in case.unexplained] == ["pveforensics-check"]
+
+
+@pytest.mark.parametrize(
+    ("lock", "task", "result", "is_stale"),
+    [
+        ("backup", "vzdump:120", f"1 {COLLECTED_S + 9:X} OK", False),
+        ("backup", "vzdump:120", f"1 {COLLECTED_S - 60:X} job errors", True),
+        ("snapshot", "qmsnapshot:120", f"1 {COLLECTED_S + 9:X} VM is locked (snapshot)", True),
+        ("clone", "qmclone:900", "0", False),
+        ("clone", "qmclone:900", f"1 {COLLECTED_S - 60:X} clone failed", True),
+    ],
+)
+def test_a_lock_is_stale_only_if_no_task_held_it_during_the_collection(tmp_path, lock, task, result, is_stale):
+    files = {
+        "collect/manifest.tsv": MANIFEST,
+        "etc/pve/nodes/oak/qemu-server/120.conf": f"lock: {lock}\nmemory: 2048\nname: web\n",
+        "var/log/pve/tasks/active": f"UPID:oak:00001A01:00011000:{COLLECTED_S - 300:X}:{task}:root@pam: {result}\n",
+    }
+    assert bool(findings_of(analyze_node(tmp_path, files), "lock-without-task")) is is_stale
+
+
+def test_high_pressure_is_a_risk(tmp_path):
+    case = analyze_node(tmp_path, {"proc/pressure/cpu": "some avg10=70.00 avg60=70.00 avg300=70.00 total=9000\n"})
+    (pressure,) = findings_of(case, "pressure-high")
+    assert is_risk(pressure)
+    assert not is_failure(pressure)
+
+
+def test_the_flaps_of_each_link_are_counted_and_its_nic_is_named(tmp_path):
+    write_tree(link_flaps(5), tmp_path)
+    first, second = findings_of(analyze([str(tmp_path)], PACK), "flapping-link")
+    assert first.title.endswith("at least 5 times")
+    assert "at least 5 times" in second.title
+    assert "eno1" in second.title
