@@ -49,7 +49,7 @@
 - id: task-start
   kind: task.start
   says: A task started.
-  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh]
+  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh, pvecm]
   everyday: true
   match: '<(?P<actor>[^>\s]+)> starting task (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):)'
   versions: PVE 2-9
@@ -73,7 +73,7 @@
   kind: task.end
   quoting: true
   says: A task ended and logged its exit status.
-  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh]
+  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh, pvecm]
   everyday: ': OK'
   match: '<(?P<actor>[^>\s]+)> end task (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):) (?P<status>OK|WARNINGS: \d+|unexpected status|.{3,})'
   versions: PVE 2-9

@@ -2,7 +2,7 @@ id: flapping-link
 class: network_failure
 check: "Flapping corosync links"
 component: cluster
-title: "A corosync link of {nodes} {trouble.fields.shape}[[ at least {trouble.fields.repeated} times]][[ after NIC {nic.fields.ifname} lost its link]]"
+title: "A corosync link of {nodes}[[ over NIC {nic.fields.ifname}]] {trouble.fields.shape}[[ at least {trouble.fields.repeated} times]]"
 summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The connection to {trouble.fields.peer_names} was affected.]][[ The problem was detected at {trouble.start}.]][[ {again.node} logged at least {again.count} link-down messages in the first 10 minutes.]][[ NIC {nic.fields.ifname} on {nic.node} lost its link when the problem began.]][[ {trouble.fields.redundancy}]]"
 phrases:
   trouble.fields.shape: {flapping: "flapped", link: "went down"}
@@ -12,7 +12,7 @@ phrases:
     lost: "For a time, at least one node was unreachable on all links."
     unknown: "It is unknown whether another link stayed up."
 headline:
-  subject: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]]"
+  subject: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]][[ over NIC {nic.fields.ifname}]]"
   says: "{trouble.fields.shape}[[ at least {trouble.fields.repeated} times]]"
   since: "has been {trouble.fields.link_state}"
   now: "is {trouble.fields.link_state}"

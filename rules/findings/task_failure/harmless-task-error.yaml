@@ -37,8 +37,8 @@ examples:
       alpha: |
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:qmstart:101:root@pam: VM 101 already running
-        2026-03-14T02:30:00+00:00 alpha CRON[2101]: (root) CMD (true)
-        2026-03-14T03:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
+        2026-03-14T03:00:00+00:00 alpha sshd[5100]: Disconnected from user root 192.0.2.12 port 40122
     expect: {fires: {nodes: [alpha], criticality: info}}
   - name: only that error was pasted
     lines:
@@ -50,8 +50,8 @@ examples:
       alpha: |
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:qmstart:101:root@pam: storage 'old' does not exist
-        2026-03-14T02:30:00+00:00 alpha CRON[2101]: (root) CMD (true)
-        2026-03-14T03:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
+        2026-03-14T03:00:00+00:00 alpha sshd[5100]: Disconnected from user root 192.0.2.12 port 40122
     expect: {fires: false}
   - name: a repeated migration
     lines:
@@ -59,8 +59,8 @@ examples:
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:qmigrate:101:root@pam: migration aborted
         2026-03-14T02:12:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00002A01:00012000:69B4C3F0:qmigrate:101:root@pam: OK
-        2026-03-14T02:30:00+00:00 alpha CRON[2101]: (root) CMD (true)
-        2026-03-14T03:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
+        2026-03-14T03:00:00+00:00 alpha sshd[5100]: Disconnected from user root 192.0.2.12 port 40122
     expect: {fires: {nodes: [alpha], criticality: info}}
   - name: another guest was migrated
     lines:
@@ -68,8 +68,8 @@ examples:
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:qmigrate:101:root@pam: migration aborted
         2026-03-14T02:12:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00002A01:00012000:69B4C3F0:qmigrate:102:root@pam: OK
-        2026-03-14T02:30:00+00:00 alpha CRON[2101]: (root) CMD (true)
-        2026-03-14T03:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
+        2026-03-14T03:00:00+00:00 alpha sshd[5100]: Disconnected from user root 192.0.2.12 port 40122
     expect: {fires: false}
   - name: a repeated backup
     lines:
@@ -77,8 +77,8 @@ examples:
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:vzdump:101:root@pam: job errors
         2026-03-14T02:12:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00002A01:00012000:69B4C3F0:vzdump:101:root@pam: OK
-        2026-03-14T02:30:00+00:00 alpha CRON[2101]: (root) CMD (true)
-        2026-03-14T03:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
+        2026-03-14T03:00:00+00:00 alpha sshd[5100]: Disconnected from user root 192.0.2.12 port 40122
     expect: {fires: false}
   - name: a repeated start of a new VM
     lines:
@@ -87,8 +87,8 @@ examples:
         2026-03-14T02:05:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C24C:qmcreate:101:root@pam: OK
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00002A01:00012000:69B4C378:qmstart:101:root@pam: start failed: QEMU exited with code 1
         2026-03-14T02:12:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00003A01:00013000:69B4C3F0:qmstart:101:root@pam: OK
-        2026-03-14T02:30:00+00:00 alpha CRON[2101]: (root) CMD (true)
-        2026-03-14T03:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
+        2026-03-14T03:00:00+00:00 alpha sshd[5100]: Disconnected from user root 192.0.2.12 port 40122
     expect: {fires: {nodes: [alpha], criticality: info}}
   - name: a repeated start of a VM that nobody stopped
     lines:
@@ -97,6 +97,6 @@ examples:
         2026-03-14T02:05:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C24C:qmstart:101:root@pam: OK
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00002A01:00012000:69B4C378:qmstart:101:root@pam: start failed: QEMU exited with code 1
         2026-03-14T02:12:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00003A01:00013000:69B4C3F0:qmstart:101:root@pam: OK
-        2026-03-14T02:30:00+00:00 alpha CRON[2101]: (root) CMD (true)
-        2026-03-14T03:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
+        2026-03-14T03:00:00+00:00 alpha sshd[5100]: Disconnected from user root 192.0.2.12 port 40122
     expect: {fires: false}
