@@ -890,6 +890,8 @@ class Finding(Struct, frozen=True, dict=True):
     recovered_by: Instant | None = None
     """The time of the output that shows this, if no recovery is logged. The failure ended at or before that time."""
     recovery_proof: tuple[Evidence, ...] = ()
+    logged_end: Instant | None = None
+    """The end of an event that has no `end` because it left a node or guest down."""
     published_rule: str = ""
     """The id of the rule in the finished case, if a user's rule and a built-in one share an id."""
     omitted_repeats: int = 0

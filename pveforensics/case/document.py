@@ -117,7 +117,7 @@ def replace_periods(document: schema.Document, case: model.Case) -> schema.Docum
 
 def _with_derived_keys(stored: schema.Finding, finding: model.Finding, twins: TwinMaker) -> schema.Finding:
     """Return a stored finding with the keys that were derived when its report was brought up to date."""
-    names = ("end", "headline", "course", "ending", "proof")
+    names = ("end", "logged_end", "headline", "course", "ending", "proof")
     derived = {name: twins.convert(getattr(finding, name)) for name in names}
     return replace(stored, start_meaning=start_meaning(finding), **derived)
 

@@ -299,6 +299,7 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     kind: str = "event"
     needs_working: list[str] = []
     recovered_by: Time = None
+    logged_end: Time = None
     recovery_proof: list[str] = []
     start_meaning: str = "itself"
     omitted_repeats: int = 0

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.exposed_guests import find_nodes_without_guests
 from pveforensics.incidents.failures import failure_time, is_failure, nodes_of
 from pveforensics.incidents.fences import find_fence_facts
 from pveforensics.incidents.impact_level import rate_impact
@@ -15,7 +16,7 @@ from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.roles import assign_roles
-from pveforensics.incidents.root_cause import decide_cause, find_node_loss, find_risks
+from pveforensics.incidents.root_cause import decide_cause, find_later_fault, find_node_loss, find_risks
 from pveforensics.incidents.status import status_of_incident
 from pveforensics.model import Finding, ImpactRow, IncidentCategory, Status
 
@@ -58,6 +59,8 @@ def assess_incident(
         is_main_failure_over=index.has_recovered(view.head),
         ongoing=ongoing,
         node_loss=node_loss,
+        later_fault=find_later_fault(view, index.outages_in(view.incident.id)),
+        nodes_without_guests=() if impact else find_nodes_without_guests(index, view.findings),
         absent_nodes=_absent_nodes(index, view) if status is not Status.RECOVERED else (),
         risks=risks,
         fence=find_fence_facts(index, view.group, view.head),

@@ -1,6 +1,6 @@
 """The cluster at the end of the logs: its nodes, its guests, and the failures that persist."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
@@ -45,7 +45,9 @@ def add_state_at_end(case: Case) -> Case:
         guest_nodes=find_nodes_of_guests(index, guests),
     )
     unresolved = {finding.id for finding in _events_with_lasting_effect(index, at_end)}
-    findings = tuple(replace(each, end=None) if each.id in unresolved else each for each in case.findings)
+    findings = tuple(
+        replace(each, end=None, logged_end=each.end) if each.id in unresolved else each for each in case.findings
+    )
     ongoing_ids = unresolved.union(at_end.ongoing)
     at_end = replace(at_end, ongoing=tuple(each.id for each in findings if each.id in ongoing_ids))
     return replace(case, findings=findings, at_end=at_end)
@@ -113,16 +115,33 @@ def _would_log_end(index: CaseIndex, finding: Finding, node: str) -> bool:
     return any(log.whole or log.path in cited or log.programs & reporters for log in current)
 
 
-def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> Iterator[Finding]:
-    """Yield the last failure that took down each node and guest that is still down."""
-    failures = [each for each in index.case.findings if is_failure(each) and each.start is not None]
+def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> list[Finding]:
+    """Return the last failure that took down each node and guest that is still down."""
+    failures = [finding for finding in index.case.findings if is_failure(finding) and finding.start is not None]
+    lasting = []
     for node in at_end.nodes:
         if node.state is NodeState.DOWN or node.absent:
-            yield from _last_end_of_node(index, node, failures)
+            lasting += _last_end_of_node(index, node, failures)
+    owners = map(index.incident_of, (*at_end.ongoing, *(failure.id for failure in lasting)))
+    open_incidents = {incident.id for incident in owners if incident}
     for guest in at_end.guests:
         if guest.state is GuestState.DOWN:
-            naming = index.failures_naming(guest.guest)
-            yield from [failure for failure in naming if failure.start and failure.impact.effect == "down"][-1:]
+            lasting += _last_end_of_guest(index, guest.guest, open_incidents)
+    return lasting
+
+
+def _last_end_of_guest(index: CaseIndex, guest: str, open_incidents: set[str]) -> list[Finding]:
+    """Return the failure that left a guest down. The end of its node counts only if nothing else of it persists."""
+    naming = [failure for failure in index.failures_naming(guest) if failure.start and failure.impact.effect == "down"]
+    outages = index.outages_of(guest)
+    if not outages or outages[-1].down_to is not None:
+        return naming[-1:]
+    outage = outages[-1]
+    # The failures of its earlier outages are closed.
+    current = [failure for failure in naming if failure.id in (outage.caused_by, *outage.ended_by, *outage.obstacles)]
+    if current or outage.caused_by is None or outage.incident in open_incidents:
+        return current[-1:]
+    return [cause for cause in index.look_up([outage.caused_by]) if is_failure(cause) and cause.course is Course.EVENT]
 
 
 def _last_end_of_node(index: CaseIndex, node: NodeAtEnd, failures: list[Finding]) -> list[Finding]:

@@ -11,10 +11,12 @@ from msgspec.structs import replace
 from pveforensics.findings.time_order import start_us
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.impact_level import interrupts_backups
 from pveforensics.incidents.record import AssessedIncident, Priority, Standing
 from pveforensics.model import Course, Criticality, Finding, ImpactLevel, IncidentCategory, Status
-from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Meaning
+from pveforensics.span_index import SpanIndex, span_of_times
+from pveforensics.timebase import DAY, MINUTE, Meaning
 
 _WEEK_US = 7 * DAY
 
@@ -63,6 +65,8 @@ class _Situation:
         self._has_serious_risk = any(risk.criticality.rank >= Criticality.HIGH.rank for risk in risks)
         self._has_outage_today = any(failure.is_outage and self._age_us(failure) <= DAY for failure in failures)
         self._has_lasting_harm = any(failure.ongoing and _has_touched_guests(failure) for failure in failures)
+        recovered = (failure for failure in failures if failure.status is Status.RECOVERED)
+        self._recoveries = SpanIndex(recovered, lambda failure: span_of_times(failure.end))
 
     def standing_of(self, incident: AssessedIncident) -> Standing:
         """Return the most significant part of an incident's sort key."""
@@ -77,7 +81,7 @@ class _Situation:
             return Standing.CRITICAL_NOW
         if incident.is_outage:
             return Standing.FAILURE
-        if incident.status is Status.RECOVERED:
+        if incident.status is Status.RECOVERED or self._is_echo(incident):
             return Standing.REPAIRED
         return Standing.SIDE_ISSUE if self._is_side_issue(incident) else Standing.FAILURE
 
@@ -106,6 +110,12 @@ class _Situation:
         is_small = not incident.is_outage and incident.view.head.criticality is Criticality.LOW
         return is_small and (is_before_logs or is_week_old) and incident.end.us < self._last_shutdown_us
 
+    def _is_echo(self, incident: AssessedIncident) -> bool:
+        """Return whether harmless messages, which have no recovery of their own, stopped as another failure ended."""
+        if incident.ongoing or incident.end is None or _has_touched_guests(incident):
+            return False
+        return bool(self._recoveries.around(incident.end, _SAME_EPISODE_US))
+
     def _is_side_issue(self, incident: AssessedIncident) -> bool:
         """Return whether a failure without an outage must not displace a more harmful one, even if it is newer."""
         if not _has_touched_guests(incident):
@@ -128,29 +138,37 @@ def _concerns_data(failure: Finding) -> bool:
 
 
 def _onset_us(incident: AssessedIncident) -> int | None:
-    """Return when an incident began, or None if only command output shows it or its lines are undated."""
-    if incident.at is None or incident.at.meaning is Meaning.OUTPUT:
+    """Return when an incident began, or None if it may be of any age. Nobody leaves a hang alone for long."""
+    if incident.at is None:
         return None
-    return incident.at.us
+    is_dated_by_collection = incident.at.meaning is Meaning.OUTPUT
+    return None if is_dated_by_collection and incident.view.head.course is Course.FAULT else incident.at.us
 
 
 def _find_latest(rivals: Sequence[AssessedIncident]) -> set[AssessedIncident]:
     """Return the newest incident, and those that may be a part of the same episode."""
-    newest_us = max(filter(None, map(_onset_us, rivals)), default=0)
-    latest = [incident for incident in rivals if _end_of_episode_us(incident) >= newest_us]
+    newest = max(rivals, key=lambda incident: _onset_us(incident) or 0)
+    latest = [incident for incident in rivals if _may_include(incident, newest)]
     # A state that has no known start is still there, so it is newer than whatever has recovered.
     if any(incident.ongoing and _onset_us(incident) is None for incident in rivals):
         return {incident for incident in latest if incident.status is not Status.RECOVERED}
     return set(latest)
 
 
-def _end_of_episode_us(incident: AssessedIncident) -> int:
-    """Return the time after which a failure that begins is a newer matter than this incident."""
-    if _onset_us(incident) is None or incident.end is None:
-        return FOREVER_US
-    # A fault that keeps logging for weeks is not new for all that time.
-    last_us = min(incident.end.us, incident.start_us + DAY)
-    return last_us if incident.status is Status.RECOVERED else last_us + _SAME_EPISODE_US
+def _may_include(earlier: AssessedIncident, later: AssessedIncident) -> bool:
+    """Return whether a later incident may only be another symptom of an earlier one, although nothing links them."""
+    if earlier is later or _onset_us(earlier) is None or earlier.end is None or later.at is None:
+        return True
+    shares_node = not set(nodes_of(earlier.view.problems)).isdisjoint(nodes_of(later.view.problems))
+    if earlier.ongoing:
+        # A failure that has lasted for weeks does not hide last night's outage.
+        if later.start_us - earlier.start_us > DAY and later.is_outage:
+            return False
+        is_lesser_symptom = earlier.is_outage and not later.is_outage and later.start_us - earlier.start_us <= DAY
+        if shares_node and (is_lesser_symptom or later.at.meaning is Meaning.OUTPUT):
+            return True
+    margin_us = _SAME_EPISODE_US if shares_node and not earlier.is_main_failure_over else 0
+    return later.start_us <= earlier.end.us + margin_us
 
 
 def _weight(incident: AssessedIncident) -> int:

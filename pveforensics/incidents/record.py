@@ -1,7 +1,7 @@
 """The finished record of an incident. Every output selects among these records and decides nothing again."""
 
 import enum
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from msgspec import Struct
@@ -61,6 +61,9 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     ongoing: Sequence[Finding]
     node_loss: Sequence[Finding]
     """The loss of nodes that took the guests down, if the main failure is that HA could not start them again."""
+    later_fault: Finding | None
+    """A second fault that kept the node from returning to service."""
+    nodes_without_guests: Collection[str]
     absent_nodes: Sequence[str]
     """The nodes of the main failure that have not rejoined the cluster."""
     risks: Sequence[Finding]

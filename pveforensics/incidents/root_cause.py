@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from pveforensics.findings.time_order import time_order
+from pveforensics.findings.time_order import start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import CAUSES, ONLY_POSSIBLE, certainty_as_cause, claimed_causes, doubt_about
 from pveforensics.incidents.failures import failure_time, is_failure, is_problem, is_risk, nodes_of
@@ -22,6 +22,7 @@ from pveforensics.model import (
     Criticality,
     Ending,
     Finding,
+    GuestOutage,
 )
 from pveforensics.timebase import MINUTE
 
@@ -152,7 +153,8 @@ def _brief_clause(index: CaseIndex, view: IncidentView, linked: Finding, weighed
     """
     if view.head.class_ != "fencing" or weighed is None or not _describes(linked, weighed):
         return ""
-    return mechanism_clause(index, view.group, weighed.cause) or CAUSES.get(weighed.cause, {}).get("clause", "")
+    words = CAUSES.get(weighed.cause, {})
+    return mechanism_clause(index, view.group, weighed.cause) or words.get("fence_clause", words.get("clause", ""))
 
 
 def find_ancestors(view: IncidentView) -> list[Finding]:
@@ -174,6 +176,19 @@ def find_node_loss(view: IncidentView) -> list[Finding]:
     if worst is None or doubt_about(worst):
         return []
     return [loss for loss in losses if is_same_failure(worst, loss)]
+
+
+def find_later_fault(view: IncidentView, outages: Sequence[GuestOutage]) -> Finding | None:
+    """Return the first service failure after a node went down that has its own cause, and lasts or delayed a guest."""
+    if view.head.class_ not in NODE_ENDING_CLASSES:
+        return None
+    delays = {key for outage in outages for key in outage.prolonged_by}
+    for problem in sorted(view.problems, key=time_order):
+        is_independent = problem.class_ == "service_failure" and not view.causes_of.get(problem.id)
+        matters = problem.id in delays or (problem.end is None and problem.recovered_by is None)
+        if is_independent and matters and start_us(problem) > start_us(view.head):
+            return problem
+    return None
 
 
 def find_lead_up(view: IncidentView) -> list[Finding]:

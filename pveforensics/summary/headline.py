@@ -3,12 +3,14 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from pveforensics.incidents.case_index import CaseIndex
+from msgspec.structs import replace
+
 from pveforensics.incidents.certainty import doubt_about
 from pveforensics.incidents.durations import duration_between
 from pveforensics.incidents.failures import failure_time, is_failure
 from pveforensics.incidents.impact_level import find_threats_to_data
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
+from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.root_cause import Explanation
 from pveforensics.incidents.start_times import first_seen
@@ -24,7 +26,7 @@ from pveforensics.model import (
     Phrase,
 )
 from pveforensics.reasons import is_shortened_command
-from pveforensics.summary.clauses import as_sentence, describe, write_clause
+from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
@@ -79,36 +81,36 @@ def _without_middle(text: str, most_words: int) -> str:
     return f"{outer_errors}{colon}…{reason}" if colon else f"{start}… {reason}"
 
 
-def state_failure(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+def state_failure(logs: LogContext, group: Sequence[Finding], times: TimePhrases) -> Sentence:
     """Return what happened and when, in the tense that the evidence supports and without a final period."""
     is_open = group[0].course is not Course.EVENT and not any(each.end or each.recovered_by for each in group)
-    if is_open and (statement := _state_open_failure(index, group, times)):
+    if is_open and (statement := _state_open_failure(logs, group, times)):
         return statement
-    return (Phrase(describe(group, index.count_nodes()), strong=True), *_when(index, group, times))
+    return (Phrase(describe(group, logs.count_nodes()), strong=True), *_when(logs, group, times))
 
 
-def _state_open_failure(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+def _state_open_failure(logs: LogContext, group: Sequence[Finding], times: TimePhrases) -> Sentence:
     """Return a statement in the present or present perfect, or nothing if only the past tense is safe."""
     start = min(filter(None, (each.start for each in group)), default=None)
-    if not any(map(index.is_from_logs, group)):
-        clause = write_clause(group, "present", index.count_nodes())
-        return (Phrase(clause, strong=True), *_as_of(index, group, times)) if clause else ()
-    is_ongoing = all(each.id in index.ongoing for each in group)
-    clause = write_clause(group, "perfect", index.count_nodes())
+    if not any(map(logs.is_from_logs, group)):
+        clause = write_clause(group, "present", logs.count_nodes())
+        return (Phrase(clause, strong=True), *_as_of(logs, group, times)) if clause else ()
+    is_ongoing = all(each.id in logs.ongoing for each in group)
+    clause = write_clause(group, "perfect", logs.count_nodes())
     if start is None or not is_ongoing or not clause:
         return ()
-    if index.end is not None and abs(index.end.seconds_since(start)) < 1:
+    if logs.end is not None and abs(logs.end.seconds_since(start)) < 1:
         return ()  # The logs end with the failure, so they show nothing about the time after it.
     return (Phrase(clause, strong=True), *times.since(start))
 
 
-def _as_of(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+def _as_of(logs: LogContext, group: Sequence[Finding], times: TimePhrases) -> Sentence:
     """Return when command output showed a state, if the output has a time."""
-    seen = first_seen(index, group[0]) if is_failure(group[0]) else None
+    seen = first_seen(logs, group[0]) if is_failure(group[0]) else None
     return times.as_of(seen) if seen and seen.meaning is Meaning.OUTPUT else ()
 
 
-def _when(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
+def _when(logs: LogContext, group: Sequence[Finding], times: TimePhrases) -> Sentence:
     """Return the phrase that dates a group of failures, such as ` at 02:16 for 3 min`; empty if they are undated.
 
     A node that went down at an unknown time is dated as `before` the end of its finding.
@@ -119,14 +121,14 @@ def _when(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sen
         is_node_end = group[0].class_ in NODE_ENDING_CLASSES
         return times.before(ends[0]) if ends and is_node_end else ()
     if group[0].class_ in NODE_ENDING_CLASSES and group[0].course is Course.EVENT:
-        return _when_node_ended(index, group, starts, times)
+        return _when_node_ended(logs, group, starts, times)
     if starts[0].meaning is Meaning.TASK_START and not ends:
         return (Phrase(" in a task that began"), *times.at("at", starts[0]))  # Only its start is known.
-    return _when_it_lasted(index, group, starts, ends, times)
+    return _when_it_lasted(logs, group, starts, ends, times)
 
 
 def _when_it_lasted(
-    index: CaseIndex, group: Sequence[Finding], starts: Sequence[Instant], ends: Sequence[Instant], times: TimePhrases
+    logs: LogContext, group: Sequence[Finding], starts: Sequence[Instant], ends: Sequence[Instant], times: TimePhrases
 ) -> Sentence:
     """Return the start and the duration of one outage, or the span of several occurrences."""
     start = times.when(starts[0])
@@ -134,14 +136,14 @@ def _when_it_lasted(
         return (*start, Phrase(f" for {duration_between(starts[0], ends[-1])}", strong=True))
     if starts[0].meaning is Meaning.LOG_START:
         return start
-    if all(map(index.has_rejoined_at_once, group)) and starts[0].us == starts[-1].us:
+    if all(map(logs.has_rejoined_at_once, group)) and starts[0].us == starts[-1].us:
         return (*start, Phrase(" and rejoined within a second", strong=True))
     is_repeated = any(each.intermittent for each in group)
     return times.between(starts[0], max([*starts, *ends]) if is_repeated else starts[-1])
 
 
 def _when_node_ended(
-    index: CaseIndex, group: Sequence[Finding], starts: Sequence[Instant], times: TimePhrases
+    logs: LogContext, group: Sequence[Finding], starts: Sequence[Instant], times: TimePhrases
 ) -> Sentence:
     """Return the phrase that says when the nodes of a group went down, such as ` at about 02:16`.
 
@@ -149,23 +151,23 @@ def _when_node_ended(
     next boot. The phrase is then a span (` between 02:16 and 02:40`), as it is for nodes that went down at least a
     minute apart. `starts` are the sorted start times of the findings.
     """
-    if stages := _when_peers_fenced(index, group, starts[0], times):
+    if stages := _when_peers_fenced(logs, group, starts[0], times):
         return stages
     vague = [finding for finding in group if finding.start and finding.start.meaning is Meaning.LAST_LINE]
-    last = max([*starts, *filter(None, (finding.end for finding in vague))])
+    boots = list(filter(None, (finding.end or finding.logged_end for finding in vague)))
+    last = max([*starts, *boots])
     if last.us - starts[0].us >= MINUTE:
         return times.between(starts[0], last)
-    is_back_within_a_minute = any(finding.end for finding in vague)
-    return times.at("at about", starts[0]) if is_back_within_a_minute else times.when(starts[0])
+    return times.at("at about", starts[0]) if boots else times.when(starts[0])
 
 
-def _when_peers_fenced(index: CaseIndex, group: Sequence[Finding], lost: Instant, times: TimePhrases) -> Sentence:
+def _when_peers_fenced(logs: LogContext, group: Sequence[Finding], lost: Instant, times: TimePhrases) -> Sentence:
     """Return a phrase such as ` between 02:16 and 02:18` for fences that only the HA manager reports.
 
     The span runs from the loss of the node (`lost`) to the last confirmation of a fence. The result is empty unless
     every finding of the group is such a fence and was confirmed.
     """
-    confirmations = [at for fence in group if (at := index.fence_confirmed_at(fence))]
+    confirmations = [at for fence in group if (at := logs.fence_confirmed_at(fence))]
     if len(confirmations) < len(group):
         return ()
     # The start is only HA's order to fence, which came after the loss, so it is no lower bound.
@@ -188,7 +190,7 @@ def _is_one_outage(group: Sequence[Finding]) -> bool:
 
 
 def write_headline(
-    index: CaseIndex, incident: AssessedIncident, times: TimePhrases, repeats: str = "", most_words: int = MOST_WORDS
+    logs: LogContext, incident: AssessedIncident, times: TimePhrases, repeats: str = "", most_words: int = MOST_WORDS
 ) -> Sentence:
     """Return the fullest headline that has at most `most_words` words. `repeats` says how often this happened.
 
@@ -196,21 +198,25 @@ def write_headline(
     do not fit, the second sentence is dropped. The reason is shortened or dropped instead if that makes room to say that
     guests are still down or lost data. The last resort is the failure alone.
     """
-    if after_loss := _after_node_loss(index, incident, times):
+    if after_loss := _after_node_loss(logs, incident, times):
         return after_loss
     view, impact = incident.view, incident.impact
-    forms = _forms_of_failure(index, incident, times)
+    forms = _forms_of_failure(logs, incident, times)
     full = _first_that_fits(forms, most_words)
     # Why HA left a guest down says more than that it is down.
-    on_guests = [*_why_guests_are_down(index, view, impact), *_impact_options(view, impact)]
-    on_remainder = list(_remaining_failure(index, incident))
+    on_guests = [
+        *_blocked_guests(logs, incident),
+        *_why_guests_are_down(logs, view, impact),
+        *_impact_options(view, impact),
+    ]
+    on_remainder = list(_remaining_failure(logs, incident))
     urgent = list(on_guests) if any(map(_is_grave, impact)) else []
     # Data that can still be saved matters more than a downtime that is over.
     if find_threats_to_data(incident.ongoing) and not _has_old_data(impact):
         urgent += on_remainder
-    extras = list(_ha_failure(index, view))
+    extras = list(_ha_failure(logs, view))
     extras += _other_second_sentences(view, incident.cause.reason, repeats, most_words - count_headline_words(full))
-    extras += _failed_operation(index, incident)
+    extras += _failed_operation(logs, incident)
     options = [(*first, second) for first in forms for second in urgent]
     options += [(*full, second) for second in (*on_guests, *_absent_nodes(incident), *on_remainder)]
     extra_options = [(*full, second) for second in extras]
@@ -224,14 +230,14 @@ def _first_that_fits(options: Sequence[Sentence], most_words: int) -> Sentence:
     return next((option for option in options if count_headline_words(option) <= most_words), options[-1])
 
 
-def _after_node_loss(index: CaseIndex, incident: AssessedIncident, times: TimePhrases) -> Sentence:
+def _after_node_loss(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> Sentence:
     """Return the loss of a node, followed by why HA could not start its guests; empty if that is not the incident."""
     view, losses = incident.view, incident.node_loss
     if not losses or doubt_about(view.head):
         return ()
     reason = f" because {view.head.headline.because}" if view.head.headline.because else ""
-    failure = as_sentence(describe(view.group, index.count_nodes()) + reason)
-    headline = (*state_failure(index, losses, times), Phrase("."), Phrase(f" {failure}", strong=True))
+    failure = as_sentence(describe(view.group, logs.count_nodes()) + reason)
+    headline = (*state_failure(logs, losses, times), Phrase("."), Phrase(f" {failure}", strong=True))
     return headline if count_headline_words(headline) <= MOST_WORDS else ()
 
 
@@ -244,9 +250,13 @@ def _has_old_data(impact: Sequence[ImpactRow]) -> bool:
     return any((row.data_age_s or 0) >= _OLD_DATA_S for row in impact)
 
 
-def _forms_of_failure(index: CaseIndex, incident: AssessedIncident, times: TimePhrases) -> list[Sentence]:
+def _forms_of_failure(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> list[Sentence]:
     """Return the first sentence with its full reason, with a brief one and without any, as far as these exist."""
-    failure = state_failure(index, incident.view.group, times)
+    later = incident.later_fault
+    if later is not None and _is_led_by_later_fault(incident):
+        failure = state_failure(logs, [later], times)
+        return [(*failure, Phrase(ending)) for ending in (f" because {later.headline.because}.", ".")]
+    failure = state_failure(logs, incident.view.group, times)
     if qualifier := doubt_about(incident.view.head):
         failure = (Phrase(qualifier), *failure)
     endings = []
@@ -256,6 +266,12 @@ def _forms_of_failure(index: CaseIndex, incident: AssessedIncident, times: TimeP
     return [(*failure, Phrase(ending)) for ending in (*endings, ".")]
 
 
+def _is_led_by_later_fault(incident: AssessedIncident) -> bool:
+    """Return whether a node came back with a fault that persists and has a known reason, which the reader must fix."""
+    later = incident.later_fault
+    return later is not None and later in incident.ongoing and bool(later.headline.because)
+
+
 def _conjunction(explanation: Explanation, qualifier: str) -> str:
     """Return the words before the reason. A qualifier at the start covers the sentence, so they do not repeat it."""
     is_covered = bool(qualifier) and (explanation.confidence or 0) >= LIKELY
@@ -263,10 +279,11 @@ def _conjunction(explanation: Explanation, qualifier: str) -> str:
 
 
 def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
-    """Yield the sentence on guests, with their names, then with their number, and then without the age of their data."""
+    """Yield the sentence on guests, then without a reason, without their names, and without the age of their data."""
     rows = _rows_that_add_news(view, rows)
-    for most_names in (3, 1):
-        for sentence in describe_impact(rows, most_names)[:1]:
+    without_reasons = [replace(row, stays_down="") if row.ongoing else row for row in rows]
+    for described, most_names in ((rows, 3), (without_reasons, 3), (without_reasons, 1)):
+        for sentence in describe_impact(described, most_names)[:1]:
             yield Phrase(f" {sentence}", strong=True)
     # The impact line below the headline gives the age, so a small one need not displace the cause.
     is_slightly_old = all(row.end and 0 < (row.data_age_s or 0) < _OLD_DATA_S for row in rows)
@@ -299,33 +316,45 @@ def _restates(effect: Finding, head: Finding) -> bool:
     return is_same_outcome and is_same_guests and bool(head.headline.because)
 
 
-def _why_guests_are_down(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
+def _blocked_guests(logs: LogContext, incident: AssessedIncident) -> Iterator[Phrase]:
+    """Yield the repaired fault because of which a node did not start its guests at boot."""
+    later = incident.later_fault
+    down = [row for row in incident.impact if row.ongoing]
+    if later is None or later.id in logs.ongoing or {row.stays_down for row in down} != {"start_at_boot_failed"}:
+        return
+    subject = f"{list_guests(row.guest for row in down)} {'is' if len(down) == 1 else 'are'}"
+    fault = in_mid_sentence(describe([later], logs.count_nodes()), logs.nodes)
+    yield Phrase(f" {subject} still down because {fault}.", strong=True)
+
+
+def _why_guests_are_down(logs: LogContext, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
     """Yield the stated reason why HA has not recovered guests that are not known to be running again."""
     missing = {row.guest for row in rows if row.effect == "down" and row.end is None}
     for failure in _ha_failures(view):
         if failure.headline.because and failure.impact.effect == "down" and missing.intersection(failure.guests):
             group = [finding for finding in view.problems if is_same_failure(failure, finding)]
-            clause = f"{describe(group, index.count_nodes())} because {failure.headline.because}"
+            clause = f"{describe(group, logs.count_nodes())} because {failure.headline.because}"
             yield Phrase(f" {as_sentence(clause)}", strong=True)
 
 
-def _ha_failure(index: CaseIndex, view: IncidentView) -> Iterator[Phrase]:
+def _ha_failure(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
     """Yield the worst thing that HA did, or failed to do, after the main failure."""
     for failure in _ha_failures(view)[:1]:
         group = [finding for finding in view.problems if is_same_failure(failure, finding)]
-        yield Phrase(f" {as_sentence(describe(group, index.count_nodes()))}", strong=True)
+        yield Phrase(f" {as_sentence(describe(group, logs.count_nodes()))}", strong=True)
 
 
-def _remaining_failure(index: CaseIndex, incident: AssessedIncident) -> Iterator[Phrase]:
+def _remaining_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[Phrase]:
     """Yield the worst failure that persists, where the first sentence is about one that does not."""
-    if any(finding.id in index.ongoing for finding in incident.view.group):
+    if any(finding.id in logs.ongoing for finding in incident.view.group):
         return
     reason = incident.cause.reason
-    others = [failure for failure in incident.ongoing if reason is None or failure is not reason.finding]
+    stated = (reason.finding if reason else None, incident.later_fault if _is_led_by_later_fault(incident) else None)
+    others = [failure for failure in incident.ongoing if failure not in stated]
     worst = max(others, key=weigh_finding, default=None)
     if worst is not None and worst.criticality.rank >= Criticality.MEDIUM.rank:
         group = [each for each in others if is_same_failure(worst, each)]
-        if clause := write_clause(group, "present", index.count_nodes()):
+        if clause := write_clause(group, "present", logs.count_nodes()):
             yield Phrase(f" {as_sentence(clause)}", strong=True)
 
 
@@ -378,12 +407,12 @@ def _useful_quote(detail: str, spare: int, *, has_reason: bool) -> Iterator[Phra
         yield quote
 
 
-def _failed_operation(index: CaseIndex, incident: AssessedIncident) -> Iterator[Phrase]:
+def _failed_operation(logs: LogContext, incident: AssessedIncident) -> Iterator[Phrase]:
     """Yield the incident's only failed task, such as a backup, unless the first sentence has a task or a reason."""
     tasks = [problem for problem in incident.view.problems if problem.class_ == "task_failure"]
     is_explained = incident.view.head.class_ == "task_failure" or incident.cause.reason is not None
     if len(tasks) == 1 and not is_explained and tasks[0].confidence >= CONFIRMED:
-        yield Phrase(f" {as_sentence(describe(tasks, index.count_nodes()))}")
+        yield Phrase(f" {as_sentence(describe(tasks, logs.count_nodes()))}")
 
 
 def _why_service_failed(explanation: Explanation, spare: int) -> Iterator[Phrase]:

@@ -2,16 +2,13 @@
 
 from collections.abc import Sequence
 
-from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.exposed_guests import find_nodes_without_guests
 from pveforensics.incidents.failures import nodes_of
-from pveforensics.incidents.impact_level import LONG_OUTAGE_S, ImpactRating
-from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.impact_level import LONG_OUTAGE_S
+from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import (
     Finding,
     ImpactLevel,
-    ImpactRow,
     IncidentSummary,
     Status,
 )
@@ -37,13 +34,13 @@ _LABELS = {
 }
 
 
-def summarize_incident(index: CaseIndex, incident: AssessedIncident, times: TimePhrases) -> IncidentSummary:
+def summarize_incident(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> IncidentSummary:
     """Return the summary of one incident, which is the same whether or not it leads the report."""
     view = incident.view
-    title = describe(view.group, index.count_nodes())
+    title = describe(view.group, logs.count_nodes())
     return IncidentSummary(
         incident=incident.id,
-        title=_with_ongoing_failure(index, incident, title),
+        title=_with_ongoing_failure(logs, incident, title),
         head=view.head.id,
         kind=view.head.rule,
         kind_title=f"{title}, and similar incidents",
@@ -53,13 +50,13 @@ def summarize_incident(index: CaseIndex, incident: AssessedIncident, times: Time
         end=view.end,
         nodes=tuple(sort_names(nodes_of(view.group))),
         roles=incident.roles,
-        impact=summarize_impact(index, view, incident.impact, incident.rating),
+        impact=_summarize_impact(incident),
         impact_level=incident.rating.level,
         impact_reason=incident.rating.reason,
         chart_label=_chart_label(incident),
-        narrative=write_narrative(index, incident),
-        headline=plain_text(write_headline(index, incident, times)),
-        cause=summarize_cause(index, incident),
+        narrative=write_narrative(logs, incident),
+        headline=plain_text(write_headline(logs, incident, times)),
+        cause=summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,
     )
@@ -77,12 +74,12 @@ def _chart_label(incident: AssessedIncident) -> str:
     return f"{label}, {length.text}" if length and length.seconds >= LONG_OUTAGE_S else label
 
 
-def _with_ongoing_failure(index: CaseIndex, incident: AssessedIncident, title: str) -> str:
+def _with_ongoing_failure(logs: LogContext, incident: AssessedIncident, title: str) -> str:
     """Add what makes the incident ongoing, if that is not the failure in its title."""
     ongoing = incident.ongoing
     if not ongoing or any(failure in incident.view.group for failure in ongoing):
         return title
-    return f"{title}. {write_clause(ongoing[:1], 'present', index.count_nodes()) or title_of(ongoing[0])}"
+    return f"{title}. {write_clause(ongoing[:1], 'present', logs.count_nodes()) or title_of(ongoing[0])}"
 
 
 def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:
@@ -90,11 +87,10 @@ def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:
     return max((preferred, *findings), key=lambda each: each.criticality.rank)
 
 
-def summarize_impact(index: CaseIndex, view: IncidentView, rows: Sequence[ImpactRow], rating: ImpactRating) -> str:
+def _summarize_impact(incident: AssessedIncident) -> str:
     """Return the impact in a few sentences. Silence does not prove that there was none, so that takes a rating."""
+    rows, rating = incident.impact, incident.rating
     if not rows and rating.level is ImpactLevel.NONE:
         return rating.reason
     sentences = [*describe_impact(rows), *describe_unproven_effects(rows)]
-    return " ".join(sentences) or describe_without_guests(
-        view.findings, find_nodes_without_guests(index, view.findings)
-    )
+    return " ".join(sentences) or describe_without_guests(incident.view.findings, incident.nodes_without_guests)

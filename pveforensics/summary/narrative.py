@@ -9,7 +9,6 @@ from msgspec.structs import replace
 
 from pveforensics.findings.time_order import start_us
 from pveforensics.grouping import group_by_key
-from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import claimed_causes, doubt_about
 from pveforensics.incidents.failures import confidence_word, failure_time, is_failure, is_risk
 from pveforensics.incidents.fences import (
@@ -24,6 +23,7 @@ from pveforensics.incidents.incident_view import (
     weigh_finding,
 )
 from pveforensics.incidents.linking.links import reach_all
+from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.root_cause import (
@@ -68,9 +68,9 @@ _DatedSentence = tuple[Instant, NarrativeSentence]
 _Sentences = Iterator[NarrativeSentence]
 
 
-def write_narrative(index: CaseIndex, incident: AssessedIncident) -> tuple[NarrativeSentence, ...]:
+def write_narrative(logs: LogContext, incident: AssessedIncident) -> tuple[NarrativeSentence, ...]:
     """Return the sentences about one incident in reading order. A statement without a line behind it is left out."""
-    narrator = _Narrator(index, incident)
+    narrator = _Narrator(logs, incident)
     sentences = [
         *narrator.tell_chain(),
         *narrator.tell_aftermath(incident.impact, incident.milestones),
@@ -86,8 +86,8 @@ def write_narrative(index: CaseIndex, incident: AssessedIncident) -> tuple[Narra
 class _Narrator:
     """Writes the parts of one narrative. Each sentence may date itself relative to the one before it."""
 
-    def __init__(self, index: CaseIndex, incident: AssessedIncident) -> None:
-        self._index = index
+    def __init__(self, logs: LogContext, incident: AssessedIncident) -> None:
+        self._logs = logs
         self._incident = incident
         self._view = incident.view
         self._root = incident.cause.finding
@@ -134,17 +134,22 @@ class _Narrator:
             if at is not None and recoveries and at > recoveries[0][0]:
                 late.append(group)
             else:
-                yield self._state(group, NarrativeRole.EFFECT, _reason_of_ha(group[0]))
+                yield self._state(group, NarrativeRole.EFFECT, self._own_reason(group[0]))
         yield from self._tell_impact(impact)
         yield from (sentence for _, sentence in recoveries)
         self._previous_time = None
         for group in late:
-            yield self._state(group, NarrativeRole.EFFECT, _reason_of_ha(group[0]))
+            yield self._state(group, NarrativeRole.EFFECT, self._own_reason(group[0]))
+
+    def _own_reason(self, consequence: Finding) -> str:
+        """Return why HA failed, or why a second fault occurred. Anything else followed from the failure just described."""
+        has_own_reason = consequence.class_ == "ha_failure" or consequence is self._incident.later_fault
+        return _stated_reason(consequence) if has_own_reason else ""
 
     def tell_recurrence(self) -> _Sentences:
         """Yield that the main failure happened again in a later incident, so that it does not read as a single one."""
         if finding := self._incident.recurrence:
-            text = describe_repetition(self._index, finding)
+            text = describe_repetition(self._logs, finding)
             yield NarrativeSentence(NarrativeRole.EFFECT, text, _lines_of([finding]))
 
     def _find_consequences(self, impact: Sequence[ImpactRow]) -> list[_Group]:
@@ -152,16 +157,17 @@ class _Narrator:
         if len(self._view.findings) == len(self._view.group):
             return []
         effects = reach_all((finding.id for finding in self._mentioned), self._view.effects_of)
-        ongoing = self._index.ongoing
+        ongoing = self._logs.ongoing
         with_old_data = {row.guest for row in impact if row.data_age_s or row.restart == "doubled"}
         by_jobs = group_by_key((finding.jobs, finding) for finding in self._view.findings if finding.jobs)
         candidates = []
         for finding in filter(is_failure, self._view.findings):
             is_serious_effect = finding.id in effects and finding.criticality.rank >= Criticality.HIGH.rank
-            matters = is_serious_effect or finding.id in ongoing
+            matters = is_serious_effect or finding.id in ongoing or finding is self._incident.later_fault
             if matters and not self._adds_nothing(finding, by_jobs[finding.jobs], with_old_data):
                 candidates.append(finding)
-        candidates.sort(key=lambda finding: (finding.id not in ongoing, -weigh_finding(finding)))
+        later = self._incident.later_fault
+        candidates.sort(key=lambda finding: (finding is not later, finding.id not in ongoing, -weigh_finding(finding)))
         chosen = self._in_order_of_time(self._distinct(candidates, _MOST_CONSEQUENCES))
         return [self._equals(finding) for finding in chosen]
 
@@ -177,7 +183,7 @@ class _Narrator:
             yield _about_guests(text, with_old_data)
         failed_jobs = [finding for finding in find_lead_up(self._view) if finding.class_ == "replication_failure"]
         yield from self._tell_lead_up(failed_jobs, NarrativeRole.EFFECT, "The replica was out of date because ")
-        yield from self._about_fence(describe_survivors(self._last_minutes, self._index.nodes), NarrativeRole.EFFECT)
+        yield from self._about_fence(describe_survivors(self._last_minutes, self._logs.nodes), NarrativeRole.EFFECT)
 
     def _was_mentioned(self, row: ImpactRow) -> bool:
         """Return whether a sentence about the guest has said all that its row would. A downtime adds its length."""
@@ -212,7 +218,7 @@ class _Narrator:
     def _describe_risk(self, risk: Finding) -> str:
         """Return a risk as a sentence. The title of a placement risk is a forecast, which is wrong once it came true."""
         has_come_true = any(link.cause == risk.id for link in self._view.incident.links)
-        state = write_clause([risk], "present", self._index.count_nodes())
+        state = write_clause([risk], "present", self._logs.count_nodes())
         if has_come_true and state and risk.class_ == "ha_replication_mismatch":
             return as_sentence(state + _stated_reason(risk))
         return as_sentence(title_of(risk))
@@ -221,7 +227,7 @@ class _Narrator:
         """Yield the tasks on other nodes that failed in the same way at about that time, which may share the cause."""
         for task in self._incident.similar_tasks:
             if at := failure_time(task):
-                clause = describe([task], self._index.count_nodes())
+                clause = describe([task], self._logs.count_nodes())
                 text = as_sentence(f"{clause} with the same error {sentence_time(at)}")
                 yield NarrativeSentence(NarrativeRole.EFFECT, text, _lines_of([task]), link="the same error")
 
@@ -231,9 +237,9 @@ class _Narrator:
         for finding in lead_up[:1]:
             if failed is not None and finding.start is not None:
                 group = self._equals(finding)
-                clause = describe(group, self._index.count_nodes())
+                clause = describe(group, self._logs.count_nodes())
                 if opening:
-                    clause = opening + in_mid_sentence(clause, self._index.nodes)
+                    clause = opening + in_mid_sentence(clause, self._logs.nodes)
                 lead = duration_words(failed.seconds_since(finding.start))
                 first = "first " if finding.intermittent or len(group) > 1 else ""
                 text = as_sentence(f"{clause}, {first}{sentence_time(finding.start)}, {lead} before the outage")
@@ -252,20 +258,20 @@ class _Narrator:
             texts += deciding
         is_lasting_failure = is_failure(head) and head.course is not Course.EVENT
         if is_lasting_failure and not self._incident.ongoing and not self._incident.is_main_failure_over:
-            is_current = recurs_until_end(self._index, head)
+            is_current = recurs_until_end(self._logs, head)
             texts.append("" if is_current else "The logs do not show whether the problem is over.")
         yield from (NarrativeSentence(NarrativeRole.UNKNOWN, text) for text in texts if text)
 
     def _state(self, group: _Group, role: NarrativeRole, reason: str = "") -> NarrativeSentence:
         """Return the sentence about a group of equal findings, which opens with their time if that is known."""
-        index = self._index
+        logs = self._logs
         self._mentioned += group
         at = self._time_of(group)
         clause = self._clause_of(group, at)
         lines = _lines_of(group)
         if at is not None:
-            lines = _first_lines((*index.lines_at(at, _all_lines(group)), *lines))
-            clause = f"{opening_time(at, self._previous_time)}, {in_mid_sentence(clause, index.nodes)}"
+            lines = _first_lines((*logs.lines_at(at, _all_lines(group)), *lines))
+            clause = f"{opening_time(at, self._previous_time)}, {in_mid_sentence(clause, logs.nodes)}"
         self._previous_time = at
         text = as_sentence(f"{clause}{reason}") + self._describe_confirmation(group)
         headline = group[0].headline
@@ -275,7 +281,7 @@ class _Narrator:
 
     def _describe_confirmation(self, group: _Group) -> str:
         """Return when HA confirmed a fence that only its manager reports. That is minutes after the node was lost."""
-        confirmations = [at for fence in group if (at := self._index.fence_confirmed_at(fence))]
+        confirmations = [at for fence in group if (at := self._logs.fence_confirmed_at(fence))]
         if len(confirmations) < len(group):
             return ""
         return f" HA confirmed the fencing {sentence_time(max(confirmations))}."
@@ -285,8 +291,8 @@ class _Narrator:
 
         A setting has no time, and a cause that was only noticed after the main failure began at an unknown one.
         """
-        failures = (finding for finding in group if not is_risk(finding) or self._index.is_from_logs(finding))
-        at = min(filter(None, (first_seen(self._index, finding) for finding in failures)), default=None)
+        failures = (finding for finding in group if not is_risk(finding) or self._logs.is_from_logs(finding))
+        at = min(filter(None, (first_seen(self._logs, finding) for finding in failures)), default=None)
         failed = failure_time(self._view.head)
         if at is None or failed is None or group[0].id not in self._cause_ids:
             return at
@@ -295,12 +301,12 @@ class _Narrator:
 
     def _clause_of(self, group: _Group, at: Instant | None) -> str:
         """Return what happened. A state that only undated output or a setting shows is in the present tense."""
-        size = self._index.count_nodes()
-        is_state = at is None and not any(map(self._index.is_from_logs, group))
+        size = self._logs.count_nodes()
+        is_state = at is None and not any(map(self._logs.is_from_logs, group))
         clause = (write_clause(group, "present", size) if is_state else "") or describe(group, size)
         if doubt_about(group[0]):
             word = "likely" if group[0].confidence >= LIKELY else "possible"
-            return f"It is {word} that {in_mid_sentence(clause, self._index.nodes)}"
+            return f"It is {word} that {in_mid_sentence(clause, self._logs.nodes)}"
         return clause
 
     def _tell_repeats(self, group: _Group, role: NarrativeRole = NarrativeRole.TRIGGER) -> _Sentences:
@@ -313,7 +319,7 @@ class _Narrator:
         is_repeated = latest.intermittent or len(group) > len({finding.nodes for finding in group})
         if is_repeated and last.us - first.us >= _LEAD_UP_US:
             self._previous_time = None
-            lines = self._index.lines_at(last, _all_lines([latest])) or latest.evidence[-1:]
+            lines = self._logs.lines_at(last, _all_lines([latest])) or latest.evidence[-1:]
             # The end of a failure that recovered is not one of its messages.
             link = "happened repeatedly" if latest.ending is Ending.RECOVERY else "logged repeatedly"
             subject = "This" if latest.ending is Ending.RECOVERY else "This was"
@@ -338,7 +344,7 @@ class _Narrator:
         headline, lines = finding.headline, _lines_of([finding])
         # After a service has failed for a stated reason, its detail is only what other services logged about that.
         is_aftermath = bool(headline.because) and finding.class_ == "service_failure"
-        is_repetition = repeats_error(describe([finding], self._index.count_nodes()), headline.detail)
+        is_repetition = repeats_error(describe([finding], self._logs.count_nodes()), headline.detail)
         if headline.detail and not is_aftermath and not is_repetition:
             text = f"The log states: {quote_error(headline.detail, _QUOTED_WORDS)}."
             yield NarrativeSentence(NarrativeRole.TRIGGER, text, lines, link="The log states")
@@ -403,7 +409,7 @@ class _Narrator:
         last = max(milestones, key=lambda milestone: milestone.at)
         alike = [milestone for milestone in milestones if milestone.sentences == last.sentences]
         subjects = {milestone.guest or milestone.node for milestone in alike}
-        names = list_guests(subjects) if last.guest else list_nodes(subjects, self._index.count_nodes())
+        names = list_guests(subjects) if last.guest else list_nodes(subjects, self._logs.count_nodes())
         singular, plural = last.sentences
         pattern = singular if len(subjects) == 1 else plural
         is_spread = len(subjects) > 1 and any(last.at.us - milestone.at.us >= SECOND for milestone in alike)
@@ -416,15 +422,15 @@ class _Narrator:
 
     def _end_of_main_failure(self) -> _DatedSentence | None:
         """Return the recovery from the main failure, if a line or later command output shows it for all its findings."""
-        index, group = self._index, self._view.group
+        logs, group = self._logs, self._view.group
         ends = [(at, finding) for finding in group if (at := _time_of_recovery(finding))]
         if len(ends) < len(group):
             return None
         at, last = max(ends, key=lambda end: end[0])
         if len(last.nodes) > 1 or len({moment.us // SECOND for moment, _ in ends}) > 1:
             at = at.meant_as(Meaning.DETECTED)
-        clause = write_clause(group, "recovered", index.count_nodes()) or "The problem had ended"
-        lines = last.recovery_proof or index.lines_at(at, reversed(_all_lines([last]))) or last.evidence[-1:]
+        clause = write_clause(group, "recovered", logs.count_nodes()) or "The problem had ended"
+        lines = last.recovery_proof or logs.lines_at(at, reversed(_all_lines([last]))) or last.evidence[-1:]
         text = as_sentence(f"{clause} {sentence_time(at)}")
         return at, NarrativeSentence(NarrativeRole.RECOVERY, text, _first_lines(lines), last.headline.recovered)
 
@@ -434,8 +440,8 @@ class _Narrator:
         is_explained = not self._has_earlier_cause and self._explanation is not None
         if is_explained or not root.causes or not is_failure(root) or self._has_cause_elsewhere():
             return
-        clause = describe(self._equals(root), self._index.count_nodes())
-        yield f"Why {in_mid_sentence(clause, self._index.nodes)}."
+        clause = describe(self._equals(root), self._logs.count_nodes())
+        yield f"Why {in_mid_sentence(clause, self._logs.nodes)}."
         if causes := claimed_causes(root):
             names = " or ".join(cause_name(cause.cause) for cause in causes)
             yield f"{confidence_word(causes[0].confidence).capitalize()} reason: {names}."
@@ -464,11 +470,6 @@ def _has_stated_reason(finding: Finding) -> bool:
 
 def _stated_reason(finding: Finding) -> str:
     return f" because {name_guests(finding.headline.because)}" if finding.headline.because else ""
-
-
-def _reason_of_ha(consequence: Finding) -> str:
-    """Return why HA failed. The reason of any other consequence is the failure just described."""
-    return _stated_reason(consequence) if consequence.class_ == "ha_failure" else ""
 
 
 def _is_known(row: ImpactRow) -> bool:

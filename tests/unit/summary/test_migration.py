@@ -88,6 +88,7 @@ def test_a_stored_summary_keeps_its_statements_and_gains_the_narrative(current):
     document = migrated(stored)
     # The stored report does not say how soon after its last line the node was reset.
     expected = json.loads(json.dumps(current["summary"]).replace("Shortly after", "At or after"))
+    expected["incidents"][0]["headline"] = "As it was written then."
     assert document["summary"] == expected | {"headline": "As it was written then."}
     assert all(document[key] == current[key] for key in ("at_end", "impact", "story"))
     assert [step["remedy"] for step in document["steps"]] == [step["remedy"] for step in current["steps"]]

@@ -98,11 +98,18 @@ def test_a_later_warning_does_not_take_the_lead_from_an_outage():
     assert weeks(reset(), finding("beta", DAY_S, DAY_S + 5)).summary.headline.startswith("alpha was reset")
 
 
-def test_planned_work_leads_over_an_earlier_failed_task_without_hiding_it():
+@pytest.mark.parametrize(
+    ("failed_on", "headline"),
+    [
+        (1, "beta was rebooted as planned on 3 Apr at 02:00. The report also lists 1 earlier, unrelated failure."),
+        (19, "A backup failed on 2 Apr at 02:00."),
+    ],
+)
+def test_planned_work_leads_only_over_a_failed_task_that_is_old(failed_on, headline):
     keys = {"class_": "planned_shutdown", "criticality": Criticality.INFO, "course": Course.EVENT}
-    reboot = finding("beta", 3000, 3100, headline=Headline(says="was rebooted as planned"), **keys)
-    summary = account(finding(end=600, **FAILED_BACKUP), reboot).summary
-    assert summary.headline == "beta was rebooted as planned at 02:50. Earlier and unrelated, a backup failed."
+    reboot = finding("beta", 20 * DAY_S, 20 * DAY_S + 100, headline=Headline(says="was rebooted as planned"), **keys)
+    summary = weeks(finding(start=failed_on * DAY_S, end=failed_on * DAY_S, **FAILED_BACKUP), reboot).summary
+    assert summary.headline == headline
     assert summary.status != "no_failure"
 
 

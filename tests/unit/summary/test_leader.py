@@ -1,0 +1,110 @@
+"""What leads a report on a cluster with a past, what is listed below it, and what `--at` selects."""
+
+import pytest
+from lived_in import lived_in_case
+from msgspec.structs import replace
+from small_cases import DAY_S, at, downtime, finding, reset, weeks
+
+from pveforensics.case.document import make_document
+from pveforensics.model import Course, Criticality, Ending, GuestEffect, Headline, Options
+from pveforensics.summary.migration import complete_document, lead_with_time
+
+NOW = 21 * DAY_S
+HOUR_S = 3600
+
+
+def failure(node, start, end, class_, **keys):
+    headline = Headline(says=f"had a {class_}", now=f"has a {class_}")
+    return finding(node, start, end, rule=class_, class_=class_, headline=headline, **keys)
+
+
+def failed_task(start):
+    keys = {"criticality": Criticality.LOW, "course": Course.EVENT, "ending": Ending.LAST_MESSAGE}
+    return failure("beta", start, start, "task_failure", guests=("vm:101",), **keys)
+
+
+def stop(start):
+    return failure("gamma", start, None, "guest_stopped", criticality=Criticality.INFO, guests=("vm:103",))
+
+
+LAST_NIGHT = reset(start=NOW - 8 * HOUR_S, end=NOW - 8 * HOUR_S + 120)
+LAST_WEEK = reset(start=NOW - 5 * DAY_S, end=NOW - 5 * DAY_S + 120)
+OLD_JOB = failure("beta", DAY_S, None, "replication_failure", course=Course.FAULT, guests=("vm:101",))
+WRONG_CLOCK = failure("beta", NOW - HOUR_S, None, "clock_jump")
+RISK = failure("beta", None, None, "ha_replication_mismatch", course=Course.FAULT, guests=("vm:102",))
+HUNG_GUEST = failure("beta", NOW - 2 * DAY_S, None, "storage_failure", guests=("vm:101",), impact=GuestEffect("hung"))
+
+
+@pytest.mark.parametrize(
+    ("leader", "other", "is_other_listed"),
+    [
+        pytest.param(HUNG_GUEST, LAST_NIGHT, False, id="a guest that is out now"),
+        pytest.param(LAST_NIGHT, OLD_JOB, True, id="a failure of weeks hides no outage"),
+        pytest.param(failed_task(NOW - HOUR_S), LAST_NIGHT, False, id="a newer failure of a guest"),
+        pytest.param(LAST_NIGHT, failed_task(NOW - 2 * DAY_S), False, id="a newer outage"),
+        pytest.param(LAST_NIGHT, WRONG_CLOCK, True, id="a newer failure that touched no guest"),
+        pytest.param(WRONG_CLOCK, LAST_WEEK, False, id="the same after an older outage"),
+        pytest.param(failed_task(NOW - 6 * DAY_S), RISK, False, id="a risk displaces no recent failure"),
+        pytest.param(stop(NOW - HOUR_S), LAST_NIGHT, False, id="a stop after the last failure"),
+        pytest.param(LAST_NIGHT, stop(NOW - 9 * HOUR_S), True, id="a stop before it"),
+        pytest.param(OLD_JOB, stop(NOW - HOUR_S), True, id="a stop during an ongoing failure"),
+    ],
+)
+def test_what_leads(leader, other, is_other_listed):
+    summary = weeks(leader, other).summary
+    assert summary.findings[0] == leader.id
+    assert {incident.head: incident.rank for incident in summary.incidents} == {leader.id: 1, other.id: 2}
+    assert [problem.findings for problem in summary.other_problems] == [(other.id,)] * is_other_listed
+
+
+def test_a_risk_alone_is_no_failure_and_has_no_cause():
+    summary = weeks(RISK).summary
+    assert summary.headline.startswith("Nothing failed in these logs. beta")
+    assert (summary.status, summary.incidents[0].category, summary.incidents[0].cause.text) == (
+        "no_failure",
+        "risk",
+        "",
+    )
+
+
+@pytest.mark.parametrize(
+    ("moment", "wanted", "remark"),
+    [
+        (NOW - 5 * DAY_S + 61, LAST_WEEK, "in progress"),
+        (NOW - 5 * DAY_S + 281, LAST_WEEK, "in progress"),
+        (NOW - 3 * DAY_S, OLD_JOB, "in progress"),
+        (DAY_S - HOUR_S, OLD_JOB, "later"),
+    ],
+)
+def test_a_time_selects_the_same_incident_in_a_case_and_in_its_stored_report(moment, wanted, remark):
+    findings = (OLD_JOB, LAST_WEEK, LAST_NIGHT)
+    guest = downtime("vm:100", NOW - 5 * DAY_S, NOW - 5 * DAY_S + 300)
+    plain = weeks(*findings, intervals=guest)
+    selected = weeks(*findings, intervals=guest, options=Options(at=at(moment).iso())).summary
+    assert selected.findings[0] == wanted.id
+    assert remark in selected.selection
+    assert selected.incidents == plain.summary.incidents
+    stored = lead_with_time(make_document(plain), at(moment).iso()).summary
+    assert (stored.incident, stored.headline) == (selected.incident, selected.headline)
+
+
+def test_a_report_without_ranks_gains_them_and_keeps_its_leader():
+    document = make_document(weeks(OLD_JOB, LAST_NIGHT))
+    bare = [replace(incident, rank=0, headline="", category="warning") for incident in document.summary.incidents]
+    older = replace(document, summary=replace(document.summary, incidents=bare, incident=bare[0].incident))
+    job, outage = complete_document(older).summary.incidents
+    assert (job.rank, outage.rank, outage.category) == (1, 2, "outage")
+    assert outage.headline == document.summary.incidents[1].headline
+
+
+def test_outages_that_a_limit_left_out_are_counted():
+    resets = [replace(outage, omitted_repeats=100) for outage in (LAST_WEEK, LAST_NIGHT)]
+    summary = weeks(*resets).summary
+    assert summary.headline.startswith("The logs show 102 outages.")
+    assert summary.overview.rows[0].title.endswith("at least 2 times")
+
+
+def test_a_second_fault_that_keeps_a_guest_down_is_named_with_its_reason():
+    summary = lived_in_case("half-repaired").summary
+    assert summary.headline.endswith("CT 200 is still down because pve-cluster on hv01 failed to start.")
+    assert any("did not resolve" in sentence.text for sentence in summary.narrative)
