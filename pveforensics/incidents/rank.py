@@ -120,7 +120,7 @@ class _Situation:
         """Return whether a failure without an outage must not displace a more harmful one, even if it is newer."""
         if not _has_touched_guests(incident):
             return self._has_outage_today or self._has_lasting_harm
-        may_be_weeks_old = _onset_us(incident) is None and incident.view.head.course is Course.FAULT
+        may_be_weeks_old = _onset_us(incident) is None and _can_go_unnoticed(incident)
         return may_be_weeks_old and self._has_outage_today
 
 
@@ -138,11 +138,16 @@ def _concerns_data(failure: Finding) -> bool:
 
 
 def _onset_us(incident: AssessedIncident) -> int | None:
-    """Return when an incident began, or None if it may be of any age. Nobody leaves a hang alone for long."""
-    if incident.at is None:
+    """Return when an incident began, or None if it may be of any age."""
+    if incident.at is None or (incident.at.meaning is Meaning.OUTPUT and _can_go_unnoticed(incident)):
         return None
-    is_dated_by_collection = incident.at.meaning is Meaning.OUTPUT
-    return None if is_dated_by_collection and incident.view.head.course is Course.FAULT else incident.at.us
+    return incident.at.us
+
+
+def _can_go_unnoticed(incident: AssessedIncident) -> bool:
+    """Return whether a fault can last for weeks before anybody notices. An outage or a hung service does not."""
+    head = incident.view.head
+    return head.course is Course.FAULT and head.class_ != "service_failure" and not incident.is_outage
 
 
 def _find_latest(rivals: Sequence[AssessedIncident]) -> set[AssessedIncident]:

@@ -264,7 +264,7 @@ def test_the_root_cause_names_the_sign_that_points_toward_it():
 def test_a_guest_that_is_down_is_not_followed_by_doubt_that_the_problem_persists():
     failure = finding(class_="resource_exhaustion", guests=("vm:100",), course=Course.EVENT, end=600)
     case = account(failure, intervals=downtime("vm:100", 600, None, state="ended"))
-    assert case.at_end.statement == "VM 100 is down. It is unknown whether the cause has been fixed."
+    assert (case.summary.status, case.at_end.statement) == ("ongoing", "VM 100 is down.")
 
 
 def test_a_task_on_a_guest_is_a_recent_change_only_for_an_incident_of_that_guest():
@@ -284,7 +284,9 @@ def test_a_shortage_that_recurs_on_its_node_is_not_left_in_doubt(second_node, is
     first = finding(end=600, guests=("vm:100",), criticality=Criticality.CATASTROPHIC, **keys)
     second = finding(second_node, 3590, 3590, **keys)
     case = account(first, second, intervals=downtime("vm:100", 600, None, state="ended"))
-    assert ("alpha ran out of memory again at" in case.at_end.statement) is is_repeated
+    assert (
+        any("alpha ran out of memory again at" in sentence.text for sentence in case.summary.narrative) is is_repeated
+    )
 
 
 def test_a_node_whose_pmxcfs_is_offline_is_not_called_online():
