@@ -62,9 +62,9 @@ class ComparedReport:
         return incidents_by_finding(complete_document(self.document)) if self.document.incidents else {}
 
     def is_main(self, finding: schema.Finding) -> bool:
-        """Return whether a finding is the main failure of its incident, or belongs to none."""
+        """Return whether a finding is its incident's main failure, on whichever node, or belongs to no incident."""
         incident = self.incident_of.get(finding.id)
-        return incident is None or incident.head == finding.id
+        return incident is None or incident.kind == finding.rule
 
     def is_in_outage(self, finding: schema.Finding) -> bool:
         """Return whether a finding belongs to an outage."""

@@ -87,8 +87,13 @@ def _headline_rows(rows: Sequence[Row]) -> list[Row]:
         improved = [row for row in improved if _rank(row) >= _rank(alarming[0])]
     if improved and (is_recovery_leading(rows) or _outweighs_risks(improved[0], [*alarming, *lasting])):
         return [improved[0], *(alarming or lasting or improved[1:])[:1]]
-    further = [row for row in alarming[1:] if row.head]
+    further = [row for row in alarming[1:] if _is_separate_failure(row, alarming[0])]
     return [*(alarming or lasting)[:1], *further, *improved]
+
+
+def _is_separate_failure(row: Row, first: Row) -> bool:
+    is_same_incident = row.incident_rank is not None and row.incident_rank == first.incident_rank
+    return row.head and not is_same_incident
 
 
 def _outweighs_risks(row: Row, present: Sequence[Row]) -> bool:

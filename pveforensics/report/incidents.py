@@ -7,13 +7,14 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.case.incident_lookup import MOST_IN_FULL, listed_incidents
 from pveforensics.grouping import group_by_key
-from pveforensics.model import FindingRole, join_names
+from pveforensics.model import FindingRole, IncidentCategory, join_names
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent, paragraphs_of
 from pveforensics.report.impact_table import impact_cells
 from pveforensics.report.labels import status_of_incident
 from pveforensics.report.phrases import time_us
 from pveforensics.report.timeline_command import option_time
+from pveforensics.timebase import MINUTE, SECOND, rfc3339
 from pveforensics.wording import sort_names
 
 MOST_LISTED = 300
@@ -74,9 +75,21 @@ class OtherIncident(NamedTuple):
 
     @property
     def at_value(self) -> str:
-        """The value of `--at` that makes this incident lead, or nothing if it has no time."""
+        """The value of `--at` that makes this incident lead, or nothing unless it is a failure with a time."""
         us = time_us(self.summary.start or self.summary.end)
-        return "" if us is None else option_time(us)
+        if us is None or self.summary.category in (IncidentCategory.RISK, IncidentCategory.PLANNED):
+            return ""
+        # A full minute would stand for all of that minute, in which other incidents may have begun.
+        is_full_minute = us % MINUTE < SECOND
+        return rfc3339(us - us % SECOND + SECOND // 1000) if is_full_minute else option_time(us)
+
+    @property
+    def cause(self) -> str:
+        """The cause for display. It is brief if a narrative follows, which has the details."""
+        cause = self.summary.cause
+        if not cause.text or not self.summary.narrative:
+            return cause.text
+        return cause.brief or "Unknown."
 
 
 class IncidentKind(NamedTuple):
@@ -90,24 +103,30 @@ class IncidentKind(NamedTuple):
 
 
 def other_incidents(report: ReportContent) -> list[IncidentKind]:
-    """Return the other incidents by kind, newest first, with outages and current problems before warnings.
-
-    The space goes to each row of the overview, then to each kind, and then to the remaining outages. After them, the
-    kinds take turns.
-    """
+    """Return the other incidents by kind, newest first, with outages and current problems before warnings."""
     others = [each for each in report.summary.incidents if each.incident != report.lead_id]
     others.sort(key=lambda each: each.start or each.end or "", reverse=True)
     listed = dict.fromkeys(listed_incidents(report.summary))
     others.sort(key=lambda incident: incident.incident not in listed)
     kinds = list(group_by_key(((each.kind, each.incident in listed), each) for each in others).values())
-    in_turns = (each for turn in zip_longest(*kinds) for each in turn if each is not None)
+    places = _share_space(report, list(listed), kinds)
+    groups = (_group_of_equal_incidents(report, members, places) for members in kinds)
+    return [group for group in groups if group.incidents]
+
+
+def _share_space(
+    report: ReportContent, listed: Sequence[str], kinds: Sequence[Sequence[schema.IncidentSummary]]
+) -> dict[str, int]:
+    """Return each incident's position in the queue for space.
+
+    Each row of the overview comes first, then each kind, and then the rest of `listed`. After them, the kinds take turns.
+    """
     newest_of_rows = {key for row in report.summary.overview.rows for key in row.incidents[:1]}
     rows_by_rank = (key for key in listed if key in newest_of_rows)
     newest_of_kinds = (members[0].incident for members in kinds)
-    ordered = dict.fromkeys([*rows_by_rank, *newest_of_kinds, *listed, *(incident.incident for incident in in_turns)])
-    places = {key: position for position, key in enumerate(ordered)}
-    groups = (_group_of_equal_incidents(report, members, places) for members in kinds)
-    return [group for group in groups if group.incidents]
+    in_turns = (incident.incident for turn in zip_longest(*kinds) for incident in turn if incident is not None)
+    ordered = dict.fromkeys([*rows_by_rank, *newest_of_kinds, *listed, *in_turns])
+    return {key: position for position, key in enumerate(ordered)}
 
 
 def _group_of_equal_incidents(
