@@ -196,9 +196,19 @@ class _OutageFinder:
             return outage
         record = self._index.record_of(outage.guest)
         obstacles = list(find_obstacles(self._index, record, outage.interval, (naming, self._blockers)))
-        delays = (obstacle.id for obstacle in obstacles if has_delayed_start(obstacle, outage.interval))
-        prolonged_by = tuple(key for key in delays if key not in outage.ended_by)
+        delays = (obstacle for obstacle in obstacles if has_delayed_start(obstacle, outage.interval))
+        prolonged_by = tuple(delay.id for delay in delays if not self._has_led_to(delay, outage))
         return replace(outage, obstacles=tuple(obstacle.id for obstacle in obstacles), prolonged_by=prolonged_by)
+
+    def _has_led_to(self, failure: Finding, outage: GuestOutage) -> bool:
+        """Return whether a failure is part of what took a guest down, such as the loss of quorum before a fence."""
+        incident = self._index.incident_of(failure.id)
+        is_own_loss = failure.class_ == "quorum_loss" and incident is not None and incident.id == outage.incident
+        if is_own_loss and failure.start and failure.end and outage.down_from:
+            return (
+                failure.start.us <= outage.down_from.us and failure.end.seconds_since(outage.down_from) <= _SAME_END_S
+            )
+        return failure.id in outage.ended_by
 
     def _guest_ends(self, outage: GuestOutage, naming: SpanIndex[Finding]) -> list[Finding]:
         """Return the findings that name a guest and took it down: those that cite its end, then those of that time."""

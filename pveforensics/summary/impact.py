@@ -52,7 +52,8 @@ _SENTENCES = {
         "HA recovered {guests} to {nodes}; their starts are not in the logs.",
     ),
     "was_down": ("{guests} was {state}{duration}.", "{guests} were {state}{duration}."),
-    "removed": ("{guests} was down and was then removed.", "{guests} were down and were then removed."),
+    "stopped": ("{guests} was stopped on request.", "{guests} were stopped on request."),
+    "removed": ("{guests} was removed.", "{guests} were removed."),
     "hung": ("{guests} stopped responding.", "{guests} stopped responding."),
     "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),
 }
@@ -68,6 +69,8 @@ def _outcome(row: ImpactRow) -> str:
         return "removed"
     if row.ongoing:
         return "presumably_down" if row.presumed else "still_down"
+    if row.stays_down == "stopped_on_request":
+        return "stopped"
     if row.recovered_to:
         return "recovered"
     return {"not_logged": "no_restart", "unknown": "unseen"}.get(row.restart, "was_down")

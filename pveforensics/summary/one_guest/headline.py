@@ -148,7 +148,7 @@ class GuestHeadline:
     def _is_own_stop(self, outage: GuestOutage) -> bool:
         """Return whether the guest was stopped on request, and not with its node."""
         ends = self._index.look_up(outage.ended_by)
-        return bool(outage.planned) and all(end.class_ == "guest_stopped" for end in ends)
+        return bool(outage.planned) and outage.state != "node" and all(end.class_ == "guest_stopped" for end in ends)
 
     def _circumstance(self, outage: GuestOutage) -> str:
         """Return the failure that was affecting the guest, although no line shows that it ended the guest."""

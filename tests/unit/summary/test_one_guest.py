@@ -341,3 +341,11 @@ def test_one_check_names_the_guests_of_a_planned_reboot_and_of_a_failure():
     lost = downtime("vm:105", 600, None, state="node")
     case = account(reboot, FENCE, intervals=[*stopped, *lost], nodes=[rebooted("alpha"), rebooted("beta", 110, 200)])
     assert case.steps[0].remedy.text.startswith("Check that VM 105 and VM 1050 are running")
+
+
+@pytest.mark.parametrize(("regained", "is_delay"), [(610, False), (1500, True)])
+def test_the_loss_of_quorum_before_a_fence_prolongs_the_outage_only_if_it_lasts(regained, is_delay):
+    loss = finding("beta", 545, regained)
+    (outage,) = account(NETWORK, loss, FENCE, intervals=downtime("vm:105", 600, 1600, state="fence")).guest_outages
+    assert outage.caused_by == FENCE.id
+    assert (loss.id in outage.prolonged_by) is is_delay
