@@ -431,7 +431,7 @@ def is_off_on_purpose(view: TimelineIndex, node: str, at: Instant | None) -> boo
     """Return whether a node was down for a planned shutdown at that time, by its own logs or those of its peers.
 
     This lasts from the shutdown request until the node is back, and at least ten minutes past the shutdown, because HA
-    may log the consequences that late.
+    may log the consequences that late. A failure after its return ends it sooner.
     """
     return at is not None and (is_stopping(view, node, at) or bool(_planned_downtimes(view, node).around(at)))
 
@@ -441,11 +441,17 @@ def _planned_downtimes(view: TimelineIndex, node: str) -> SpanIndex[Span]:
     """Return the periods of `is_off_on_purpose` that follow the end of a boot or a clean leave."""
     downtimes = [(boot.end, boot.next_start) for boot in view.boots_of(node) if boot.manner == BootManner.CLEAN]
     downtimes += [(loss.start, loss.end) for loss in losses_of_node(view, node) if loss.fields["manner"] == "clean"]
-    spans = (
-        (end.us, FOREVER_US if back is None else max(back.us, end.us + _HA_REPORT_DELAY_US))
-        for end, back in downtimes
-        if end is not None
-    )
+    # `find_node_deaths` depends on these periods, so its result cannot be used here.
+    vanished = (loss for loss in losses_of_node(view, node) if loss.fields["manner"] == "vanished")
+    last_contacts = (_last_contact(view, loss, loss.start)[0] for loss in vanished if loss.start)
+    failures = SortedTimes.build((*last_contacts, *view.ends_of_boots(node, BootManner.UNCLEAN).at))
+    spans = []
+    for end, back in downtimes:
+        if end is None:
+            continue
+        last_us = FOREVER_US if back is None else max(back.us, end.us + _HA_REPORT_DELAY_US)
+        next_failure = failures.after(back.us) if back else None
+        spans.append((end.us, min(last_us, next_failure.us - 1) if next_failure else last_us))
     return SpanIndex(spans, lambda span: span)
 
 

@@ -5,7 +5,7 @@ from factory import at, naming
 from nodelog import event
 
 from pveforensics.history.node_periods import record_node_periods
-from pveforensics.history.nodes import corosync_at, find_node_deaths, state_at, went_down
+from pveforensics.history.nodes import corosync_at, find_node_deaths, is_off_on_purpose, state_at, went_down
 from pveforensics.history.timeline_index import index_timeline
 from pveforensics.history.trackers import guest_changes, guests, lost_votes, membership, quorum
 from pveforensics.history.trackers.node_life import find_boots
@@ -188,3 +188,9 @@ def test_a_node_without_a_log_is_recorded_as_online_when_it_rejoins_in_the_last_
 def test_the_lines_of_the_next_boot_do_not_date_the_end_of_a_node():
     view = view_of(alpha=(140, 900, (140, BOOT), (150, STARTED)), beta=(0, 900, *vanishes(100), *joins(160)))
     assert [death.at.us for death in find_node_deaths(view)] == [at(100).us]
+
+
+def test_a_failure_soon_after_a_planned_reboot_is_not_planned():
+    left, _, members = vanishes(100)
+    view = view_of(beta=(0, 900, left, members, *joins(200), *vanishes(300)))
+    assert [is_off_on_purpose(view, "alpha", at(second)) for second in (150, 250, 300)] == [True, True, False]
