@@ -3,7 +3,7 @@
 classes: [  # The classes of findings.
   fencing, unclean_boot, planned_shutdown, quorum_loss, network_failure, node_lost, service_failure, storage_failure, stuck_lock,
   replication_failure, replication_divergence, ha_replication_mismatch, ha_failure, kernel_crash, hardware_error, resource_exhaustion,
-  clock_jump, task_failure, misconfiguration, near_miss, evidence_gap,
+  clock_jump, task_failure, misconfiguration, near_miss, evidence_gap, guest_stopped,
 ]
 
 causes: [  # The causes of findings, which are also used in the answers to questions.
@@ -163,9 +163,11 @@ states:
     wait_for_quorum: {fields: armed regained to closed_by}
 
   guest:
-    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to unseen_on, seen_by: any, start_is_bound: true}
+    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to unseen_on actor request unrequested stays_down removed removed_by, seen_by: any, start_is_bound: true}
     running: {fields: node basis, seen_by: any}
     not_started: {fields: node, seen_by: any}
+    exited: {fields: guest type managed closed_by}
+    left_stopped: {fields: guest actor managed}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}
     listed: {fields: node status, seen_by: any}

@@ -182,6 +182,8 @@ class GuestRecord(Struct, frozen=True):
     def _state_after_going_down(self, down: Interval, end: EndOfLogs) -> GuestAtEnd:
         """Return the state of a guest for which no start was logged. That alone does not prove that it is still down."""
         node = end.nodes.get(down.fields.get("node_before", ""), NodeAtEnd(""))
+        if down.fields.get("removed"):
+            return GuestAtEnd(self.guest, GuestState.STOPPED, node.name, down.start, down.evidence)
         if listing := self._listing_that_confirms(down, end):
             lines = (*down.evidence[:2], *listing.evidence)
             return GuestAtEnd(self.guest, GuestState.DOWN, listing.fields["node"], down.start, lines)
@@ -217,7 +219,7 @@ def _is_still_down(down: Interval, node: NodeAtEnd, end: EndOfLogs) -> bool:
         return False
     if state in _KILLED and down.start and end.at and end.at.seconds_since(down.start) <= _START_TAKES_S:
         return True  # The logs leave no time for a start.
-    if state == "error" or node.is_unavailable:
+    if state == "error" or node.is_unavailable or down.fields.get("stays_down") == "start_at_boot_failed":
         return True
     # The log that shows the end of its process continues, and would show its start.
     return state == "ended" and down.fields.get("planned") == "no" and node.state in _RUNNING_NODES

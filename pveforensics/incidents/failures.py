@@ -7,7 +7,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Finding
 from pveforensics.timebase import Instant
 
-HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss"})
+HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss", "guest_stopped"})
 
 
 class Classified(Protocol):

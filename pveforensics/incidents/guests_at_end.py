@@ -52,6 +52,7 @@ def _affected_guests(index: CaseIndex) -> tuple[set[str], set[str]]:
     case = index.case
     affected = {hit.guest for incident in case.incidents for hit in incident.guests if hit.planned is not True}
     in_doubt = set(affected)
+    affected.update(guest for stop in case.findings if stop.class_ == "guest_stopped" for guest in stop.guests)
     for failure in filter(is_failure, case.findings):
         affected.update(failure.guests)
         if _raises_doubt(index, failure):
@@ -109,14 +110,19 @@ def _state_of_guest(record: GuestRecord, end: EndOfLogs, ongoing: Finding | None
         ongoing = None
     state = record.logged_state(end)
     listed = record.listed_state(end)
-    # A start in the logs does not outrank later output that shows the guest stopped.
-    is_stopped_since = state.state is GuestState.RUNNING and listed.state is GuestState.STOPPED
-    if (ongoing is None and state.state is GuestState.UNKNOWN) or is_stopped_since:
+    if (ongoing is None and state.state is GuestState.UNKNOWN) or _is_outdated(state, listed):
         state = listed
     if ongoing is not None and state.state is not GuestState.DOWN and not _has_started_since(state, ongoing):
         lines = ongoing.proof or ongoing.evidence[:1]
         state = GuestAtEnd(record.guest, _STATES_OF_EFFECTS[ongoing.impact.effect], state.node, ongoing.start, lines)
     return state if state.evidence else GuestAtEnd(record.guest)
+
+
+def _is_outdated(logged: GuestAtEnd, listed: GuestAtEnd) -> bool:
+    """Return whether later output shows that a running guest has stopped or migrated, as during the collection."""
+    if logged.state is not GuestState.RUNNING or listed.state is GuestState.UNKNOWN:
+        return False
+    return listed.state is GuestState.STOPPED or listed.node != logged.node
 
 
 def _has_started_since(state: GuestAtEnd, finding: Finding) -> bool:

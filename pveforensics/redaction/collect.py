@@ -26,6 +26,7 @@ _VOLUME = re.compile(r"(?:vm|base|subvol)-\d+-.*|__.*")
 _SYSTEM_FOLDERS = re.compile(r"(?:^|/)(?:etc|var|proc|sys|run|usr|lib)/.*|UPID.*")
 _KERNEL_FOLDERS = ("/dev/", "/proc/", "/sys/")
 _SECOND_LEVELS = frozenset({"co", "com", "org", "net", "ac", "gov", "or", "gv"})
+ACTOR_FIELDS = ("actor", "removed_by")
 _LISTS_WITH_BLANKS = ("monhost", "mailto")
 _LONGEST_LINE = 8192
 
@@ -127,6 +128,8 @@ class Collector:
         value = mask_secrets(value)
         # Numbered keys such as `net0` and `net1` hold the same kind of value.
         kind = KIND_OF_FIELD.get(key.rstrip("0123456789"))
+        if key in ACTOR_FIELDS and "@" in value:  # Other actors, such as HA, are not users.
+            kind = "user"
         if kind in ("text", "share"):
             self.add(kind, value)
         elif kind and (len(value.split()) == 1 or key in _LISTS_WITH_BLANKS):

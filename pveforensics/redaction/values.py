@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics import model
 from pveforensics.case import schema
-from pveforensics.redaction.collect import KIND_OF_FIELD, Collector
+from pveforensics.redaction.collect import ACTOR_FIELDS, KIND_OF_FIELD, Collector
 from pveforensics.redaction.name_map import NameMap
 from pveforensics.redaction.replace import Context, Replacer
 from pveforensics.redaction.sentences import Sentences
@@ -102,7 +102,7 @@ def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None
         collector.read_path(text)
     elif key == "name" and isinstance(owner, _WITH_GUEST_NAME):
         collector.add_guest(text, owner.guest)
-    elif key in ("node", "nodes", "storages"):
+    elif key in ("node", "nodes", "storages", *ACTOR_FIELDS):
         collector.read_field(key, text)
     elif key in _SUBJECT_LISTS or (key == "subject" and isinstance(owner, _FINDINGS)):
         collector.read_text(text.rpartition("@")[0] or text, is_quoted=False)  # `disk:sda@pve` names no user.

@@ -38,6 +38,7 @@ CLASSES = {
     "fencing": "Fencing",
     "unclean_boot": "Node resets",
     "planned_shutdown": "Planned shutdowns",
+    "guest_stopped": "Stopped guests",
     "quorum_loss": "Quorum",
     "network_failure": "Network",
     "node_lost": "Node availability",

@@ -51,6 +51,15 @@ def dated_listings(view: TimelineIndex) -> Iterator[GuestChange]:
             yield GuestChange(dump.at, guest, GuestChangeKind.SEEN, node, evidence=lines_of_rows(dump, row))
 
 
+def listed_processes(view: TimelineIndex) -> dict[str, GuestChange]:
+    """Return the guests that a dated guest list shows running. Unlike the HA status, such a list shows processes."""
+    return {
+        guest: GuestChange(dump.at, guest, GuestChangeKind.SEEN, dump.node, evidence=lines_of_rows(dump, row))
+        for guest, dump, row in _listed_guests(view)
+        if dump.at is not None and row.get("status") == "running"
+    }
+
+
 def listed_as_stopped(view: TimelineIndex) -> Iterator[GuestChange]:
     """Yield the guests that their newest dated listing shows as stopped, unless another node lists them as running."""
     dated = ((guest, (dump.at, dump, row)) for guest, dump, row in _listed_guests(view) if dump.at is not None)

@@ -35,8 +35,21 @@ from pveforensics.history.trackers.guest_changes import (
     GuestChangeKind,
     guest_changes,
 )
+from pveforensics.history.trackers.guest_explanations import (
+    GuestSetup,
+    explain_downtime,
+    explain_open_downtime,
+    states_for_rules,
+)
+from pveforensics.history.trackers.guest_implied_changes import with_implied_changes
 from pveforensics.history.trackers.guest_kills import guest_kills
-from pveforensics.history.trackers.guest_listings import confirm_by_listing, dated_listings, guest_sightings
+from pveforensics.history.trackers.guest_last_reports import GuestReport, last_reports
+from pveforensics.history.trackers.guest_listings import (
+    confirm_by_listing,
+    dated_listings,
+    guest_sightings,
+    listed_processes,
+)
 from pveforensics.history.trackers.quorum import windows_by_span
 from pveforensics.history.trackers.recorded_starts import recorded_changes
 from pveforensics.history.trackers.running_guests import find_stays, last_migrations, listed_at_end, running_at_end
@@ -234,7 +247,7 @@ class _TrackedGuest(Struct):
             self.comes_up(self.handed)
 
     def ordered(self, at: Instant) -> str:
-        """Return the order that explains an end of the guest at that time: stop, move, backup, or empty."""
+        """Return the order that explains an end of the guest at that time: stop, move, or empty."""
         return next((to for to, when in self.orders.items() if 0 <= at.us - when.us <= ORDER_HOLDS_US[to]), "")
 
 
@@ -243,23 +256,20 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     deaths = find_node_deaths(view)
     configured = configured_guests(view)
     ends = [death for death in deaths if death.sure]
-    changes = sorted(
-        (*guest_kills(view), *guest_changes(view), *guest_sightings(view)), key=lambda change: change.at.us
-    )
+    changes = with_implied_changes(view, (*guest_kills(view), *guest_changes(view), *guest_sightings(view)))
     changes = without_second_copies(view, changes)
     guests, frozen = _follow_guests(view, changes, deaths, configured)
     if recorded := recorded_changes(view, changes, [down for guest in guests.values() for down in guest.found]):
         changes = sorted((*changes, *recorded), key=lambda change: change.at.us)
         guests, frozen = _follow_guests(view, changes, deaths, configured)
-    downs = (_planned_with_node(view, interval) for guest in guests.values() for interval in guest.found)
-    found = tuple(_with_missing_logs(view, down) for down in downs)
+    found, for_rules = _explained_downtimes(view, guests, configured)
     starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
     arrivals = last_migrations(changes) | remaining_starts(view, changes)
     starts += [start for name, start in arrivals.items() if not guests[name].found]
-    homes = {name: dump.fields.get("node", "") for name, dump in configured.items()}
     return (
         *found,
-        *find_unstarted(view, changes, homes),
+        *find_unstarted(view, changes, _configured_nodes(view, configured)),
+        *for_rules,
         *frozen,
         *find_stays(changes),
         *(confirm_by_listing(view, run, found) for run in running_at_end(view, starts, changes)),
@@ -269,23 +279,78 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     )
 
 
+def _configured_nodes(view: TimelineIndex, configured: Mapping[str, Snapshot]) -> dict[str, str]:
+    """Return the node of each guest according to its configuration, or else to `.vmlist`."""
+    homes = {}
+    for dump in view.dumps("vmlist"):
+        if not is_from_outdated_copy(view, dump):
+            homes |= {f"{row['type']}:{row['vmid']}": row.get("node", "") for row in dump.rows if row["type"]}
+    return homes | {name: dump.fields.get("node", "") for name, dump in configured.items()}
+
+
+def _explained_downtimes(
+    view: TimelineIndex, guests: Mapping[str, _TrackedGuest], configured: Mapping[str, Snapshot]
+) -> tuple[list[Interval], list[Interval]]:
+    """Return the downtimes of all guests with their explanations, and the states that rules report."""
+    found: list[Interval] = []
+    for_rules: list[Interval] = []
+    for name, guest in guests.items():
+        if not guest.found:
+            continue
+        setup = GuestSetup(name, _starts_at_boot(configured.get(name)), has_ha=name in _ha_guests(view))
+        downs = [_with_missing_logs(view, _planned_with_node(view, down)) for down in guest.found]
+        downs = [explain_downtime(view, down, setup) for down in downs]
+        node = downs[-1].fields["node_before"]
+        is_shut_down = any(boot.manner == BootManner.CLEAN and not boot.next_start for boot in view.boots_of(node)[-1:])
+        downs[-1] = explain_open_downtime(
+            view, downs[-1], setup, is_node_down=is_shut_down or node in guest.deaths.final
+        )
+        found += downs
+        for down in downs:
+            for_rules += states_for_rules(view, down, setup)
+    return found, for_rules
+
+
+def _starts_at_boot(configuration: Snapshot | None) -> bool | None:
+    """Return whether a guest is set to start with its node, or None without its configuration."""
+    if configuration is None:
+        return None
+    options = _current_options(configuration)
+    return options.get("onboot") == "1" and options.get("template", "0") == "0"
+
+
 def _follow_guests(
     view: TimelineIndex, changes: Sequence[GuestChange], deaths: Sequence[NodeDeath], configured: Mapping[str, Snapshot]
 ) -> tuple[dict[str, _TrackedGuest], list[Interval]]:
     """Return each guest with its downtimes after all changes, and the freezes that HA never lifted."""
     indexed = _NodeDeaths(deaths)
     missed = _NodeDeaths(nodes_missed_by_crm(view))
-    names = (*(change.guest for change in changes), *configured)
+    homes = _configured_nodes(view, configured)
+    listings = listed_processes(view)
+    names = (*(change.guest for change in changes), *homes)
     guests = {name: _TrackedGuest(name, indexed, missed) for name in names}
     _read_in_order(guests, changes, [death for death in deaths if death.sure])
     frozen: list[Interval] = []
     for name, guest in guests.items():
         guest.starts_unseen()
-        if name in configured:
-            _apply_configured_node(guest, configured[name])
+        if name in homes:
+            _apply_configured_node(view, guest, homes[name], configured.get(name))
         frozen += _apply_lasting_freeze(view, guest, configured.get(name))
+        if name in listings and guest.down:
+            _apply_listing(guest, listings[name])
         guest.end_is_unknown()
     return guests, frozen
+
+
+def _apply_listing(guest: _TrackedGuest, listing: GuestChange) -> None:
+    """End the last downtime at a later list of running guests, as when a guest starts after its log was collected."""
+    is_before_last_state = guest.last_state is not None and listing.at.us < guest.last_state.at.us
+    if guest.since is None or is_before_last_state or listing.at.seconds_since(guest.since) <= guest.lag_s + 1:
+        return
+    # On the node that HA gave up, the list may show a process that never ended.
+    if guest.state not in DOWN or listing.node == guest.after:
+        guest.comes_up(listing)
+        guest.last_start = None  # The listing itself gives the state at the end.
 
 
 def _read_in_order(
@@ -494,25 +559,39 @@ def _current_options(configuration: Snapshot) -> dict[str, str]:
     return {row["key"]: row["value"] for row in configuration.rows if not row["section"]}
 
 
-def _apply_configured_node(guest: _TrackedGuest, configuration: Snapshot) -> None:
+def _apply_configured_node(
+    view: TimelineIndex, guest: _TrackedGuest, node: str, configuration: Snapshot | None
+) -> None:
     """Complete a guest's history with the node that its configuration names, after all logs have been read.
 
     If HA fenced the guest and no log names its node, the configured node is filled in and dates the downtime. If the
-    guest has no known downtime, has `onboot` set, and its node failed and never came back, the guest is presumed to
-    have gone down with that node.
+    node failed and never came back, a guest that no log accounts for may have gone down with it.
     """
-    node = configuration.fields.get("node", "")
     if guest.down:
         if guest.state in ("fence", "recovery") and not guest.before:
             guest.before = node
             _date_downtime_by_node_failure(guest)
         return
-    options = _current_options(configuration)
-    starts_with_node = options.get("onboot") == "1" and options.get("template", "0") == "0"
     death = guest.deaths.final.get(node)
-    if death is not None and starts_with_node and not guest.found and guest.home in ("", death.node):
+    if death is not None and not guest.has_run_since(death) and guest.home in ("", death.node):
+        _apply_last_report(guest, death, last_reports(view).get(guest.name), configuration)
+
+
+def _apply_last_report(
+    guest: _TrackedGuest, death: NodeDeath, report: GuestReport | None, configuration: Snapshot | None
+) -> None:
+    """Begin a downtime at the end of a node if the guest was last reported running, or else is set to start at boot.
+
+    The downtime is only presumed unless the last metrics of the node show the guest.
+    """
+    if report is None or report.at.seconds_since(death.at) > death.lag_s + WATCHDOG_S:
+        if _starts_at_boot(configuration):
+            guest.goes_down_with_node(death)
+            guest.is_presumed = True
+    elif report.is_running:
         guest.goes_down_with_node(death)
-        guest.is_presumed = True
+        guest.is_presumed = not report.is_measured or death.at.us - report.at.us > _SIGHTING_HOLDS_US
+        guest.evidence.extend(report.evidence)
 
 
 def _presume_down_with_node(guest: _TrackedGuest, started: GuestChange) -> None:
@@ -591,7 +670,7 @@ def _apply_change(guest: _TrackedGuest, change: GuestChange) -> None:
             _apply_end(guest, change)
         case GuestChangeKind.KILLED:
             _apply_kill(guest, change)
-        case GuestChangeKind.ORDER:
+        case GuestChangeKind.ORDER if change.to != "backup":
             guest.orders[change.to] = change.at
         case GuestChangeKind.MOVED:
             if guest.home == change.node:
@@ -662,7 +741,7 @@ def _apply_end(guest: _TrackedGuest, change: GuestChange) -> None:
     if not guest.down:
         # Without an order, a shutdown from inside the guest and a crash look alike.
         guest.home = change.node
-        guest.goes_down(change, "ended", "yes" if order else "")
+        guest.goes_down(change, "ended", "yes" if order == "stop" else "")
 
 
 def _apply_kill(guest: _TrackedGuest, change: GuestChange) -> None:

@@ -353,6 +353,8 @@ def _signs_of_life(view: TimelineIndex) -> Iterator[Interval]:
         yield Interval(f"node:{dump.node}", "last_word", dump.at, dump.at, fields, dump.evidence)
     for dump in view.dumps("metrics", "clusterlog"):
         for row in dump.rows:
+            if row.get("vmid"):
+                continue
             at = row_time(view, dump.node, row.get("time", ""))
             fields = {"source": dump.kind}
             if dump.kind == "metrics":

@@ -145,7 +145,7 @@ def _task_of_mention(view: TimelineIndex, node: str, mention: _TaskMention) -> N
         node=node,
         type=task_type,
         tid=tid,
-        upid=_upid_of(fields) if started_s else "",
+        upid=upid_of(fields) if started_s else "",
         user=fields.get("user", ""),
         target=fields.get("target", ""),
         guest=guest,
@@ -233,7 +233,7 @@ def _logs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:
         if not log.fields.get("breaks_off"):
             continue
         kind, number = log.fields.get("type", ""), log.fields.get("tid", "")
-        if kind not in CONSOLE_TASKS and _upid_of(log.fields) not in ended:
+        if kind not in CONSOLE_TASKS and upid_of(log.fields) not in ended:
             yield Interval(f"task:{kind}:{number}@{node}", "breaks_off", None, None, {}, log.evidence[:1])
 
 
@@ -360,10 +360,11 @@ def _start_on_clock_of_end(view: TimelineIndex, task: NodeTask) -> Instant | Non
 @remembered
 def _logged_starts(view: TimelineIndex, node: str) -> Mapping[str, Instant]:
     """Return the timestamps of the `starting task` lines of a node by UPID."""
-    return {_upid_of(event.fields): at for at, event in view.dated_events(node, "task.start")}
+    return {upid_of(event.fields): at for at, event in view.dated_events(node, "task.start")}
 
 
-def _upid_of(fields: Mapping[str, str]) -> str:
+def upid_of(fields: Mapping[str, str]) -> str:
+    """Return the parts of a UPID that identify a task in every source."""
     return ":".join(fields.get(key, "") for key in ("node", "pid", "pstart", "starttime", "type", "tid"))
 
 
@@ -404,7 +405,7 @@ def _with_finished_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
 
 @remembered
 def _task_logs_by_upid(view: TimelineIndex, node: str) -> Mapping[str, list[Snapshot]]:
-    return group_by_key((_upid_of(log.fields), log) for log in view.snapshots_of(node, "task_log"))
+    return group_by_key((upid_of(log.fields), log) for log in view.snapshots_of(node, "task_log"))
 
 
 def _with_failed_guests(view: TimelineIndex, task: NodeTask, failed: list[Event]) -> NodeTask:

@@ -4,12 +4,12 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.history.by_node import remembered
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestChange, GuestChangeKind, name_guest
+from pveforensics.history.trackers.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.history.trackers.guest_listings import guests_listed_as_running
-from pveforensics.history.trackers.tasks import tasks_of_node
+from pveforensics.history.trackers.guest_requests import GuestRequest, requests_between
 from pveforensics.model import Boot, Interval
 from pveforensics.sources.task_types import STARTING_TASKS
-from pveforensics.timebase import Instant
+from pveforensics.timebase import FOREVER_US, Instant
 
 
 def find_unstarted(view: TimelineIndex, changes: Sequence[GuestChange], homes: Mapping[str, str]) -> Iterator[Interval]:
@@ -24,12 +24,17 @@ def find_unstarted(view: TimelineIndex, changes: Sequence[GuestChange], homes: M
         since = _fully_logged_since(view, node)
         if since is None or since.start is None or guest in seen_elsewhere:
             continue
-        until = _first_start_tasks(view, node, since.start).get(guest)
+        requests = requests_between(view, guest, since.start.us, FOREVER_US)
+        until = _first_start(requests)
         first = first_changes.get(guest)
         if first is not None and (first.what is not GuestChangeKind.STARTED or until is None):
             continue
         if until is not None or guest not in running:
             yield Interval(f"guest:{guest}", "not_started", since.start, until, {"node": node}, since.evidence[:1])
+
+
+def _first_start(requests: Sequence[GuestRequest]) -> Instant | None:
+    return next((request.at for request in requests if request.type in STARTING_TASKS), None)
 
 
 @remembered
@@ -38,23 +43,13 @@ def _fully_logged_since(view: TimelineIndex, node: str) -> Boot | None:
     first = None
     for boot in reversed(view.boots_of(node)):
         end = boot.end or view.last_sign(node)
-        if boot.start is None or end is None or not view.covered(node, boot.start, end):
+        if boot.start is None or end is None:
             break
-        # Every boot runs the task `startall`, so a boot without tasks is an excerpt.
-        if view.times_of(node, "task.start").any_between(boot.start.us, end.us):
+        # Guests start with the task `startall` at the earliest, and a log without it may be an excerpt.
+        tasks = view.events_between(node, boot.start.us, end.us, "task.start")
+        started = next((at for at, event in tasks if event.fields.get("type") == "startall"), None)
+        if started is not None and view.covered(node, started, end):
             first = boot
-        elif first is not None:
+        elif boot.has_ended:
             break
     return first
-
-
-@remembered
-def _first_start_tasks(view: TimelineIndex, node: str, since: Instant) -> Mapping[str, Instant]:
-    """Return when each guest was first asked to start on a node after a time, whatever the result."""
-    starts = [
-        (task.start, task.guest) for task in tasks_of_node(view, node) if task.type in STARTING_TASKS and task.start
-    ]
-    for at, event in view.dated_events(node, "task.start", "task.guest_action"):
-        if event.fields.get("type") in STARTING_TASKS:
-            starts.append((at, name_guest(view, event.fields["tid"], event.fields["type"])))
-    return {guest: at for at, guest in sorted(starts, reverse=True) if at.us >= since.us}

@@ -135,7 +135,12 @@ def _backup(found: re.Match[str]) -> dict[str, str]:
 
 
 def _node_metrics(found: re.Match[str]) -> dict[str, str]:
-    """Return the row of a node, with the `time` of its last metrics and, if sent, `uptime` and `booted`."""
+    """Return the row of a node, with the `time` of its last metrics and, if sent, `uptime` and `booted`.
+
+    The row of a guest has its `vmid` and `status`, and an empty `name`.
+    """
+    if found["vmid"]:
+        return {"name": "", "time": found["sent"], "vmid": found["vmid"], "status": found["status"]}
     since = (
         {"uptime": found["uptime"], "booted": str(int(found["time"]) - int(found["uptime"]))} if found["uptime"] else {}
     )
