@@ -732,13 +732,12 @@
         process: 'glusterfs'
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: pvestatd.service: Killing process 40211 (pvestatd) with signal SIGKILL.'
-- id: sd-succeeded
+- id: sd-guest-unit-ended
   kind: noise.unit_done
-  timeline: true
-  says: A service or the scope of a guest was deactivated, or systemd reported the CPU time that it consumed.
+  says: The scope of a VM or the service of a container was deactivated because its processes ended.
   program: [systemd]
   pid: '1'
-  match: '(?P<unit>\d+\.scope|(?:corosync|pve|pmxcfs|qmeventd|watchdog-mux|spiceproxy|ceph|lxc|zfs|rrdcached)[\w@:.\\-]*\.service): (?:Succeeded\.|Deactivated successfully\.|Consumed (?P<cpu>.+) CPU time)'
+  match: '^(?P<unit>\d+\.scope|pve-container@\d+\.service): (?:Succeeded\.|Deactivated successfully\.)'
   versions: '''Succeeded.'' Debian 10-11, ''Deactivated successfully.'' Debian 12-13'
   source: 'systemd/systemd:src/core/unit.c'
   severity: info
@@ -746,6 +745,23 @@
     - line: 'Mar  4 02:14:31 alpha systemd[1]: 101.scope: Deactivated successfully.'
       fields:
         unit: '101.scope'
+  not:
+    - 'Mar  4 02:14:31 alpha systemd[1]: session-101.scope: Deactivated successfully.'
+- id: sd-succeeded
+  kind: noise.unit_done
+  general: true
+  timeline: true
+  says: A service was deactivated, or systemd reported the CPU time that a service or guest consumed.
+  program: [systemd]
+  pid: '1'
+  match: '^(?P<unit>\d+\.scope|(?:corosync|pve|pmxcfs|qmeventd|watchdog-mux|spiceproxy|ceph|lxc|zfs|rrdcached)[\w@:.\\-]*\.service): (?:Succeeded\.|Deactivated successfully\.|Consumed (?P<cpu>.+) CPU time)'
+  versions: '''Succeeded.'' Debian 10-11, ''Deactivated successfully.'' Debian 12-13'
+  source: 'systemd/systemd:src/core/unit.c'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha systemd[1]: pvestatd.service: Deactivated successfully.'
+      fields:
+        unit: 'pvestatd.service'
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: logrotate.service: Deactivated successfully.'
     - 'Mar  4 02:14:31 alpha systemd[1]: 101.scope: A process of this unit has been killed by the OOM killer.'

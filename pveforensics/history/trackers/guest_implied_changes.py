@@ -42,8 +42,20 @@ def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Itera
         is_logged = request.guest in starts and starts[request.guest].any_between(request.at.us, until_us)
         if not is_logged and _has_started(view, request):
             yield GuestChange(
-                request.at, request.guest, GuestChangeKind.STARTED, request.node, to="boot", evidence=request.evidence
+                _time_of_start(request),
+                request.guest,
+                GuestChangeKind.STARTED,
+                request.node,
+                to="boot",
+                evidence=request.evidence,
             )
+
+
+def _time_of_start(request: GuestRequest) -> Instant:
+    """Return the end of a start task, unless that is unknown or its task list is on another clock than the log."""
+    if request.end is not None and 0 <= request.end.us - request.at.us <= _START_TAKES_US:
+        return request.end
+    return request.at
 
 
 def _next_boot(view: TimelineIndex, node: str, at: Instant) -> Instant | None:

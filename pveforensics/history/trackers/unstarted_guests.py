@@ -46,7 +46,7 @@ def _fully_logged_since(view: TimelineIndex, node: str) -> Boot | None:
         if boot.start is None or end is None:
             break
         # Guests start with the task `startall` at the earliest, and a log without it may be an excerpt.
-        tasks = view.events_between(node, boot.start.us, end.us, "task.start")
+        tasks = view.events_between(node, boot.start.us, end.us, "pve_guests_stop")
         started = next((at for at, event in tasks if event.fields.get("type") == "startall"), None)
         if started is not None and view.covered(node, started, end):
             first = boot
