@@ -60,7 +60,8 @@ def down(*events, **more):
 
 
 def task(kind, number, *, status=None):
-    return {"type": kind, "tid": number, **({"status": status} if status else {})}
+    upid = f"UPID:alpha:00000001:00000000:00000000:{kind}:{number}:root@pam:"
+    return {"upid": upid, "pid": "00000001", "type": kind, "tid": number, **({"status": status} if status else {})}
 
 
 def test_a_manual_stop_and_start_of_a_guest_is_planned_downtime():
