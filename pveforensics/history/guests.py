@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from pveforensics.grouping import group_by_key
 from pveforensics.model import LAPSED_AT, GuestAtEnd, GuestState, History, Interval, NodeAtEnd, NodeState
-from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.timebase import DAY, FOREVER_US, Instant
 
 _RUNNING_NODES = (NodeState.ONLINE, NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
 _KILLED = ("killed", "crashed")
@@ -94,10 +94,17 @@ class GuestRecord(Struct, frozen=True):
         if begun and overlaps(self.stays[begun - 1], at, at):
             return self.stays[begun - 1].fields["node"]
         if self.stays and not begun:
-            first = self.stays[0].fields
-            return first["node"] if first["arrived_by"] == "start" else first["came_from"]
+            return self._node_before_first_stay(at)
         # After a migration to an unknown node, only the last location can be taken from the configuration.
         return self.last_node if begun == len(self.stays) else ""
+
+    def _node_before_first_stay(self, at: Instant) -> str:
+        first = self.stays[0]
+        if first.fields["arrived_by"] != "start":
+            return first.fields["came_from"]
+        # A start alone does not show that the guest existed long before.
+        is_long_before = first.start is not None and first.start.us - at.us > DAY
+        return "" if is_long_before and not self.configured_on else first.fields["node"]
 
     def nodes_between(self, start: Instant | None, end: Instant | None) -> set[str]:
         """Return the nodes that had the guest at any time of a period, whose edges may be unknown."""

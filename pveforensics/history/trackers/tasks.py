@@ -551,7 +551,7 @@ def _refused_tasks(view: TimelineIndex, node: str) -> Iterator[tuple[Event, Even
     running = {
         int(event.fields["pid"], 16): event
         for event in view.events_of(node, "task.start")
-        if event.fields["upid"] not in ended
+        if "upid" in event.fields and event.fields["upid"] not in ended
     }
     for event in view.events_of(node, *_REFUSALS) if running else ():
         found = _PROCESS.search(event.evidence[0].text) if event.evidence else None

@@ -93,6 +93,9 @@ examples:
         memory: 2048
         onboot: 1
         ostype: debian
+        arch: amd64
+        hostname: dns
+        rootfs: local-lvm:vm-103-disk-0,size=8G
     expect: {fires: {nodes: [alpha]}}
   - name: a container is rebooted from inside
     lines:
