@@ -1,6 +1,7 @@
 """Attributes each downtime of a guest to the finding that caused it. The incident of that finding owns the outage."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
 
 from msgspec.structs import asdict, replace
 
@@ -16,7 +17,17 @@ from pveforensics.incidents.guest_surroundings import (
 )
 from pveforensics.incidents.guests_at_end import RULES_ABOUT_COPIES, SPARE_RUNNING_GUESTS
 from pveforensics.incidents.linking.impact import backups_by_guest, last_backups, lasting_losses
-from pveforensics.model import NODE_ENDING_CLASSES, Case, Course, Finding, GuestImpact, GuestOutage, Incident, Interval
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    Case,
+    Course,
+    Evidence,
+    Finding,
+    GuestImpact,
+    GuestOutage,
+    Incident,
+    Interval,
+)
 from pveforensics.span_index import SpanIndex, open_span
 from pveforensics.timebase import MINUTE, SECOND
 
@@ -118,12 +129,25 @@ class _OutageFinder:
         self._ends = SpanIndex(ends, lambda end: open_span(end.start or end.end, end.end))
         self._blockers = index_failures(index, filter(may_block_any_guest, filter(is_failure, findings)))
         self._quorum_losses = index_failures(index, (loss for loss in findings if loss.class_ == "quorum_loss"))
-        stops = (finding for finding in findings if finding.class_ == "guest_stopped")
-        self._requested_stops = group_by_key((guest, stop) for stop in stops for guest in stop.guests)
-        links = (link for incident in index.case.incidents for link in incident.links)
-        self._linked = {key for link in links for key in (link.cause, link.effect)}
-        fatal = (finding for finding in findings if finding.guests and _can_be_fatal(finding, is_killed=True))
-        self._fatal_by_line = group_by_key((line, finding) for finding in fatal for line in set(finding.evidence))
+
+    @cached_property
+    def _requested_stops(self) -> Mapping[str, Sequence[Finding]]:
+        stops = (finding for finding in self._index.case.findings if finding.class_ == "guest_stopped")
+        return group_by_key((guest, stop) for stop in stops for guest in stop.guests)
+
+    @cached_property
+    def _linked(self) -> set[str]:
+        links = (link for incident in self._index.case.incidents for link in incident.links)
+        return {key for link in links for key in (link.cause, link.effect)}
+
+    @cached_property
+    def _fatal_by_line(self) -> Mapping[Evidence, Sequence[Finding]]:
+        fatal = (
+            finding
+            for finding in self._index.case.findings
+            if finding.guests and _can_be_fatal(finding, is_killed=True)
+        )
+        return group_by_key((line, finding) for finding in fatal for line in set(finding.evidence))
 
     def find_outages(self, guest: str) -> Iterator[GuestOutage]:
         """Yield every downtime of a guest in order of time, including those that are planned or in no incident."""
@@ -138,15 +162,13 @@ class _OutageFinder:
 
     def _attribute(self, outage: GuestOutage, ends: Sequence[Finding], naming: SpanIndex[Finding]) -> GuestOutage:
         """Return a downtime with its cause and its incident. `naming` holds the failures that name the guest."""
-        cause = next(iter(ends), None)
-        if outage.planned and (blocker := self._find_blocker(outage, ends, naming)):
-            cause = blocker
+        blocker = self._find_blocker(outage, ends, naming)
+        if blocker is not None or any(map(has_failed_to_start, ends)):
             outage = replace(outage, planned=False)
-        elif any(map(has_failed_to_start, ends)):
-            outage = replace(outage, planned=False)
-        if not outage.planned and (cause is None or cause.class_ in _SHUTDOWNS):
-            failure = next(filter(is_failure, ends), None) or self._find_blocker(outage, ends, naming)
-            cause = failure or cause or self._quorum_loss_before_fence(outage) or _failure_in_effect(outage, naming)
+        # If a planned shutdown became an outage, the cause is what kept the guest down.
+        cause = next(filter(is_failure, ends), blocker) or next(iter(ends), None)
+        if cause is None and not outage.planned:
+            cause = self._quorum_loss_before_fence(outage) or _failure_in_effect(outage, naming)
         incident = self._incident_of(cause or _failure_in_effect(outage, naming))
         during = naming.touching(*open_span(outage.down_from, outage.down_to))
         of_incident = self._ends_by_incident[incident.id] if incident else []

@@ -50,31 +50,35 @@ _DEFAULT_TEXTS = {
 
 def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
     """Return the rows of one incident, sorted by guest. A guest's own downtime says more than a finding about it."""
-    outages = [outage for outage in index.outages_in(view.incident.id) if not outage.kept_running]
-    unplanned = group_by_key((outage.guest, outage) for outage in outages if not outage.planned)
-    left_stopped = {outage.guest: outage for outage in outages if outage.planned and outage.down_to is None}
+    outages = group_by_key((outage.guest, outage) for outage in index.outages_in(view.incident.id))
     naming = group_by_key((guest, failure) for failure in filter(is_failure, view.findings) for guest in failure.guests)
     exposed = rows_of_exposed_guests(index, view)
     spares_guests = are_operations(view.findings)
     rows = []
-    for guest in sort_names([*unplanned, *naming, *exposed]):
+    for guest in sort_names([*outages, *naming, *exposed]):
         failures = naming.get(guest, [])
-        if twice := _second_instances(index, guest, failures):
-            row = _row_of_second_instance(index, view, guest, twice)
-        elif guest in unplanned:
-            row = row_of_outages(index, unplanned[guest])
-            row = replace(row, evidence=row.evidence or view.head.evidence[:1])
-        elif failures and all(_was_off_during(index, guest, failure) for failure in failures):
+        row = _row_of_guest(index, view, guest, outages[guest], failures) or exposed.get(guest)
+        if row is None or not row.evidence:
             continue
-        elif failures:
-            row = _row_of_named_guest(index, view, guest, failures, left_stopped.get(guest))
-        else:
-            row = exposed[guest]
         if row.effect == "unknown":
             row = replace(row, observed=_observe(index, guest, failures, is_spared=spares_guests))
-        if row.evidence:
-            rows.append(complete_row(index, row))
+        rows.append(complete_row(index, row))
     return rows
+
+
+def _row_of_guest(
+    index: CaseIndex, view: IncidentView, guest: str, outages: Sequence[GuestOutage], failures: Sequence[Finding]
+) -> ImpactRow | None:
+    """Return the row that follows from a guest's outages and the failures that name it, unless they left it alone."""
+    if twice := _second_instances(index, guest, failures):
+        return _row_of_second_instance(index, view, guest, twice)
+    if unplanned := [outage for outage in outages if not outage.planned and not outage.kept_running]:
+        row = row_of_outages(index, unplanned)
+        return replace(row, evidence=row.evidence or view.head.evidence[:1])
+    if all(_was_off_during(index, guest, failure) for failure in failures):
+        return None
+    left_stopped = next((stop for stop in outages if stop.down_to is None), None)
+    return _row_of_named_guest(index, view, guest, failures, left_stopped)
 
 
 def are_operations(findings: Sequence[Finding]) -> bool:

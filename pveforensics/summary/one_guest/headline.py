@@ -57,7 +57,7 @@ class GuestHeadline:
         delay = self._past_obstacle(main)
         # A planned stop that a failure prolonged does not allow the statement that no downtime was unplanned.
         others = "" if delay and main.planned else _count_others(main, outages)
-        remarks = (self._unknown_reason(main), delay, self._outcome(main, row), others)
+        remarks = (self._unknown_reason(main), delay, self._why_not_back(main) or self._outcome(main, row), others)
         return (*first, *(Phrase(f" {each}") for each in remarks if each))
 
     def _reason_after_time(self, outage: GuestOutage, row: ImpactRow) -> str:
@@ -175,16 +175,20 @@ class GuestHeadline:
             return "The logs do not show whether it crashed or was shut down from inside."
         return "The reason was not determined."
 
+    def _why_not_back(self, outage: GuestOutage) -> str:
+        """Return a sentence on the removal of the guest or on why nothing starts it, or nothing."""
+        last = self._index.outages_of(self._guest)[-1]
+        if last.removed and last.down_to is None:
+            removal = "It was then removed" if outage is last else "It has since been removed"
+            return f"{removal} by {last.removed_by}." if last.removed_by else f"{removal}."
+        if outage.stays_down in REASONS_TO_STAY_DOWN:
+            reason, _ = REASONS_TO_STAY_DOWN[outage.stays_down]
+            return as_sentence(reason)
+        return ""
+
     def _outcome(self, outage: GuestOutage, row: ImpactRow) -> str:
         """Return a sentence on what became of the guest."""
         state = self._state
-        if outage.removed:
-            return f"It was then removed by {outage.removed_by}." if outage.removed_by else "It was then removed."
-        if row.end is None and row.stays_down in REASONS_TO_STAY_DOWN:
-            reason, _ = REASONS_TO_STAY_DOWN[row.stays_down]
-            return as_sentence(reason)
-        if self._index.outages_of(self._guest)[-1].removed and state.state is not GuestState.RUNNING:
-            return "It has since been removed."
         if row.data_age_s:
             return "It was restarted with outdated data."
         if state.state is GuestState.RUNNING:
