@@ -27,6 +27,7 @@ from pveforensics.model import (
     Case,
     Downtime,
     Finding,
+    GuestOutage,
     GuestState,
     GuestStory,
     ImpactRow,
@@ -88,14 +89,25 @@ def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
 def _with_state_of_story(case: Case, guest: str, home: str) -> Case:
     """Return the case with the final state and the changes that concern its guest, so that no other sets the status."""
     findings = case.counted_findings
-    ids = {finding.id for finding in findings}
     related = {home}.union(*(failure.nodes for failure in filter(is_failure, findings)))
     nodes = case.at_end.nodes
     if case.at_end.ongoing or any(node.state is not NodeState.ONLINE for node in nodes):
         nodes = tuple(node for node in nodes if node.name in related)
-    at_end = replace(case.at_end, nodes=nodes, ongoing=tuple(key for key in case.at_end.ongoing if key in ids))
+    at_end = replace(case.at_end, nodes=nodes, ongoing=_ongoing_for_guest(case))
     changes = tuple(change for change in case.history.changes if change.guest in ("", guest))
     return replace(case, at_end=at_end, history=replace(case.history, changes=changes))
+
+
+def _ongoing_for_guest(case: Case) -> tuple[str, ...]:
+    """Return the ongoing failures of the story, without an event that lasts only because another guest is down."""
+    (state,) = case.at_end.guests
+    unavailable = {node.name for node in case.at_end.nodes if node.is_unavailable}
+    lasting = set()
+    for finding in case.counted_findings:
+        is_over = finding.logged_end is not None and unavailable.isdisjoint(finding.nodes)
+        if not is_over or state.state is GuestState.DOWN:
+            lasting.add(finding.id)
+    return tuple(key for key in case.at_end.ongoing if key in lasting)
 
 
 def _select_incidents(
@@ -130,16 +142,20 @@ def _with_impact_on_guest(case: Case, index: CaseIndex, story: GuestStory) -> Ca
     if case.summary.status is Status.NO_FAILURE and not unplanned:
         stops = rows_of_planned_stops(index, case.counted_findings)
         reason = describe_planned_downtime([row for row in stops if row.guest == story.guest]) or reason
-    down = [Downtime(outage.down_from, outage.down_to, outage.planned) for outage in outages]
-    down += (Downtime(row.start, row.end, planned=False) for row in others if row.effect == "down")
-    down.sort(key=lambda period: moment.us if (moment := period.start or period.end) else 0)
     impact = _summarize_impact(story.guest, rows, others)
     return replace(
         case,
         summary=replace(case.summary, impact_level=level, impact_reason=reason, impact=impact),
         impact=tuple(sorted((*rows, *others), key=order_of_time)),
-        guest_story=replace(story, down=tuple(down)),
+        guest_story=replace(story, down=_list_downtimes(outages, others)),
     )
+
+
+def _list_downtimes(outages: Sequence[GuestOutage], others: Sequence[ImpactRow]) -> tuple[Downtime, ...]:
+    """Return the downtimes in order of time, including those that only a finding shows, such as a failed start."""
+    down = [Downtime(outage.down_from, outage.down_to, outage.planned) for outage in outages]
+    down += (Downtime(row.start, row.end, planned=False) for row in others if row.effect == "down")
+    return tuple(sorted(down, key=lambda period: moment.us if (moment := period.start or period.end) else 0))
 
 
 def _summarize_impact(guest: str, downtimes: Sequence[ImpactRow], others: Sequence[ImpactRow]) -> str:

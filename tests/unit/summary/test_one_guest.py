@@ -349,3 +349,9 @@ def test_the_loss_of_quorum_before_a_fence_prolongs_the_outage_only_if_it_lasts(
     (outage,) = account(NETWORK, loss, FENCE, intervals=downtime("vm:105", 600, 1600, state="fence")).guest_outages
     assert outage.caused_by == FENCE.id
     assert (loss.id in outage.prolonged_by) is is_delay
+
+
+@pytest.mark.parametrize(("guest", "status"), [("105", Status.RECOVERED), ("201", Status.ONGOING)])
+def test_a_guest_that_stays_down_does_not_keep_the_outage_of_another_open(guest, status):
+    listing = interval("guest:ct:201", "listed", 3590, 3590, node="alpha", status="stopped")
+    assert after_outage(guest, [*downtime("ct:201", 600, None, state="node"), listing]).summary.status is status
