@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.linking.links import is_active_between, time_of_findings
-from pveforensics.model import NODE_ENDING_CLASSES, Course, Finding
+from pveforensics.model import NODE_ENDING_CLASSES, Finding
 from pveforensics.span_index import SpanIndex, span_of_times
 from pveforensics.timebase import MINUTE
 
@@ -31,7 +31,7 @@ def surrounding_findings(incidents: Sequence[Sequence[Finding]], loose: Iterable
 def _bears_on(notice: Finding, failure: Finding) -> bool:
     """Return whether an informational finding says something about a failure at about its time."""
     if notice.class_ == "planned_shutdown":
-        return _withheld_vote(notice, failure) or _ended_failure(notice, failure)
+        return _withheld_vote(notice, failure) or _bounds_failure(notice, failure)
     if set(notice.nodes).isdisjoint(failure.nodes):
         return False
     if notice.class_ == "evidence_gap":
@@ -46,8 +46,11 @@ def _withheld_vote(shutdown: Finding, failure: Finding) -> bool:
     return failure.class_ == "quorum_loss" and start_us(shutdown) <= start_us(failure) <= end_us(shutdown)
 
 
-def _ended_failure(shutdown: Finding, failure: Finding) -> bool:
-    """Return whether a lasting failure of a node ended with the shutdown or reboot of that node."""
-    if failure.course is Course.EVENT or failure.end is None or set(shutdown.nodes).isdisjoint(failure.nodes):
+def _bounds_failure(shutdown: Finding, failure: Finding) -> bool:
+    """Return whether a failure of a node began or ended as that node shut down or booted again."""
+    if set(shutdown.nodes).isdisjoint(failure.nodes):
         return False
-    return start_us(shutdown) <= failure.end.us <= end_us(shutdown) + _MARGIN_US
+    if failure.class_ == "planned_shutdown":  # It is the reason for this shutdown, such as an empty UPS.
+        return True
+    edges = filter(None, (failure.start, failure.end))
+    return any(start_us(shutdown) <= edge.us <= end_us(shutdown) + _MARGIN_US for edge in edges)
