@@ -9,7 +9,7 @@ from msgspec import Struct, convert
 from pveforensics.findings.time_order import start_us
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.linking.links import units_of
-from pveforensics.model import LIKELY, Change, Finding, History
+from pveforensics.model import Change, Finding, History
 from pveforensics.resources import read_table
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 
@@ -31,7 +31,7 @@ class _ChangeReach(Struct, frozen=True, forbid_unknown_fields=True):
         """Return whether a failure is of a kind that these changes can cause."""
         is_listed = f"{failure.class_}/{failure.rule}".startswith(self.failures)
         # A file or an upgrade can make a service fail, but it does not explain why a user stopped one.
-        was_requested = any(cause.cause == "operator" and cause.confidence >= LIKELY for cause in failure.causes)
+        was_requested = bool(failure.causes) and failure.causes[0].cause == "operator"
         return is_listed or (not was_requested and not units_of(failure).isdisjoint(self.units))
 
     def connects(self, change: Change, failure: Finding) -> bool:

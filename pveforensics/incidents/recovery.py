@@ -1,11 +1,13 @@
 """Decides whether a failure is over at the end of the logs. The recommended steps and the summary both ask here."""
 
 from bisect import bisect_left
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
+from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.grouping import group_by_key
+from pveforensics.history.by_node import sort_times_by_name
 from pveforensics.model import NODE_ENDING_CLASSES, AtEnd, Boot, ClosedBy, Course, Ending, Finding, Interval, NodeState
-from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _STATES_AFTER_RETURN = (NodeState.ONLINE, NodeState.SHUT_DOWN, NodeState.CLUSTER_STOPPED)
 
@@ -18,7 +20,7 @@ def is_quorum_gain(interval: Interval) -> bool:
 class Recoveries:
     """The returns of nodes and the starts of guests, with the state of the cluster at the end of the logs."""
 
-    def __init__(self, intervals: Iterable[Interval], boots: Iterable[Boot], at_end: AtEnd) -> None:
+    def __init__(self, intervals: Sequence[Interval], boots: Iterable[Boot], at_end: AtEnd) -> None:
         self._returns = group_by_key((boot.node, boot.start) for boot in boots if boot.start is not None)
         self._guest_starts_us: dict[str, int] = {}
         self._last_working_us: dict[str, int] = {}
@@ -26,6 +28,9 @@ class Recoveries:
             self._note_return(interval)
         for times in self._returns.values():
             times.sort(key=lambda at: at.us)
+        self._stops = sort_times_by_name(
+            (down.subject, down.start) for down in intervals if down.state == "down" and down.start
+        )
         self._ongoing = frozenset(at_end.ongoing)
         self._states = {node.name: node.state for node in at_end.nodes}
 
@@ -86,8 +91,16 @@ class Recoveries:
     def _have_guests_restarted(self, finding: Finding) -> bool:
         """Return whether a finding took guests down or kept them from starting, and each was started afterward."""
         needs_only_a_start = set(finding.needs_working) == {f"running:{guest}" for guest in finding.guests}
-        is_about_downtime = finding.impact.effect == "down" or needs_only_a_start
+        is_about_downtime = finding.impact.effect == "down" or needs_only_a_start or self._stopped_its_guests(finding)
         if not is_about_downtime or finding.start is None or not finding.guests:
             return False
         failed_us = (finding.end or finding.start).us
         return all(self._guest_starts_us.get(guest, -FOREVER_US) >= failed_us for guest in finding.guests)
+
+    def _stopped_its_guests(self, finding: Finding) -> bool:
+        """Return whether a shortage, such as one that ended in an OOM kill, began a downtime of each of its guests."""
+        if finding.class_ != "resource_exhaustion":
+            return False
+        span = start_us(finding) - SECOND, end_us(finding) + 5 * SECOND
+        stops = (self._stops.get(f"guest:{guest}") for guest in finding.guests)
+        return all(times is not None and times.any_between(*span) for times in stops)

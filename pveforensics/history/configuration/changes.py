@@ -235,12 +235,16 @@ def _collected_files(view: TimelineIndex) -> Iterator[Change]:
         # Files that were copied after the collection have lost their times, and so has the manifest.
         if collected is None or saved is None or abs(saved.us - collected.us) > HOUR // 2:
             continue
+        # A file that is older than the logs may simply date from the installation.
+        logged_since_us = min(
+            (log.start.us for log in view.coverage_of(manifest.node) if log.whole), default=collected.us
+        )
         for row in filter(_is_dated_setting, manifest.rows):
             path = row["what"]
             node = manifest.node if path in _FILES_OF_NODE else ""  # Any node can have written a file in /etc/pve.
             modified = Instant(int(row["modified_us"]), SECOND)
             key = (node, path, row["modified_us"])
-            if key not in seen and modified.us < min(collected.us, saved.us):
+            if key not in seen and logged_since_us < modified.us < min(collected.us, saved.us):
                 seen.add(key)
                 yield _file_change(modified, node, f"/{path}", lines_of_rows(manifest, row))
 

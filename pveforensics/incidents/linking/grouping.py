@@ -59,7 +59,7 @@ def without_bridges(findings: Sequence[Finding], links: list[Link], related: Seq
 
     A finding belongs to one incident. The condition was seen at collection, so it stays with the latest.
     """
-    conditions = {finding.id for finding in findings if finding.start is None or finding.class_ == "misconfiguration"}
+    conditions = {finding.id for finding in findings if _is_condition(finding)}
     effects_of = group_by_key((link.cause, link.effect) for link in links if link.cause in conditions)
     if all(len(effects) == 1 for effects in effects_of.values()):
         return links
@@ -72,6 +72,10 @@ def without_bridges(findings: Sequence[Finding], links: list[Link], related: Seq
         closed_us.update(dict.fromkeys(ids, _closed_us(group)))
     latest_us = {cause: max(began_us[effect] for effect in effects) for cause, effects in effects_of.items()}
     return [link for link in links if closed_us[link.effect] >= latest_us.get(link.cause, -math.inf)]
+
+
+def _is_condition(finding: Finding) -> bool:
+    return finding.start is None or finding.class_ == "misconfiguration"
 
 
 def _closed_us(group: Sequence[Finding]) -> float:

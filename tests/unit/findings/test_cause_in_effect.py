@@ -118,3 +118,9 @@ def test_each_unit_recovers_with_its_own_start_and_the_cluster_setup_explains_no
     assert any(change.subject == "file:/etc/hosts" for change in case.history.changes)
     outages = [found for found in case.findings if found.criticality is Criticality.CATASTROPHIC]
     assert ChangeIndex(case.history, case.findings).candidates_for(outages) == []
+
+
+@pytest.mark.parametrize(("stopped", "started", "has_recovered"), [(0, 60, True), (0, None, False), (500, 560, False)])
+def test_an_oom_kill_is_over_when_its_victim_runs_again(stopped, started, has_recovered):
+    recoveries = Recoveries([Interval("guest:vm:1", "down", at(stopped), at(started))], [], AtEnd())
+    assert recoveries.has_recovered(finding("out-of-memory", 0, 0, guests=("vm:1",))) is has_recovered

@@ -122,7 +122,9 @@ def account(*findings, intervals=(), nodes=(), changes=(), **keys):
     given = {each.name: each for each in nodes}
     infos = add_periods([given.get(name) or node(name) for name in NODES], intervals, keys.get("events", ()))
     history = History(Cluster(expected_votes=3), tuple(intervals), changes=tuple(changes))
-    path = CausalPath(("network_failure",), ("quorum_loss", "fencing"), "any", "it follows", within=300)
+    path = CausalPath(
+        ("network_failure",), ("quorum_loss", "fencing"), "any", "it follows", within=300, after_recovery=300
+    )
     case = Case(
         version="",
         rules_sha256="",
