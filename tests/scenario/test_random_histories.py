@@ -99,6 +99,11 @@ def test_each_fault_that_is_an_outage_is_listed_once(past):
         assert found == [("outage", "recovered")], fault
 
 
+def test_no_fault_is_split_into_several_incidents(past):
+    for fault in past.history.faults:
+        assert len(incidents_of(past.case, fault)) <= 1, fault
+
+
 def test_an_incident_on_another_day_changes_no_other(past):
     longer = case_of(past.write(past.history.unrelated))
     for fault in past.history.faults:
@@ -167,8 +172,8 @@ def test_compare_names_the_same_main_failures(past):
     healthy = make_document(case_of(past.write(until=HOUR)))
     comparison = make_comparison(ComparedReport(healthy, "old"), ComparedReport(past.document, "new"))
     main_rules = {past.findings[incident.head].rule for incident in past.case.summary.incidents}
-    in_incidents = {key for incident in past.case.incidents for key in incident.findings}
-    single_rules = {finding.rule for finding in past.case.findings if finding.id not in in_incidents}
+    linked = {key for incident in past.case.incidents if incident.findings[1:] for key in incident.findings}
+    single_rules = {finding.rule for finding in past.case.findings if finding.id not in linked}
     named = {row.rule for row in comparison.rows if row.head}
     assert {past.findings[outage.head].rule for outage in past.outages} <= named <= main_rules | single_rules
 
