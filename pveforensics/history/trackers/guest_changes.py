@@ -14,7 +14,7 @@ from pveforensics.history.nodes import state_at, unproven_fence, was_up_when_los
 from pveforensics.history.sorted_times import SortedTimes, TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
-from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
+from pveforensics.sources.task_types import CONSOLE_TASKS, MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 DOWN = frozenset({"fence", "recovery", "error"})
@@ -258,6 +258,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     )
 
 
+_WITHOUT_NEW_PROCESS = STOPS | CONSOLE_TASKS
 _PROCESS_ENDED = frozenset({GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED})
 
 
@@ -304,8 +305,16 @@ def _runs_since_log_begins(view: TimelineIndex, end: GuestChange) -> GuestChange
     """Return a substitute start for a process whose start is not logged: the beginning of the node's complete log.
 
     `end` is the end of a guest's process. A complete log would show its start, so the process must be older than that
-    log. The result is None if no complete log covers `end`.
+    log. The result is None if no complete log covers `end`, or if an earlier task may have created the process, as a
+    failed start, a restore or a backup does.
     """
+    number = end.guest.partition(":")[2]
+    tasks = view.events_with(end.node, "tid", number, "task.start", "task.guest_action")
+    backups = view.events_with(end.node, "vmid", number, "backup.guest_start")
+    if any(
+        at.us <= end.at.us and event.fields.get("type") not in _WITHOUT_NEW_PROCESS for at, event in (*tasks, *backups)
+    ):
+        return None
     begins = next((first for first, last in view.whole_coverage(end.node) if first.us <= end.at.us <= last.us), None)
     return replace(end, at=begins, evidence=()) if begins is not None else None
 

@@ -89,6 +89,11 @@ def test_a_guest_stays_down_if_the_start_at_boot_failed():
     assert records["ct:200"].open_downtime.fields["stays_down"] == "start_at_boot_failed"
 
 
+def test_the_process_of_a_failed_start_is_no_second_instance():
+    intervals = lived_in_case("qemu-process-killed").history.intervals
+    assert not [interval for interval in intervals if interval.state == "doubled"]
+
+
 def test_each_downtime_has_its_own_explanation():
     records = guest_records(lived_in_case("qemu-process-killed").history)
     shutdown, stop, _reset, kill = (down.fields for down in records["vm:103"].downtimes)
