@@ -48,12 +48,21 @@ def find_obstacles(
     for finding in during:
         if finding.guests:
             is_obstacle = record.guest in finding.guests
+        elif not _can_concern_start(finding, down):
+            is_obstacle = False
         elif _is_about_ha_master(finding):
             is_obstacle = needs_master or not nodes.isdisjoint(finding.nodes)
         else:
             is_obstacle = _blocks_starts(finding) and not nodes.isdisjoint(finding.nodes)
         if is_obstacle:
             yield finding
+
+
+def _can_concern_start(failure: Finding, down: Interval) -> bool:
+    """Return False if nothing was going to start the guest, or if HA failed and is not what starts it."""
+    reason = down.fields.get("stays_down")
+    is_about_ha = failure.class_ == "ha_failure" or failure.subject.startswith("service:pve-ha-")
+    return reason != "no_onboot" and not (is_about_ha and reason == "start_at_boot_failed")
 
 
 def has_delayed_start(obstacle: Finding, down: Interval) -> bool:

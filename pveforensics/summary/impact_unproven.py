@@ -1,6 +1,6 @@
 """What the bundle shows about the guests of an incident for which no effect is logged."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.failures import is_failure
@@ -31,7 +31,7 @@ def describe_unproven_effects(rows: Sequence[ImpactRow]) -> Iterator[str]:
             yield (singular if len(named) == 1 else plural).format(list_guests(named))
 
 
-def describe_without_guests(findings: Sequence[Finding], empty_nodes: Sequence[str]) -> str:
+def describe_without_guests(findings: Sequence[Finding], empty_nodes: Collection[str]) -> str:
     """Return the impact of an incident in which no guest is named or was down. `empty_nodes` had no guests."""
     failures = list(filter(is_failure, findings))
     if failures and are_operations(failures):

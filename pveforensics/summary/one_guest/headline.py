@@ -140,7 +140,10 @@ class GuestHeadline:
         cause = self._index.findings[outage.ended_by[0]]
         if cause.rule in _REPORTS_OF_LOSS and outage.node_before:
             return f" because its node {outage.node_before} was lost"
-        clause = self._clause(cause, outage.node_before)
+        # A finding about the end of the guest's process only repeats that it went down, apart from its reason.
+        is_own_end = outage.state == "ended" and cause.headline.about == "guests"
+        own_reason = cause.headline.because if is_own_end else ""
+        clause = own_reason or self._clause(cause, outage.node_before)
         if not clause:
             return f" after this event: {title_of(cause)}"
         return f"{Explanation(clause, cause.confidence).conjunction} {clause}"

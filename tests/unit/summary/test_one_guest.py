@@ -355,3 +355,17 @@ def test_the_loss_of_quorum_before_a_fence_prolongs_the_outage_only_if_it_lasts(
 def test_a_guest_that_stays_down_does_not_keep_the_outage_of_another_open(guest, status):
     listing = interval("guest:ct:201", "listed", 3590, 3590, node="alpha", status="stopped")
     assert after_outage(guest, [*downtime("ct:201", 600, None, state="node"), listing]).summary.status is status
+
+
+@pytest.mark.parametrize(("reason", "is_obstacle"), [("", True), ("no_onboot", False), ("start_at_boot_failed", False)])
+def test_a_failure_of_ha_does_not_keep_down_a_guest_without_ha(reason, is_obstacle):
+    agent = finding(start=800, end=None, class_="ha_failure")
+    case = story("105", FENCE, agent, intervals=downtime("vm:105", 600, None, state="node", stays_down=reason))
+    assert (agent.id in case.guest_story.findings) is is_obstacle
+
+
+def test_the_end_of_its_process_is_not_given_as_its_own_reason():
+    headline = Headline(about="guests", says="went down", because="the QEMU process ended")
+    ended = finding(class_="service_failure", guests=("vm:105",), impact=GuestEffect("down"), headline=headline)
+    case = story("105", ended, intervals=downtime("vm:105", 600, 660, state="ended"))
+    assert "because the QEMU process ended." in case.summary.headline
