@@ -83,6 +83,7 @@ examples:
         Mar 14 02:00:01 alpha CRON[2302]: (root) CMD (true)
         Mar 14 02:01:00 alpha pvedaemon[731]: <root@pam> starting task UPID:alpha:0000128F:000B13F0:69B4C15C:vzstart:103:root@pam:
         Mar 14 02:01:05 alpha pvedaemon[731]: <root@pam> end task UPID:alpha:0000128F:000B13F0:69B4C15C:vzstart:103:root@pam: OK
+        Mar 14 02:10:00 alpha kernel: vmbr0: port 2(veth103i0) entered disabled state
         Mar 14 02:10:00 alpha systemd[1]: pve-container@103.service: Deactivated successfully.
         Mar 14 02:15:00 alpha pvedaemon[731]: <root@pam> starting task UPID:alpha:0000128F:000C5C10:69B4C4A4:vzstart:103:root@pam:
         Mar 14 02:15:04 alpha pvedaemon[731]: <root@pam> end task UPID:alpha:0000128F:000C5C10:69B4C4A4:vzstart:103:root@pam: OK
@@ -103,6 +104,7 @@ examples:
         Mar 14 02:00:01 alpha CRON[2302]: (root) CMD (true)
         Mar 14 02:01:00 alpha pvedaemon[731]: <root@pam> starting task UPID:alpha:0000128F:000B13F0:69B4C15C:vzstart:103:root@pam:
         Mar 14 02:01:05 alpha pvedaemon[731]: <root@pam> end task UPID:alpha:0000128F:000B13F0:69B4C15C:vzstart:103:root@pam: OK
+        Mar 14 02:10:00 alpha kernel: vmbr0: port 2(veth103i0) entered disabled state
         Mar 14 02:10:00 alpha systemd[1]: pve-container@103.service: Deactivated successfully.
         Mar 14 02:10:01 alpha systemd[1]: Started pve-container@103.service - PVE LXC Container: 103.
         Mar 14 02:17:01 alpha CRON[2302]: (root) CMD (true)
