@@ -36,6 +36,8 @@ examples:
     lines:
       alpha: |
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:01:00+00:00 alpha chronyd[800]: Selected source 192.0.2.1
+        2026-03-14T02:02:00+00:00 alpha kernel: perf: interrupt took too long (2503 > 2500), lowering kernel.perf_event_max_sample_rate to 79750
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:qmstart:101:root@pam: VM 101 already running
         2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
         2026-03-14T03:00:00+00:00 alpha sshd[5100]: Disconnected from user root 192.0.2.12 port 40122
@@ -49,6 +51,8 @@ examples:
     lines:
       alpha: |
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:01:00+00:00 alpha chronyd[800]: Selected source 192.0.2.1
+        2026-03-14T02:02:00+00:00 alpha kernel: perf: interrupt took too long (2503 > 2500), lowering kernel.perf_event_max_sample_rate to 79750
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:qmstart:101:root@pam: storage 'old' does not exist
         2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
         2026-03-14T03:00:00+00:00 alpha sshd[5100]: Disconnected from user root 192.0.2.12 port 40122
@@ -57,6 +61,8 @@ examples:
     lines:
       alpha: |
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:01:00+00:00 alpha chronyd[800]: Selected source 192.0.2.1
+        2026-03-14T02:02:00+00:00 alpha kernel: perf: interrupt took too long (2503 > 2500), lowering kernel.perf_event_max_sample_rate to 79750
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:qmigrate:101:root@pam: migration aborted
         2026-03-14T02:12:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00002A01:00012000:69B4C3F0:qmigrate:101:root@pam: OK
         2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
@@ -66,6 +72,8 @@ examples:
     lines:
       alpha: |
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:01:00+00:00 alpha chronyd[800]: Selected source 192.0.2.1
+        2026-03-14T02:02:00+00:00 alpha kernel: perf: interrupt took too long (2503 > 2500), lowering kernel.perf_event_max_sample_rate to 79750
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:qmigrate:101:root@pam: migration aborted
         2026-03-14T02:12:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00002A01:00012000:69B4C3F0:qmigrate:102:root@pam: OK
         2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
@@ -75,6 +83,8 @@ examples:
     lines:
       alpha: |
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:01:00+00:00 alpha chronyd[800]: Selected source 192.0.2.1
+        2026-03-14T02:02:00+00:00 alpha kernel: perf: interrupt took too long (2503 > 2500), lowering kernel.perf_event_max_sample_rate to 79750
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:vzdump:101:root@pam: job errors
         2026-03-14T02:12:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00002A01:00012000:69B4C3F0:vzdump:101:root@pam: OK
         2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
@@ -84,6 +94,8 @@ examples:
     lines:
       alpha: |
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:01:00+00:00 alpha chronyd[800]: Selected source 192.0.2.1
+        2026-03-14T02:02:00+00:00 alpha kernel: perf: interrupt took too long (2503 > 2500), lowering kernel.perf_event_max_sample_rate to 79750
         2026-03-14T02:05:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C24C:qmcreate:101:root@pam: OK
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00002A01:00012000:69B4C378:qmstart:101:root@pam: start failed: QEMU exited with code 1
         2026-03-14T02:12:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00003A01:00013000:69B4C3F0:qmstart:101:root@pam: OK
@@ -94,6 +106,8 @@ examples:
     lines:
       alpha: |
         2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)
+        2026-03-14T02:01:00+00:00 alpha chronyd[800]: Selected source 192.0.2.1
+        2026-03-14T02:02:00+00:00 alpha kernel: perf: interrupt took too long (2503 > 2500), lowering kernel.perf_event_max_sample_rate to 79750
         2026-03-14T02:05:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C24C:qmstart:101:root@pam: OK
         2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00002A01:00012000:69B4C378:qmstart:101:root@pam: start failed: QEMU exited with code 1
         2026-03-14T02:12:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00003A01:00013000:69B4C3F0:qmstart:101:root@pam: OK
