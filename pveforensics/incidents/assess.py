@@ -18,7 +18,8 @@ from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.roles import assign_roles
 from pveforensics.incidents.root_cause import decide_cause, find_later_fault, find_node_loss, find_risks
 from pveforensics.incidents.status import status_of_incident
-from pveforensics.model import Finding, ImpactRow, IncidentCategory, Status
+from pveforensics.model import Ending, Finding, ImpactRow, IncidentCategory, Status
+from pveforensics.timebase import Instant
 
 
 def assess_incidents(index: CaseIndex) -> list[AssessedIncident]:
@@ -54,7 +55,7 @@ def assess_incident(
         impact=impact,
         rating=rate_impact(index, view.findings, impact, status),
         at=failed_at or view.start or view.end,
-        end=max(filter(None, (view.end, *(row.end for row in impact))), default=None),
+        end=_last_sign(view, impact),
         length=length_of_failure(index, view),
         is_main_failure_over=index.has_recovered(view.head),
         ongoing=ongoing,
@@ -91,3 +92,11 @@ def _first_faults(view: IncidentView, root: Finding) -> list[Finding]:
 def _absent_nodes(index: CaseIndex, view: IncidentView) -> list[str]:
     failed = nodes_of(view.group)
     return [node.name for node in index.case.at_end.nodes if node.absent and node.name in failed]
+
+
+def _last_sign(view: IncidentView, impact: Sequence[ImpactRow]) -> Instant | None:
+    """Return when an incident last showed. A side effect that only some later reboot ended does not prolong it."""
+    times = [row.end for row in impact] + [failure.end for failure in view.group]
+    for problem in view.problems:
+        times += (problem.start, None if problem.ending is Ending.INTERRUPTED else problem.end)
+    return max(filter(None, times), default=None)

@@ -41,6 +41,8 @@ def rate_impact(
         return ImpactRating(ImpactLevel.MAJOR, reason)
     if outages:
         return _rate_small_outage(outages, status)
+    if findings and all(finding.class_ == "guest_stopped" for finding in findings):
+        return ImpactRating(ImpactLevel.NONE, "A stop on request does not count as an outage.")
     if status is Status.NO_FAILURE:
         is_only_risk = bool(findings) and all(map(is_risk, findings))
         reason = "This is a risk, not a failure." if is_only_risk else "No failure was found that affected a guest."

@@ -54,18 +54,16 @@ class _Situation:
 
     def __init__(self, index: CaseIndex, incidents: Sequence[AssessedIncident]) -> None:
         failures = [incident for incident in incidents if incident.has_failed]
-        risks = (incident.view.head for incident in incidents if incident.category is IncidentCategory.RISK)
+        recovered = (failure for failure in failures if failure.status is Status.RECOVERED)
         shutdowns = (finding for finding in index.case.findings if finding.class_ == "planned_shutdown")
-        system_logs = (source for source in index.case.sources if source.kind in ("syslog", "journal"))
-        self._newest_failure_us = max((failure.start_us for failure in failures), default=0)
+        self._newest_failure_us = max(map(attrgetter("start_us"), failures), default=0)
         self._end_us = index.end.us if index.end else self._newest_failure_us
-        self._first_line_us = min((log.first.us for log in system_logs if log.first), default=0)
+        self._first_line_us = _start_of_system_logs_us(index)
         self._last_shutdown_us = max(map(start_us, shutdowns), default=0)
         self._is_anything_ongoing = bool(index.ongoing)
-        self._has_serious_risk = any(risk.criticality.rank >= Criticality.HIGH.rank for risk in risks)
+        self._has_serious_risk = any(map(_is_serious_risk, incidents))
         self._has_outage_today = any(failure.is_outage and self._age_us(failure) <= DAY for failure in failures)
         self._has_lasting_harm = any(failure.ongoing and _has_touched_guests(failure) for failure in failures)
-        recovered = (failure for failure in failures if failure.status is Status.RECOVERED)
         self._recoveries = SpanIndex(recovered, lambda failure: span_of_times(failure.end))
 
     def standing_of(self, incident: AssessedIncident) -> Standing:
@@ -122,6 +120,15 @@ class _Situation:
             return self._has_outage_today or self._has_lasting_harm
         may_be_weeks_old = _onset_us(incident) is None and _can_go_unnoticed(incident)
         return may_be_weeks_old and self._has_outage_today
+
+
+def _start_of_system_logs_us(index: CaseIndex) -> int:
+    logs = (source for source in index.case.sources if source.kind in ("syslog", "journal"))
+    return min((log.first.us for log in logs if log.first), default=0)
+
+
+def _is_serious_risk(incident: AssessedIncident) -> bool:
+    return incident.category is IncidentCategory.RISK and incident.view.head.criticality.rank >= Criticality.HIGH.rank
 
 
 def _has_touched_guests(incident: AssessedIncident) -> bool:

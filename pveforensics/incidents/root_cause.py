@@ -153,8 +153,8 @@ def _brief_clause(index: CaseIndex, view: IncidentView, linked: Finding, weighed
     """
     if view.head.class_ != "fencing" or weighed is None or not _describes(linked, weighed):
         return ""
-    words = CAUSES.get(weighed.cause, {})
-    return mechanism_clause(index, view.group, weighed.cause) or words.get("fence_clause", words.get("clause", ""))
+    entry = CAUSES.get(weighed.cause, {})
+    return mechanism_clause(index, view.group, weighed.cause) or entry.get("fence_clause", entry.get("clause", ""))
 
 
 def find_ancestors(view: IncidentView) -> list[Finding]:

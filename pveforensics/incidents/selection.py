@@ -46,7 +46,7 @@ def _distance_to_span_us(first_us: int, last_us: int, moment: Instant) -> int:
     # A time that is given without seconds stands for its whole minute.
     is_whole_minute = moment.us % MINUTE == 0
     latest_us = moment.us + (MINUTE if is_whole_minute else SECOND) - 1
-    return first_us - moment.us if latest_us < first_us else max(0, moment.us - last_us)
+    return first_us - moment.us if latest_us < first_us else max(0, moment.us // SECOND * SECOND - last_us)
 
 
 def _first_sign_us(incident: AssessedIncident) -> int:

@@ -33,30 +33,30 @@ def summarize_cause(logs: LogContext, incident: AssessedIncident) -> IncidentCau
     cause = incident.cause
     if is_risk(incident.view.head):
         return IncidentCause(finding=cause.finding.id)
-    words = word_cause(logs, incident)
-    text = f"{words.answer} {words.detail}".strip()
-    return IncidentCause(text, words.brief, cause.basis, cause.confidence, cause.finding.id)
+    wording = word_cause(logs, incident)
+    text = f"{wording.answer} {wording.detail}".strip()
+    return IncidentCause(text, wording.brief, cause.basis, cause.confidence, cause.finding.id)
 
 
 def describe_root_cause(logs: LogContext, incident: AssessedIncident) -> KeyFact:
     """Return the cause as a key fact of the first screen."""
-    words = word_cause(logs, incident)
+    wording = word_cause(logs, incident)
     root = incident.cause.finding
-    return KeyFact("root_cause", words.answer, words.detail, (root.id,), root.proof[:1])
+    return KeyFact("root_cause", wording.answer, wording.detail, (root.id,), root.proof[:1])
 
 
 def word_cause(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     """Return the first failure in the chain, what is known about its reason, and how it led to a fence."""
     if incident.cause.basis is CauseBasis.LINKED:
-        words = _earlier_fault(logs, incident)
+        wording = _earlier_fault(logs, incident)
     elif incident.cause.basis is CauseBasis.UNKNOWN:
-        words = _unexplained_failure(incident.view.head)
+        wording = _unexplained_failure(incident.view.head)
     else:
-        words = _own_reason(incident)
+        wording = _own_reason(incident)
     candidate = "" if incident.cause.finding.headline.because else name_candidate_cause(logs, incident)
     missing_vote = describe_earlier_fault(incident.fence.lost_votes)
     mechanism = describe_mechanism(incident.fence.last_minutes, logs.nodes)
-    return words._replace(detail=" ".join(filter(None, (words.detail, candidate, missing_vote, mechanism))))
+    return wording._replace(detail=" ".join(filter(None, (wording.detail, candidate, missing_vote, mechanism))))
 
 
 def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:

@@ -95,7 +95,7 @@ def _state_open_failure(logs: LogContext, group: Sequence[Finding], times: TimeP
     if not any(map(logs.is_from_logs, group)):
         clause = write_clause(group, "present", logs.count_nodes())
         return (Phrase(clause, strong=True), *_as_of(logs, group, times)) if clause else ()
-    is_ongoing = all(each.id in logs.ongoing for each in group)
+    is_ongoing = all(finding.id in logs.ongoing or finding.class_ == "guest_stopped" for finding in group)
     clause = write_clause(group, "perfect", logs.count_nodes())
     if start is None or not is_ongoing or not clause:
         return ()

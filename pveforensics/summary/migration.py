@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.case.document import replace_downtimes, replace_periods, replace_summary
 from pveforensics.case.restore import restore_case, restore_summary
+from pveforensics.errors import UsageError
 from pveforensics.findings.course import ending_of_state
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.grouping import group_by_key
@@ -80,6 +81,8 @@ def complete_document(document: schema.Document) -> schema.Document:
 
 def lead_with_time(document: schema.Document, at: str) -> schema.Document:
     """Return a stored report with the incident at a time (RFC 3339) as its subject. Its incidents stay as they are."""
+    if document.guest_story is not None:
+        raise UsageError("This report covers only one guest. Analyze the bundle again with --guest and --at.")
     document = complete_document(document)
     case = restore_summary(restore_case(document), document)
     case = replace(restore_outages(case), options=replace(case.options, at=at))

@@ -129,17 +129,25 @@ class _Narrator:
         for group in consequences:
             at = self._time_of(group)
             # A side effect that began well before the main failure would interrupt the order of time.
-            if at is not None and failed is not None and failed.us - at.us > MINUTE:
+            if self._precedes(at, failed):
                 continue
             if at is not None and recoveries and at > recoveries[0][0]:
-                late.append(group)
+                late.append((at, group))
             else:
                 yield self._state(group, NarrativeRole.EFFECT, self._own_reason(group[0]))
         yield from self._tell_impact(impact)
-        yield from (sentence for _, sentence in recoveries)
-        self._previous_time = None
-        for group in late:
+        for began, group in late:
+            while recoveries and recoveries[0][0] < began:
+                yield recoveries.pop(0)[1]
+                self._previous_time = None
             yield self._state(group, NarrativeRole.EFFECT, self._own_reason(group[0]))
+        yield from (sentence for _, sentence in recoveries)
+
+    def _precedes(self, at: Instant | None, failed: Instant | None) -> bool:
+        if at is None or failed is None:
+            return False
+        is_only_last_sign = at.meaning.is_latest and self._view.head.class_ in NODE_ENDING_CLASSES
+        return failed.us - at.us > (0 if is_only_last_sign else MINUTE)
 
     def _own_reason(self, consequence: Finding) -> str:
         """Return why HA failed, or why a second fault occurred. Anything else followed from the failure just described."""
@@ -211,9 +219,14 @@ class _Narrator:
         lead_up = [finding for finding in find_lead_up(view) if finding.class_ != "replication_failure"]
         yield from self._tell_lead_up(lead_up, NarrativeRole.CONTRIBUTING)
         for risk in self._incident.risks[:1]:
-            if risk not in self._mentioned:
+            if risk not in self._mentioned and not self._has_only_delayed(risk):
                 text = mark_if_accepted(self._describe_risk(risk), risk)
                 yield NarrativeSentence(NarrativeRole.CONTRIBUTING, text, _lines_of([risk]))
+
+    def _has_only_delayed(self, risk: Finding) -> bool:
+        """Return whether a risk concerns guests that went down for another reason and were restarted in spite of it."""
+        restarted = {row.guest for row in self._incident.impact if row.end and not row.data_age_s}
+        return bool(risk.guests) and risk.id not in self._cause_ids and restarted.issuperset(risk.guests)
 
     def _describe_risk(self, risk: Finding) -> str:
         """Return a risk as a sentence. The title of a placement risk is a forecast, which is wrong once it came true."""

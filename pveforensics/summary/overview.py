@@ -6,6 +6,7 @@ from operator import attrgetter
 
 from msgspec.structs import replace
 
+from pveforensics.findings.time_order import end_us
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import doubt_about
@@ -96,7 +97,7 @@ def _count_periods(outages: Sequence[AssessedIncident]) -> int:
     count, covered_until = 0, -1
     for outage in outages:
         count += outage.start_us > covered_until
-        covered_until = max(covered_until, outage.start_us, outage.view.end.us if outage.view.end else 0)
+        covered_until = max(covered_until, outage.start_us, *map(end_us, outage.view.group))
     return count
 
 

@@ -6,10 +6,9 @@ phrases:
   stop.fields.managed: {"yes": "is managed by HA", "no": "is set to start at boot"}
 headline:
   subject: "{guests}"
-  says: "was stopped"
-  many: "were stopped"
-  since: "has been stopped"
-  since_many: "have been stopped"
+  says: "went down"
+  since: "has been down"
+  since_many: "have been down"
   now: "is stopped"
   now_many: "are stopped"
   because: "{stop.fields.actor} stopped it[[ on {node}]]"
