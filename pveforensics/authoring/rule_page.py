@@ -153,6 +153,14 @@ def _section(title: str, lines: Iterable[str]) -> str:
     return f"## {title}\n\n{body}" if body else ""
 
 
+def _describe_merge(merge: clauses.MergeRule) -> Iterator[str]:
+    nodes = "on any node" if merge.on == "any" else "on the same node"
+    edges = "have the same start and end" if merge.edges == "both" else f"are less than {merge.within_s:g} s apart"
+    yield f"\nOccurrences {nodes} are merged into one finding if they {edges}."
+    if merge.by:
+        yield f"They must agree in these fields: {', '.join(merge.by)}."
+
+
 def _detection_section(rule: Rule, pack: RulePack) -> Iterator[str]:
     """Yield the steps in words, the hypotheses that they depend on, and the meaning of their events."""
     if rule.applies:
@@ -166,14 +174,7 @@ def _detection_section(rule: Rule, pack: RulePack) -> Iterator[str]:
     if rule.per == "cluster":
         yield "\nThe steps are evaluated across all nodes."
     if rule.merge:
-        edges = (
-            "have the same start and end"
-            if rule.merge.edges == "both"
-            else f"are less than {rule.merge.within_s:g} s apart"
-        )
-        yield f"\nOccurrences {'on any node' if rule.merge.on == 'any' else 'on the same node'} are merged into one finding if they {edges}."
-        if rule.merge.by:
-            yield f"They must agree in these fields: {', '.join(rule.merge.by)}."
+        yield from _describe_merge(rule.merge)
     for question in pack.questions:
         if question.id in questions:
             yield f"\nThe question `{question.id}` compares several possible answers. This rule uses the following:\n"
