@@ -87,8 +87,9 @@ def words(text):
 
 
 def assert_tells(text, incident):
-    """Check that a text has the first sentence of the incident's headline, and its cause."""
-    assert words(incident.headline.split(". ")[0]) in words(text)
+    """Check that a text has an incident's main failure and its cause. A long headline leaves the cause for later."""
+    main_failure = re.split(r"\. | because ", incident.headline)[0]
+    assert words(main_failure) in words(text)
     if incident.cause.basis != "unknown":
         assert words(incident.cause.text.split(". ")[0]) in words(text) or words(incident.cause.brief) in words(text)
 
