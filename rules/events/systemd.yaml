@@ -732,26 +732,26 @@
         process: 'glusterfs'
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: pvestatd.service: Killing process 40211 (pvestatd) with signal SIGKILL.'
-- id: sd-guest-unit-ended
+- id: sd-container-ended
   kind: noise.unit_done
-  says: The scope of a VM or the service of a container was deactivated because its processes ended.
+  says: The service of a container was deactivated because its processes ended.
   program: [systemd]
   pid: '1'
-  match: '^(?P<unit>\d+\.scope|pve-container@\d+\.service): (?:Succeeded\.|Deactivated successfully\.)'
+  match: '^(?P<unit>pve-container@\d+\.service): (?:Succ|Deact)[a-z ]+\.'
   versions: '''Succeeded.'' Debian 10-11, ''Deactivated successfully.'' Debian 12-13'
   source: 'systemd/systemd:src/core/unit.c'
   severity: info
   samples:
-    - line: 'Mar  4 02:14:31 alpha systemd[1]: 101.scope: Deactivated successfully.'
+    - line: 'Mar  4 02:14:31 alpha systemd[1]: pve-container@101.service: Deactivated successfully.'
       fields:
-        unit: '101.scope'
+        unit: 'pve-container@101.service'
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: session-101.scope: Deactivated successfully.'
 - id: sd-succeeded
   kind: noise.unit_done
   general: true
   timeline: true
-  says: A service was deactivated, or systemd reported the CPU time that a service or guest consumed.
+  says: A service or the scope of a guest was deactivated, or systemd reported the CPU time that it consumed.
   program: [systemd]
   pid: '1'
   match: '^(?P<unit>\d+\.scope|(?:corosync|pve|pmxcfs|qmeventd|watchdog-mux|spiceproxy|ceph|lxc|zfs|rrdcached)[\w@:.\\-]*\.service): (?:Succeeded\.|Deactivated successfully\.|Consumed (?P<cpu>.+) CPU time)'
@@ -759,9 +759,9 @@
   source: 'systemd/systemd:src/core/unit.c'
   severity: info
   samples:
-    - line: 'Mar  4 02:14:31 alpha systemd[1]: pvestatd.service: Deactivated successfully.'
+    - line: 'Mar  4 02:14:31 alpha systemd[1]: 101.scope: Deactivated successfully.'
       fields:
-        unit: 'pvestatd.service'
+        unit: '101.scope'
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: logrotate.service: Deactivated successfully.'
     - 'Mar  4 02:14:31 alpha systemd[1]: 101.scope: A process of this unit has been killed by the OOM killer.'

@@ -109,11 +109,6 @@ def _explain_exit(view: TimelineIndex, down: Interval, setup: GuestSetup, since:
         return down
     if not _is_missed(view, down, setup, since):
         return down
-    scope = f"{setup.guest.partition(':')[2]}.scope"
-    for at, event in view.events_between(node, around[0], since.us, "noise.unit_done"):
-        if event.fields.get("unit") == scope:  # qmeventd reports the end seconds after systemd.
-            down = replace(down, start=at, evidence=distinct_lines(*event.evidence[:1], *down.evidence))
-            break
     return _with_fields(down, planned="no", unrequested="yes")
 
 
@@ -162,8 +157,8 @@ def explain_open_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup
     if down.start is None or down.end is not None or down.fields.get("unseen_on"):
         return down
     if removal := _removal(view, setup.guest, down.start):
-        down = replace(down, evidence=distinct_lines(*down.evidence, *removal.evidence))
-        return _with_fields(down, stays_down="removed", removed="yes", removed_by=removal.actor)
+        removed = replace(down, evidence=distinct_lines(*down.evidence, *removal.evidence))
+        return _with_fields(removed, stays_down="removed", removed="yes", removed_by=removal.actor)
     if is_node_down and not down.fields["recovered_to"] and down.fields["state"] != "error":
         return _with_fields(down, stays_down="node_down")
     reason, lines = _why_not_started(view, down, setup, down.start)

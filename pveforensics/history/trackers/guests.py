@@ -281,7 +281,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
 
 def _configured_nodes(view: TimelineIndex, configured: Mapping[str, Snapshot]) -> dict[str, str]:
     """Return the node of each guest according to its configuration, or else to `.vmlist`."""
-    homes = {}
+    homes: dict[str, str] = {}
     for dump in view.dumps("vmlist"):
         if not is_from_outdated_copy(view, dump):
             homes |= {f"{row['type']}:{row['vmid']}": row.get("node", "") for row in dump.rows if row["type"]}

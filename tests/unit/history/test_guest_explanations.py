@@ -89,9 +89,20 @@ def test_a_guest_stays_down_if_the_start_at_boot_failed():
     assert records["ct:200"].open_downtime.fields["stays_down"] == "start_at_boot_failed"
 
 
-def test_the_process_of_a_failed_start_is_no_second_instance():
-    intervals = lived_in_case("qemu-process-killed").history.intervals
-    assert not [interval for interval in intervals if interval.state == "doubled"]
+@pytest.mark.parametrize("has_task", [True, False])
+def test_the_process_of_a_failed_start_is_no_second_instance(tmp_path, has_task):
+    attempt = task(9, "qmstart", 120)[:1] if has_task else []
+    others = [
+        (0, BOOT),
+        (1, CRON),
+        (2, "pvestatd[9]: starting server"),
+        (3, "sshd[7]: Server listening on :: port 22."),
+    ]
+    write_node(tmp_path, [*others, *attempt, (9, "qmeventd[8]: Starting cleanup for 120"), (17, CRON)], onboot=0)
+    (tmp_path / "beta").mkdir()
+    (tmp_path / "beta/syslog").write_text("2026-03-14T10:04:00+00:00 beta qm[10]: VM 120 started with PID 1057.\n")
+    intervals = analyze([str(tmp_path)], load_pack(examples=False)).history.intervals
+    assert any(interval.state == "doubled" for interval in intervals) is not has_task
 
 
 def test_each_downtime_has_its_own_explanation():

@@ -147,7 +147,9 @@ def test_metrics_of_nodes_with_their_uptime_in_the_forms_of_pve_4_to_9():
         "pve2.3-vm/100:86400:web:running:0:1773450000:4:0.1\n"
         "pve2-storage/alpha/local:1773450000:100000000000:20000000000\n"
     )
-    assert [(row["name"], row["time"], row["booted"]) for row in rows(text, "alpha/etc/pve/.rrd")] == [
+    *nodes, guest = rows(text, "alpha/etc/pve/.rrd")
+    assert (guest["vmid"], guest["status"], guest["time"]) == ("100", "running", "1773450000")
+    assert [(row["name"], row["time"], row["booted"]) for row in nodes] == [
         ("alpha", "1773450000", "1773363600"),
         ("beta", "1773449000", "1773448940"),
     ]
