@@ -261,6 +261,12 @@ class Coverage(Struct, frozen=True):
     """True for an export with only part of a search result. The missing lines may be from any time."""
 
 
+def latest_line(spans: Iterable[Coverage]) -> Evidence | None:
+    """Return the latest of the spans' last lines. At equal times, a complete system log is preferred."""
+    candidates = [(line.at.us, span.whole, line) for span in spans if (line := span.last_line) and line.at]
+    return max(candidates, key=lambda candidate: candidate[:2])[2] if candidates else None
+
+
 class Snapshot(Struct, frozen=True):
     """The output of a command such as `pvecm status`, with its table in `rows`.
 

@@ -6,7 +6,6 @@ from itertools import chain
 
 from msgspec.structs import asdict, replace
 
-from pveforensics.history.node_periods import latest_line
 from pveforensics.model import (
     LIKELY,
     Boot,
@@ -23,6 +22,7 @@ from pveforensics.model import (
     Timeline,
     Verdicts,
     is_id_name,
+    latest_line,
 )
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.read import Sources, distinct_not_read

@@ -26,13 +26,12 @@ from pveforensics.model import (
     Boot,
     BootManner,
     ClosedBy,
-    Coverage,
-    Evidence,
     Interval,
     NodeInfo,
     NodePeriod,
     NodeState,
     PeriodBasis,
+    latest_line,
 )
 from pveforensics.span_index import index_intervals
 from pveforensics.timebase import Instant, merge_spans
@@ -58,12 +57,6 @@ def record_node_periods(view: TimelineIndex, intervals: Sequence[Interval]) -> d
         nodes.append(node)
     events = (event for name in view.nodes for event in view.events_of(name, *LAST_PERIOD_EVENTS))
     return {node.name: node.periods for node in add_last_periods(nodes, intervals, events)}
-
-
-def latest_line(spans: Iterable[Coverage]) -> Evidence | None:
-    """Return the latest of the spans' last lines. At equal times, a complete system log is preferred."""
-    candidates = [(line.at.us, span.whole, line) for span in spans if (line := span.last_line) and line.at]
-    return max(candidates, key=lambda candidate: candidate[:2])[2] if candidates else None
 
 
 def join_periods(answers: Iterable[tuple[Instant, NodePeriod | None]]) -> tuple[NodePeriod, ...]:

@@ -41,13 +41,16 @@ def rate_impact(
         return ImpactRating(ImpactLevel.MAJOR, reason)
     if outages:
         return _rate_small_outage(outages, status)
-    if findings and all(finding.class_ == "guest_stopped" for finding in findings):
-        return ImpactRating(ImpactLevel.NONE, "A stop on request does not count as an outage.")
     if status is Status.NO_FAILURE:
-        is_only_risk = bool(findings) and all(map(is_risk, findings))
-        reason = "This is a risk, not a failure." if is_only_risk else "No failure was found that affected a guest."
-        return ImpactRating(ImpactLevel.NONE, reason)
+        return ImpactRating(ImpactLevel.NONE, _why_no_failure(findings))
     return _rate_without_downtime(index, failures, status)
+
+
+def _why_no_failure(findings: Sequence[Finding]) -> str:
+    if {finding.class_ for finding in findings} == {"guest_stopped"}:
+        return "A stop on request does not count as an outage."
+    is_only_risk = bool(findings) and all(map(is_risk, findings))
+    return "This is a risk, not a failure." if is_only_risk else "No failure was found that affected a guest."
 
 
 def outage_rows(rows: Iterable[ImpactRow]) -> list[ImpactRow]:

@@ -47,7 +47,7 @@ def summarize_incident(logs: LogContext, incident: AssessedIncident, times: Time
         severity=most_severe(view.problems, view.head).criticality,
         status=incident.status,
         start=incident.at if view.start else None,
-        end=view.end,
+        end=min(view.end, incident.end) if view.end and incident.end else view.end,
         nodes=tuple(sort_names(nodes_of(view.group))),
         roles=incident.roles,
         impact=_summarize_impact(incident),
