@@ -389,6 +389,23 @@
   after_recovery: 10m
   because: once quorum is forced, HA recovers the guests of nodes that it cannot reach
 
+- causes: ha_failure
+  effects: fencing
+  cause_rules: recovered-without-majority
+  shared: any
+  within: 2m
+  after_recovery: 70s
+  because: when two quorate partitions merge, one of them loses its HA locks and is reset
+
+# Without the log of the forced node, its reset after the merge is the evidence for the forced quorum.
+- causes: ha_failure
+  effects: node_lost
+  cause_rules: recovered-without-majority
+  shared: line
+  within: 24h
+  after_recovery: 24h
+  because: when two quorate partitions merge, one of them loses its HA locks and is reset
+
 - causes: quorum_loss
   effects: [fencing, ha_failure, ha_replication_mismatch]
   cause_rules: [quorum-forced, both-halves, quorate-apart]

@@ -20,7 +20,8 @@ class OutageLength(NamedTuple):
 
 def is_outage(view: IncidentView, impact: Sequence[ImpactRow]) -> bool:
     """Return whether a guest, a node, quorum or the storage of guests was lost."""
-    return any(row.effect != "unknown" for row in impact) or any(map(_is_loss, filter(is_failure, view.findings)))
+    has_harmed_guest = any(row.effect != "unknown" or row.restart == "doubled" for row in impact)
+    return has_harmed_guest or any(map(_is_loss, filter(is_failure, view.findings)))
 
 
 def _is_loss(failure: Finding) -> bool:

@@ -45,7 +45,11 @@
 - kinds: [service.proxy_error]
   verdict: trouble
   look: [proxy-log, space]
-- kinds: [service.proxy_certificate, cert.mismatch, cert.renew_failed]
+- kinds: [service.proxy_certificate]
+  verdict: depends
+  when: It is harmless while the node creates or joins a cluster. Otherwise, the web interface is unavailable.
+  look: [certificate, cluster-services]
+- kinds: [cert.mismatch, cert.renew_failed]
   verdict: trouble
   look: [certificate, cluster-services]
 - kinds: [cert.tls_error, web.peer_unreachable]

@@ -38,7 +38,7 @@ def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
     (shop,) = report["impact"]
     assert (shop["name"], shop["data_age_s"], shop["last_backup"][:10]) == ("shop", 130, "2026-03-13")
     (changes,) = [fact for fact in report["summary"]["facts"] if fact["topic"] == "changes"]
-    assert "at least 1 more change " in changes["detail"]
+    assert "candidate cause" in changes["detail"]
     assert (report["unexplained"], report["not_read"]) == ([], [])
 
 

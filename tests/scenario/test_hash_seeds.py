@@ -8,9 +8,6 @@ import sys
 from cluster_story import Story, write_tree
 
 NODES = ("alpha", "beta", "gamma")
-STALLED = (
-    "some avg10=95.00 avg60=95.00 avg300=95.00 total=70000\nfull avg10=93.00 avg60=93.00 avg300=93.00 total=60000\n"
-)
 
 
 def kernel_oops_and_equal_failures():
@@ -18,9 +15,9 @@ def kernel_oops_and_equal_failures():
     story = Story(*NODES)
     begin = story.start_all(ha=NODES, master="alpha")
     story.say("alpha", begin + 3290, "kernel", "BUG: kernel NULL pointer dereference, address: 0000000000000010")
+    for node in NODES:
+        story.say(node, begin + 3400, "systemd", "pvestatd.service: Failed with result 'signal'.")
     story.quiet(begin, begin + 3600)
-    for resource in ("cpu", "io", "memory"):
-        story.files[f"beta/proc/pressure/{resource}"] = STALLED
     return story.tree()
 
 
@@ -38,5 +35,5 @@ def test_equal_failures_are_reported_in_the_same_order_in_every_run(tmp_path):
 
     first, second, third = (reports_with_seed(bundle, seed) for seed in "123")
 
-    assert "pressure" in json.loads(first[0])["summary"]["headline"]
+    assert len(json.loads(first[0])["at_end"]["ongoing"]) == len(NODES)
     assert first == second == third

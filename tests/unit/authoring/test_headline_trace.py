@@ -39,7 +39,7 @@ def test_the_trace_names_the_leading_finding_its_function_and_the_text_of_its_ru
     (finding,) = case.findings
     lines = [line.strip() for line in trace_headline(case)]
     assert f"The finding of {finding.rule} has the highest weight in the incident that leads." in lines
-    assert any(line.startswith("That incident leads because its kind has the highest weight") for line in lines)
+    assert any(line.startswith("Leading incident") and "standing failure, latest, weight" in line for line in lines)
     first_part = lines.index("Parts") + 1
     assert lines[first_part + 1 : first_part + 3] == [
         "written by state_failure in summary/headline.py",
@@ -50,7 +50,7 @@ def test_the_trace_names_the_leading_finding_its_function_and_the_text_of_its_ru
 def test_a_headline_without_a_failure_names_its_function(tmp_path):
     (tmp_path / "syslog").write_text(ROUTINE)
     printed = run("rules", "test", "--why", "headline", "--bundle", "syslog", cwd=tmp_path).stdout
-    assert " in summary/without_failure.py\n  No incident leads, because none is a failure.\n" in printed
+    assert " in summary/without_failure.py\n  No incident leads, because none is a recent failure.\n" in printed
 
 
 def test_an_example_of_a_rule_can_be_traced(tmp_path):

@@ -70,15 +70,17 @@ def test_a_later_start_ends_the_failure(files, tmp_path):
     assert not any("pvesm path" in command or "disabled" in command for command in commands(case))
 
 
-@pytest.mark.parametrize(("lock", "leader"), [("snapshot", "lock-without-task"), ("backup", "ha-start-without-disk")])
-def test_an_ongoing_failure_leads_over_a_recent_outage_unless_it_is_minor(lock, leader, tmp_path):
+@pytest.mark.parametrize("lock", ["snapshot", "backup"])
+def test_a_lock_of_unknown_age_is_listed_below_a_recent_outage(lock, tmp_path):
     files = collected("started", "running") | {
         "oak/etc/pve/nodes/oak/qemu-server/320.conf": f"memory: 512\nname: web\ncores: 1\nlock: {lock}\n",
         "oak/var/log/pve/tasks/active": "UPID:oak:00001000:00002000:69F87078:qmstart:320:root@pam: 1 69F87079 OK\n",
         "oak/collect/manifest.tsv": manifest(),
     }
     case = analyzed(tmp_path, [*FAILED_START, *STARTED], files)
-    assert next(finding.rule for finding in case.findings if finding.id == case.summary.findings[0]) == leader
+    rules = {finding.id: finding.rule for finding in case.findings}
+    assert rules[case.summary.findings[0]] == "ha-start-without-disk"
+    assert [rules[problem.findings[0]] for problem in case.summary.other_problems] == ["lock-without-task"]
 
 
 def test_a_comparison_calls_the_failure_resolved_only_after_the_repair(tmp_path):
