@@ -14,10 +14,9 @@ from pveforensics.excerpts.steps import (
     BACKGROUND,
     ExcerptExtent,
     IncidentStep,
+    IncidentSteps,
     choose_incidents,
-    earliest_own_error,
     periods_around,
-    steps_of,
 )
 from pveforensics.incidents.failures import is_failure
 from pveforensics.known_secrets import KnownSecrets
@@ -78,7 +77,7 @@ class _ExcerptWriter:
     """Merges, rates and limits the lines around the steps of each incident."""
 
     def __init__(self, case: Case, sources: Sources, names: NodeNames, dated: DatedEvents, pack: RulePack) -> None:
-        self._case = case
+        self._steps = IncidentSteps(case)
         self._names = names
         self._window = dated.common.window
         self._pack = pack
@@ -95,13 +94,13 @@ class _ExcerptWriter:
 
     def write(self, incident: str, extent: ExcerptExtent) -> list[LogExcerpt]:
         """Return the excerpts of one incident."""
-        steps = steps_of(self._case, incident)
+        steps = self._steps.steps_of(incident)
         citations = self._find_citations(steps)
         times = {step.at.us for step in steps if step.at is not None}
         times |= {citations.lines[location].at.us for location in citations.of_incident}
         periods = periods_around(sorted(times), extent, self._window)
         passages = [self._read(period, citations) for period in periods]
-        self._mark_first_error(passages, earliest_own_error(self._case, incident))
+        self._mark_first_error(passages, self._steps.earliest_own_error(incident))
         outside = citations.times_outside(periods)
         passages += [
             self._read(period, citations) for period in periods_around(sorted(outside), BACKGROUND, self._window)

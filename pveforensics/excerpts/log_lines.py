@@ -27,6 +27,7 @@ LineLocation = tuple[str, int]
 _OUT_OF_ORDER_US = MINUTE  # Lines are logged in order of arrival, which can differ from that of their timestamps.
 _MOST_CONTINUATIONS = 120  # The body of a private key has fewer lines.
 _KEY_TAIL = 2
+_CACHED_READINGS = 3
 _NULS = re.compile(r"\0+")
 
 
@@ -71,6 +72,8 @@ class LogLines:
         offsets += [offset.seconds for node in self.nodes for offset in dated.shifts.get(node, ())]
         self._offsets_us = round(min(offsets, default=0) * SECOND), round(max(offsets, default=0) * SECOND)
         self._starts: dict[int, Instant | None] = {}
+        # In a quiet log, the same blocks hold many incidents.
+        self._lines_of_blocks = functools.lru_cache(_CACHED_READINGS)(self._read_blocks)
 
     def read(self, period: ExcerptPeriod) -> tuple[list[DatedLine], int]:
         """Return the kept lines of a period, and an estimate of how many others the log has in it."""
@@ -81,11 +84,15 @@ class LogLines:
             blocks = self._blocks_around(run, own)
             indexes.update(blocks)
             missing += sum(self._count_missing(index, run, span, own) for index in blocks)
-        lines = list(self._parse(sorted(indexes)))
-        _mask_keys(lines)
+        lines = self._lines_of_blocks(tuple(sorted(indexes))).touching(*period)
         # With several clock offsets, a longer period was searched than was asked for.
         share = (period.end - period.start + 1) / (own.end - own.start + 1)
-        return [line for line in lines if period.holds(line.at)], math.ceil(missing * share)
+        return lines, math.ceil(missing * share)
+
+    def _read_blocks(self, indexes: tuple[int, ...]) -> SpanIndex[DatedLine]:
+        lines = list(self._parse(indexes))
+        _mask_keys(lines)
+        return SpanIndex(lines, lambda line: (line.at.us, line.at.us))
 
     def line_of(self, proof: Evidence) -> DatedLine | None:
         """Return a cited line of this log, which need not have been kept. Return None if it is undated."""

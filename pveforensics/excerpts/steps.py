@@ -7,6 +7,7 @@ from pveforensics.case.incident_lookup import MOST_IN_FULL, listed_incidents
 from pveforensics.excerpts.log_lines import ExcerptPeriod
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Case, Evidence, NarrativeRole, Status
+from pveforensics.span_index import SpanIndex, span_of_times
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _SAME_FAULT_US = 30 * SECOND
@@ -62,31 +63,37 @@ def choose_incidents(case: Case) -> Iterator[tuple[str, ExcerptExtent]]:
         yield incident, margins._replace(lines=lines, characters=lines * _CHARACTERS_PER_LINE)
 
 
-def steps_of(case: Case, incident: str) -> list[IncidentStep]:
-    """Return the steps of an incident. Of an incident that does not lead the report, only the key rows count."""
-    is_leading = incident == case.summary.incident
-    rows = [row for row in case.story if row.incident == incident and (is_leading or row.key)]
-    steps = [IncidentStep(row.at, row.evidence, row.text if row.basis == "logged" else "") for row in rows]
-    sentences = list(case.summary.narrative) if is_leading else []
-    for summary in case.summary.incidents:
-        sentences += summary.narrative if summary.incident == incident else ()
-    return steps + [
-        IncidentStep(None, sentence.evidence, background=sentence.role in _BACKGROUND) for sentence in sentences
-    ]
+class IncidentSteps:
+    """The timelines and narratives of a case by incident."""
 
+    def __init__(self, case: Case) -> None:
+        self._summary = case.summary
+        self._rows = group_by_key((row.incident, row) for row in case.story)
+        self._narratives = {entry.incident: entry.narrative for entry in case.summary.incidents}
+        recovered = (entry.incident for entry in case.summary.incidents if entry.status is Status.RECOVERED)
+        closed_rows = (row for incident in recovered for row in self._rows[incident])
+        self._closed_rows = SpanIndex(closed_rows, lambda row: span_of_times(row.at))
 
-def earliest_own_error(case: Case, incident: str) -> int:
-    """Return the time before which errors are the aftermath of another incident, in microseconds.
+    def steps_of(self, incident: str) -> list[IncidentStep]:
+        """Return the steps of an incident. Of an incident that does not lead the report, only the key rows count."""
+        is_leading = incident == self._summary.incident
+        rows = [row for row in self._rows[incident] if is_leading or row.key]
+        steps = [IncidentStep(row.at, row.evidence, row.text if row.basis == "logged" else "") for row in rows]
+        sentences = list(self._summary.narrative) if is_leading else []
+        sentences += self._narratives.get(incident, ())
+        return steps + [
+            IncidentStep(None, sentence.evidence, background=sentence.role in _BACKGROUND) for sentence in sentences
+        ]
 
-    There is such a limit only if a recovered incident reaches into the margin before this one.
-    """
-    times = group_by_key((row.incident, row.at.us) for row in case.story if row.at is not None)
-    start_us = min(times.get(incident, ()), default=-FOREVER_US)
-    recovered = (summary.incident for summary in case.summary.incidents if summary.status is Status.RECOVERED)
-    steps = (step_us for other in recovered for step_us in times.get(other, ()))
-    limit_us = start_us - _SAME_FAULT_US
-    follows_other = any(start_us - LEADING.before_us <= step_us < limit_us for step_us in steps)
-    return limit_us if follows_other else -FOREVER_US
+    def earliest_own_error(self, incident: str) -> int:
+        """Return the time before which errors are the aftermath of another incident, in microseconds.
+
+        There is such a limit only if a recovered incident reaches into the margin before this one.
+        """
+        start_us = min((row.at.us for row in self._rows[incident] if row.at), default=-FOREVER_US)
+        limit_us = start_us - _SAME_FAULT_US
+        follows_other = self._closed_rows.touching(start_us - LEADING.before_us, limit_us - 1)
+        return limit_us if follows_other else -FOREVER_US
 
 
 def periods_around(

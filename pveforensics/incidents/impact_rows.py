@@ -16,7 +16,6 @@ from pveforensics.incidents.guests_at_end import (
     RULES_ABOUT_COPIES,
     SPARE_RUNNING_GUESTS,
     find_state_of_guest,
-    is_failed_start,
     paused_guests,
 )
 from pveforensics.incidents.incident_view import IncidentView
@@ -100,7 +99,7 @@ def _was_off_during(index: CaseIndex, guest: str, failure: Finding) -> bool:
 
 def _observe(index: CaseIndex, guest: str, failures: Sequence[Finding], *, is_spared: bool) -> str:
     """Return what is known about a guest on which the failures that name it state no effect."""
-    if any(map(is_failed_start, failures)):
+    if any(f"running:{guest}" in failure.needs_working for failure in failures):
         return "not_started"
     if find_state_of_guest(index, guest).state is GuestState.STOPPED:
         return "stopped"

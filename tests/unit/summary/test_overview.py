@@ -4,7 +4,7 @@ import pytest
 from small_cases import DAY_S, account, at, downtime, finding, line, reset, several_outages, weeks
 
 from pveforensics.case.document import make_document
-from pveforensics.excerpts.steps import earliest_own_error
+from pveforensics.excerpts.steps import IncidentSteps
 from pveforensics.model import Course, Criticality, Event, GuestEffect, Headline
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_summary
@@ -133,7 +133,7 @@ def test_the_headline_counts_the_outages_of_one_day_if_an_earlier_one_sets_the_i
 @pytest.mark.parametrize(("second_start", "is_limited"), [(800, True), (2000, False)])
 def test_the_aftermath_of_one_outage_is_not_the_first_error_of_the_next(second_start, is_limited):
     case = account(finding(start=600, end=700), finding("beta", second_start, second_start + 100))
-    limit_us = earliest_own_error(case, case.summary.incidents[-1].incident)
+    limit_us = IncidentSteps(case).earliest_own_error(case.summary.incidents[-1].incident)
     assert (limit_us > at(700).us) is is_limited
     assert limit_us < at(second_start).us
 
