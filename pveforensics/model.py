@@ -765,6 +765,64 @@ class AdvisedStep(Struct, frozen=True, gc=False):
     immediate: bool = False
     purpose: str = ""
     """A `Purpose`. It is empty until the steps are ordered, and in older reports."""
+    repair: str = ""
+    """The id of the repair from which this step was copied, if any."""
+
+
+class RepairStage(enum.StrEnum):
+    """What a repair restores. Repairs are carried out in this order."""
+
+    DATA = "data"
+    QUORUM = "quorum"
+    STORAGE = "storage"
+    SERVICES = "services"
+    GUESTS = "guests"
+    REDUNDANCY = "redundancy"
+
+    @property
+    def rank(self) -> int:
+        """The position of the stage, from 0 for `data`."""
+        return list(RepairStage).index(self)
+
+
+class StepRole(enum.StrEnum):
+    """The part that a step plays in a repair."""
+
+    CHECK = "check"
+    PROTECT = "protect"
+    CHANGE = "change"
+    VERIFY = "verify"
+
+
+class RepairStep(Struct, frozen=True, gc=False):
+    """One command of a repair, or manual work if `command` is None."""
+
+    role: StepRole
+    text: str
+    node: str = ""
+    command: str | None = None
+    expect: str = ""
+    otherwise: str = ""
+    continues: bool = False
+    """True for a further command of the previous step. It has the same text, and gets no number of its own."""
+
+
+class Repair(Struct, frozen=True, kw_only=True):
+    """The procedure that ends one state, with the names of this cluster. The first screen has `immediate` ones whole."""
+
+    id: str
+    incident: str = ""
+    procedure: str = ""
+    stage: RepairStage = RepairStage.GUESTS
+    goal: str
+    cautions: tuple[str, ...] = ()
+    steps: tuple[RepairStep, ...] = ()
+    afterward: tuple[str, ...] = ()
+    table: tuple[tuple[str, ...], ...] = ()
+    """A header and a row for each subject, if there are so many that the steps name only the first."""
+    findings: tuple[str, ...] = ()
+    guests: tuple[str, ...] = ()
+    immediate: bool = False
 
 
 class Measure(Struct, frozen=True):
@@ -1487,6 +1545,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     events: tuple[Event, ...] = ()
     incidents: tuple[Incident, ...] = ()
     guest_outages: tuple[GuestOutage, ...] = ()
+    repairs: tuple[Repair, ...] = ()
     summary: Summary = Summary()
     at_end: AtEnd = AtEnd()
     impact: tuple[ImpactRow, ...] = ()

@@ -77,6 +77,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         beliefs=twins.convert(history.beliefs),
         placement=twins.convert(history.placement),
         changes=twins.convert(history.changes),
+        repairs=twins.convert(case.repairs),
         steps=twins.convert(case.steps),
         next_failure=twins.convert(case.next_failure),
         incidents=[twins.twin(incident, impact=_impact(incident, twins)) for incident in case.incidents],
@@ -96,6 +97,8 @@ def replace_summary(document: schema.Document, case: model.Case) -> schema.Docum
     """Return a report with the incident summary and the actions of the case that was restored from it."""
     twins = TwinMaker(CitedLines(document.evidence))
     parts = {name: twins.convert(getattr(case, name)) for name in ("summary", "at_end", "impact", "story", "steps")}
+    if document.repairs is not None:
+        parts["repairs"] = twins.convert(case.repairs)
     upgraded = {finding.id: finding for finding in case.findings}
     findings = [_with_derived_keys(each, upgraded[each.id], twins) for each in document.findings]
     return replace(document, findings=findings, evidence=twins.cited.lines, **parts)

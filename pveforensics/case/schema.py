@@ -254,6 +254,36 @@ class AdvisedStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     remedy: Remedy
     immediate: bool = False
     purpose: str = ""
+    repair: str = ""
+
+
+class RepairStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """One step of a repair. `command` is null for manual work, and a step that `continues` shares the previous number."""
+
+    role: str = "check"
+    text: str
+    node: str = ""
+    command: str | None = None
+    expect: str = ""
+    otherwise: str = ""
+    continues: bool = False
+
+
+class Repair(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The procedure that ends one state. The first row of `table` is its header."""
+
+    id: str = ""
+    incident: str = ""
+    procedure: str = ""
+    stage: str = "guests"
+    goal: str
+    cautions: list[str] = []
+    steps: list[RepairStep] = []
+    afterward: list[str] = []
+    table: list[list[str]] = []
+    findings: list[str] = []
+    guests: list[str] = []
+    immediate: bool = False
 
 
 class Measure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -654,6 +684,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     placement: list[Placement] = []
     changes: list[Change] = []
     findings: list[Finding] = []
+    repairs: list[Repair] | None = None  # It is None in the report of an earlier release.
     steps: list[AdvisedStep] = []
     next_failure: NextFailure | None = None
     incidents: list[Incident] = []
