@@ -21,8 +21,8 @@ look:
 hold: []
 press: []
 later:
-  - text: "Move one link to a separate NIC, switch and network. Change `ring1_addr` of every node in /etc/pve/corosync.conf and increase `config_version` by one"
-    caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
+  - text: "Move one link to a separate NIC, switch and network. First remove the link from /etc/pve/corosync.conf: its `ringX_addr` of every node and its `interface` section. Then add it with the new addresses in a second edit. Increase `config_version` by one each time"
+    caution: "Corosync refuses to change the address of an existing link. Proceed only if `corosync-cfgtool -n` shows the remaining link as connected on every node. Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |
   The kernel normally sends all traffic for a subnet through one interface. Links in the same subnet therefore share one
   network path and fail together.

@@ -24,8 +24,8 @@ look:
     command: "pvecm status"
 hold: []
 press:
-  - text: "Update the SSH host keys and certificates of the cluster on {node}"
-    on: "{node}"
+  - text: "Publish the SSH host key of every node. Each node publishes only its own key, and the message does not name the target"
+    on: "every node"
     command: "pvecm updatecerts"
     while: lasting
     where: {host: ""}

@@ -31,7 +31,7 @@ look:
 hold: []
 press: []
 later:
-  - text: "Prevent an unreachable share from blocking the shutdown. Stop its guests and unmount it before its server goes down, or mount it with the `soft` option"
+  - text: "Prevent an unreachable share from blocking the shutdown. Stop its guests and unmount it before its server goes down"
     on: "{node}"
     where: {unit: {contains: ".mount"}}
 why: |

@@ -34,7 +34,7 @@ press:
   - text: "Migrate or shut down a guest to free up memory before the OOM killer terminates one"
     while: lasting
 later:
-  - text: "Limit the total guest memory on {node} so that at least 2 GB remain for the host, in addition to the ZFS ARC"
+  - text: "Limit the total guest memory on {node}, or add RAM, so that the guests and the host fit into its physical memory together"
 why: |
   A node without free memory repeatedly evicts and rereads program code, which delays all processes. Status updates,
   locks, backups and guest commands then time out, which can look like several unrelated failures.

@@ -47,7 +47,7 @@ press:
   - text: "Check that the service to which {kill.fields.comm}[[ in {kill.fields.guest}]] belonged is running again"
     where: {victim: process}
 later:
-  - text: "Limit the total guest memory on {node} so that at least 2 GB remain for the host, in addition to the ZFS ARC"
+  - text: "Limit the total guest memory on {node}, or add RAM, so that the guests and the host fit into its physical memory together"
 why: |
   The OOM killer usually terminates the process that uses the most memory, which is often a VM. For that VM, the effect
   is the same as a power loss. If a cluster service is terminated, the HA watchdog can reset the node.
