@@ -1,0 +1,59 @@
+"""A stored report does not repeat advice that was withdrawn after its release."""
+
+from typing import Any
+
+import msgspec
+import pytest
+
+from pveforensics.case import schema
+from pveforensics.case.document import parse_document
+from pveforensics.report.html import report_html
+
+NOTE = "Analyze the bundle again before you"
+
+
+def stored(rule: str, remedy: dict[str, str], version: str = "0.2.0") -> dict[str, Any]:
+    return {
+        "schema": schema.SCHEMA,
+        "generator": {"version": version},
+        "findings": [{"id": "f-1", "rule": rule, "kind": "event", "title": "A failure", "remedies": [remedy]}],
+        "steps": [{"haste": "off", "findings": ["f-1"], "remedy": remedy, "immediate": True}],
+    }
+
+
+@pytest.mark.parametrize(
+    ("rule", "key", "advice"),
+    [
+        ("job-failed", "command", "pvesr schedule-now 100-0"),
+        ("job-failed", "expect", "Then run pvesr enable 100-0"),
+        ("guest-locked", "command", "pct unlock 200"),
+        ("vanished", "text", "Check the console of beta, and power it on if it is off"),
+        ("links-share-a-network", "text", "Change ring1_addr of every node"),
+        ("shutdown-hung", "text", "Mount it with the soft option"),
+        ("ssh-between-nodes-failed", "command", "pvecm updatecerts"),
+    ],
+)
+def test_a_note_replaces_the_step(rule: str, key: str, advice: str) -> None:
+    page = report_html(stored(rule, {"text": "Do it", key: advice}))
+    assert NOTE in page
+    assert advice not in page
+
+
+@pytest.mark.parametrize(
+    "report",
+    [
+        stored("certificate-expired", {"text": "Renew it", "command": "pvecm updatecerts"}),
+        stored("job-failed", {"step": "hold", "text": "Do not run `pvesr schedule-now`"}),
+        stored("even-number-of-votes", {"text": "Run `pvecm qdevice setup`"}),
+        stored("guest-locked", {"text": "Unlock it", "command": "qm unlock 100"}, "0.10.0"),
+        stored("guest-locked", {"text": "Unlock it", "command": "qm unlock 100"}) | {"repairs": []},
+    ],
+)
+def test_other_advice_stays(report: dict[str, Any]) -> None:
+    assert parse_document(report).steps[0].remedy == schema.Remedy(**report["steps"][0]["remedy"])
+
+
+def test_an_insufficient_protection_stays_with_one_note() -> None:
+    once = parse_document(stored("newer-data-on-old-node", {"text": "Disable it", "command": "pvesr disable 100-0"}))
+    (step,) = parse_document(msgspec.to_builtins(once)).steps
+    assert (step.remedy.command, step.remedy.caution.count(NOTE)) == ("pvesr disable 100-0", 1)
