@@ -9,6 +9,7 @@ from pveforensics.incidents.fences import find_fence_facts
 from pveforensics.incidents.impact_level import rate_impact
 from pveforensics.incidents.impact_rows import find_impact
 from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
+from pveforensics.incidents.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import view_notable_finding, view_requested_stops
 from pveforensics.incidents.outages import is_outage, length_of_failure
@@ -64,6 +65,7 @@ def assess_incident(
         nodes_without_guests=() if impact else find_nodes_without_guests(index, view.findings),
         absent_nodes=_absent_nodes(index, view) if status is not Status.RECOVERED else (),
         risks=risks,
+        lost_uplinks=find_lost_uplinks(index, view.guests, view.incident.start),
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),
         similar_tasks=find_similar_tasks(index, view, cause.finding),

@@ -10,9 +10,10 @@ from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.fences import FenceFacts
 from pveforensics.incidents.impact_level import ImpactRating
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.lost_uplinks import LostUplink
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutageLength
-from pveforensics.incidents.root_cause import RootCause
+from pveforensics.incidents.root_cause import RootCause, find_ancestors
 from pveforensics.model import Finding, FindingRole, GuestOutage, ImpactRow, IncidentCategory, Status
 from pveforensics.timebase import Instant
 
@@ -75,8 +76,16 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The last time that the same shortage occurred again."""
     changes: Sequence[CandidateChange]
     """The changes that touch one of its first faults, the newest first."""
+    lost_uplinks: Sequence[LostUplink] = ()
     priority: Priority = Priority()
     rank: int = 0
+
+    def has_contributed(self, risk: Finding) -> bool:
+        """Return whether a risk played a part. One about guests did only if they stayed down or lost data."""
+        if not risk.guests or risk.id in {cause.id for cause in find_ancestors(self.view)}:
+            return True
+        harmed = {row.guest for row in self.impact if row.end is None or row.data_age_s}
+        return not harmed.isdisjoint(risk.guests)
 
     @property
     def id(self) -> str:

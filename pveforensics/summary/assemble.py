@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.advice.pacemaker import drop_proxmox_steps
+from pveforensics.advice.prevention import choose_prevention
 from pveforensics.incidents.assess import assess_incidents
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import settle_causes
@@ -96,7 +97,9 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
         case,
         summary=replace(summary, facts=(*summary.facts, *describe_accepted(case))),
         at_end=replace(index.case.at_end, statement=statement, detail=detail),
-        steps=arrange_steps(case, index, leading, lead.status if lead else opening.status, lead),
+        steps=choose_prevention(
+            arrange_steps(case, index, leading, lead.status if lead else opening.status, lead), lead
+        ),
     )
 
 

@@ -218,15 +218,13 @@ class _Narrator:
         # Failed replication explains a loss of data, not the outage.
         lead_up = [finding for finding in find_lead_up(view) if finding.class_ != "replication_failure"]
         yield from self._tell_lead_up(lead_up, NarrativeRole.CONTRIBUTING)
+        for uplink in self._incident.lost_uplinks[:1]:
+            text = f"NIC {uplink.nic} is {uplink.description}."
+            yield NarrativeSentence(NarrativeRole.CONTRIBUTING, text, uplink.evidence)
         for risk in self._incident.risks[:1]:
-            if risk not in self._mentioned and not self._has_only_delayed(risk):
+            if risk not in self._mentioned and self._incident.has_contributed(risk):
                 text = mark_if_accepted(self._describe_risk(risk), risk)
                 yield NarrativeSentence(NarrativeRole.CONTRIBUTING, text, _lines_of([risk]))
-
-    def _has_only_delayed(self, risk: Finding) -> bool:
-        """Return whether a risk concerns guests that went down for another reason and were restarted in spite of it."""
-        restarted = {row.guest for row in self._incident.impact if row.end and not row.data_age_s}
-        return bool(risk.guests) and risk.id not in self._cause_ids and restarted.issuperset(risk.guests)
 
     def _describe_risk(self, risk: Finding) -> str:
         """Return a risk as a sentence. The title of a placement risk is a forecast, which is wrong once it came true."""

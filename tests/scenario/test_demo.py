@@ -33,7 +33,10 @@ def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
     assert "Why NIC eno1 on gamma lost its link." in sentences
     assert LOST_NETWORK in [row["text"] for row in report["story"]]
     (second_link,) = [step["remedy"] for step in report["steps"] if "redundant" in step["remedy"]["text"]]
-    assert second_link["text"].startswith("Add a redundant corosync link")
+    assert second_link["text"].startswith(
+        "Bond eno1 on gamma with a second NIC, because it is the only uplink of vmbr0."
+    )
+    assert "NIC eno1 is the only uplink of vmbr0." in sentences
     assert "config_version" in second_link["caution"]
     (shop,) = report["impact"]
     assert (shop["name"], shop["data_age_s"], shop["last_backup"][:10]) == ("shop", 130, "2026-03-13")

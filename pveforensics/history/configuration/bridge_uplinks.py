@@ -32,6 +32,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         if loss is not None:
             is_configured = guest is not None and guest.options and view.snapshots_of(node, "interfaces")
             fields = {"guest": sid, "nic": loss.fields["ifname"], "basis": "configured" if is_configured else "logged"}
+            fields["bridges"] = " ".join(sorted(_bridges_of_guest(view, node, sid, guest)))
             lines = distinct_lines(*loss.evidence, guest.evidence if guest else None)
             yield Interval(f"guest:{sid}@{node}", "no_network", loss.at, down.start, fields, lines)
 

@@ -1,0 +1,84 @@
+"""Chooses the prevention for the first screen of an outage: a measure that would have spared its guests."""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.incidents.certainty import claimed_causes
+from pveforensics.incidents.failures import is_risk
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.root_cause import find_ancestors
+from pveforensics.model import LIKELY, AdvisedStep, Finding, Purpose, Remedy
+from pveforensics.wording import list_nodes
+
+_SECOND_LINK = "redundant link"
+_NODE_FAULTS = frozenset({"unclean_boot", "kernel_crash"})
+
+
+def choose_prevention(steps: Sequence[AdvisedStep], lead: AssessedIncident | None) -> tuple[AdvisedStep, ...]:
+    """Return the ordered steps with only the prevention on the first screen that addresses the leading outage.
+
+    The other measures remain in the complete list.
+    """
+    if lead is None or not lead.is_outage:
+        return tuple(steps)
+    if lead.lost_uplinks:
+        bond, steps = _bond_uplink(steps, lead)
+        return _show_only(steps, [bond])
+    contributors = _find_contributors(lead)
+    has_failed_path = _has_failed_path(lead)
+
+    def would_have_helped(step: AdvisedStep) -> bool:
+        if step.remedy.goal == _SECOND_LINK and not has_failed_path:
+            return False
+        return not contributors.isdisjoint(step.findings)
+
+    measures = [step for step in steps if step.purpose == Purpose.PREVENT and would_have_helped(step)]
+    chosen = [step for step in measures if step.immediate]
+    standalone = [step for step in measures if step.remedy.step == "later" and not step.remedy.follows_check]
+    return _show_only(steps, chosen or standalone[:1])
+
+
+def _find_contributors(lead: AssessedIncident) -> set[str]:
+    """Return the ids of the main failure, its causes, other independent faults, and the risks that came true."""
+    view = lead.view
+    independent = (problem for problem in view.problems if not is_risk(problem) and not view.causes_of.get(problem.id))
+    risks = filter(lead.has_contributed, lead.risks)
+    return {finding.id for finding in (*view.group, *find_ancestors(view), *independent, *risks)}
+
+
+def _has_failed_path(lead: AssessedIncident) -> bool:
+    """Return whether the network failed. A node that crashes or loses power drops off every link."""
+    return lead.cause.finding.class_ not in _NODE_FAULTS and any(map(_blames_network, lead.view.findings))
+
+
+def _blames_network(finding: Finding) -> bool:
+    if finding.class_ == "network_failure":
+        return not claimed_causes(finding)
+    return any(cause.cause == "network" and cause.confidence >= LIKELY for cause in finding.causes)
+
+
+def _bond_uplink(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> tuple[AdvisedStep, list[AdvisedStep]]:
+    """Return the step that bonds the failed NIC, and all steps with it.
+
+    It includes the second corosync link. With that link alone, the guests would stay unreachable and not fail over.
+    """
+    first = lead.lost_uplinks[0]
+    nodes = list_nodes([uplink.node for uplink in lead.lost_uplinks if uplink.nic == first.nic])
+    second_nic = "a second NIC" if len(lead.lost_uplinks) == 1 else "a NIC on another switch"
+    text = f"Bond {first.nic} on {nodes} with {second_nic}, because it is {first.description}"
+    text_with_link = f"{text}. Then add a redundant corosync link on a separate NIC and switch"
+    if stored := next((step for step in steps if step.remedy.text in (text, text_with_link)), None):
+        return stored, list(steps)
+    link_steps = [step for step in steps if step.remedy.goal == _SECOND_LINK]
+    needing_link = (key for step in link_steps for key in step.findings)
+    findings = tuple(dict.fromkeys((lead.cause.finding.id, *needing_link)))
+    remedy = replace(link_steps[0].remedy, text=text_with_link, goal="") if link_steps else Remedy(text, "later")
+    bond = AdvisedStep(remedy, "again", findings, purpose=Purpose.PREVENT)
+    return bond, [*(step for step in steps if step.remedy.goal != _SECOND_LINK), bond]
+
+
+def _show_only(steps: Sequence[AdvisedStep], chosen: Sequence[AdvisedStep]) -> tuple[AdvisedStep, ...]:
+    """Return the steps with `chosen` as the prevention of the first screen, whose steps come first."""
+    marked = (replace(step, immediate=step in chosen) if step.purpose == Purpose.PREVENT else step for step in steps)
+    return tuple(sorted(marked, key=lambda step: (not step.immediate, step.purpose == Purpose.PREVENT)))
