@@ -54,6 +54,7 @@ def make_comparison(
         at_end=new.document.at_end,
         at_end_problem=_problem_with_unknown_end(new),
         actions=_actions(new, rows),
+        repairs=new.document.repairs or [],
         rows=rows,
         changes=changes,
         unchanged=unchanged,
@@ -119,7 +120,9 @@ def _actions(new: ComparedReport, rows: Sequence[Row]) -> list[Action]:
         known = row_of_urgent if step.immediate else row_of_finding
         addressed = dict.fromkeys(known[finding] for finding in step.findings if finding in known)
         if addressed:
-            actions.append(Action(rows=list(addressed), remedy=step.remedy, immediate=step.immediate))
+            actions.append(
+                Action(rows=list(addressed), remedy=step.remedy, immediate=step.immediate, in_repair=bool(step.repair))
+            )
     return actions
 
 

@@ -10,7 +10,7 @@ from typing import Literal
 import msgspec
 
 from pveforensics.case.incident_lookup import UNRANKED
-from pveforensics.case.schema import AtEnd, Evidence, Generator, Remedy, Span, Time
+from pveforensics.case.schema import AtEnd, Evidence, Generator, Remedy, Repair, Span, Time
 from pveforensics.compare.identity import ClusterMatch
 from pveforensics.model import Acceptance, BundleInfo, Phrase, WallClock
 
@@ -145,6 +145,7 @@ class Action(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     rows: list[str] = []
     remedy: Remedy
     immediate: bool = False
+    in_repair: bool = False
 
 
 class Fact(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -197,6 +198,7 @@ class Comparison(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     at_end: AtEnd = AtEnd()
     at_end_problem: str = ""
     actions: list[Action] = []
+    repairs: list[Repair] = []
     rows: list[Row] = []
     changes: list[Difference] = []
     unchanged: list[str] = []

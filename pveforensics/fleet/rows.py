@@ -309,15 +309,28 @@ def _main_failure(summary: schema.IncidentSummary, findings: Mapping[str, schema
     return MainFailure(rule=main.rule, title=main.title, confidence=main.confidence, began_with=began_with)
 
 
+def _repair_goals(document: schema.Document, incident_facts: Mapping[str, _IncidentFacts]) -> dict[str, str]:
+    """Map finding ids to their most urgent repair. The main finding of an incident stands for all of its findings."""
+    goals: dict[str, str] = {}
+    for repair in document.repairs or ():
+        heads = [incident_facts[finding_id].head_id for finding_id in repair.findings if finding_id in incident_facts]
+        for finding_id in (*repair.findings, *heads):
+            goals.setdefault(finding_id, f"Follow the steps in the report: {repair.goal}")
+    return goals
+
+
 def _first_actions(document: schema.Document, incident_facts: Mapping[str, _IncidentFacts]) -> dict[str, str]:
-    """Map finding ids to the first recommended step. A step with a caution is left out, since only its report warns."""
+    """Map finding ids to the goal of their repair, or else to the first recommended step.
+
+    A step with a caution is left out, since only its report warns.
+    """
     advised = []
     for step in document.steps:
         heads = [incident_facts[finding_id].head_id for finding_id in step.findings if finding_id in incident_facts]
         advised += [(finding_id, step.remedy) for finding_id in (*step.findings, *heads)]
     own = [(finding.id, remedy) for finding in document.findings for remedy in finding.remedies]
     states = {finding.id for finding in document.findings if finding.kind == FindingKind.STATE}
-    actions: dict[str, str] = {}
+    actions = _repair_goals(document, incident_facts)
     for finding_id, remedy in (*advised, *own):
         # A state needs no diagnosis, so its repair comes first.
         is_diagnosis_of_state = finding_id in states and remedy.step == "look"

@@ -22,7 +22,7 @@ _FIXED = frozenset(
     | {"docs", "manual", "references", "timezone", "zone", "basis", "role", "topic", "haste", "format", "name_basis"}
     | {"at", "start", "end", "first", "last", "written", "about", "course", "ending", "verdict", "signature"}
     | {"state", "effect", "ended_by", "manner", "year_sources", "cause", "step", "bound", "anchors"}
-    | {"fate", "quorum", "as_of", "component", "impact_level"}
+    | {"fate", "quorum", "as_of", "component", "impact_level", "procedure", "repair", "stage"}
 )
 """Fields whose values come from the program. An ordinary word in them is never a name."""
 

@@ -39,6 +39,8 @@ class Card:
         self.equal_nodes = join_names(sort_names({node for each in equals for node in each.nodes} - {UNKNOWN_NODE}))
         self.role = label_of(ROLES, role) if role else label_of(CLASSES, self.finding.class_)
         self.ongoing = report.ongoing.intersection(self.ids)
+        repairs = {repair.anchor: repair for key in self.ids for repair in report.repairs_by_finding.get(key, ())}
+        self.repairs = list(repairs.values())[:_MOST_EQUALS]
         self.near = time_us(self.finding.start)
         self.confidence = confidence_word(self.finding.confidence)
         proof = report.proof_of(self.finding)

@@ -14,6 +14,7 @@ from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import times_in
+from pveforensics.report.repairs import display_repairs, select_repairs
 from pveforensics.report.what_to_do import Action, ActionGroup, action_of, describe_relevant_scenario, group_actions
 from pveforensics.summary.migration import complete_document
 from pveforensics.timebase import SECOND, Instant
@@ -71,7 +72,10 @@ class ReportContent:
         self.lead = self.summaries.get(doc.summary.incident) if doc.summary.incident else None
         self.stories = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
-        self.actions = [self._action(step) for step in doc.steps]
+        self.repairs = display_repairs(doc.repairs or ())
+        self.first_repairs = select_repairs(self.repairs)
+        self.repairs_by_finding = group_by_key((key, repair) for repair in self.repairs for key in repair.findings)
+        self.actions = [self._action(step) for step in doc.steps if not step.repair]
         self.immediate = [each for each in self.actions if each.is_immediate and not each.is_caution]
 
     @property
@@ -228,6 +232,8 @@ class ReportContent:
     @property
     def without_actions(self) -> str:
         """Return what replaces the steps for now if there are none. Only evidence of a good state justifies "nothing"."""
+        if self.repairs:
+            return ""
         if self.summary.status == "no_failure" and not self.actions:
             return "No action required."
         has_steps = any(action.purpose == Purpose.NOW and not action.is_caution for action in self.actions)
@@ -249,12 +255,18 @@ class ReportContent:
     @property
     def what_to_do(self) -> list[ActionGroup]:
         """Return the steps of the first screen by purpose."""
-        return group_actions((action for action in self.actions if action.is_immediate), self.without_actions)
+        immediate = (action for action in self.actions if action.is_immediate)
+        return group_actions(immediate, self.without_actions, follows_repairs=bool(self.repairs))
 
     @property
     def all_actions(self) -> list[ActionGroup]:
         """Return all steps by purpose."""
-        return group_actions(self.actions, self.without_actions)
+        return group_actions(self.actions, self.without_actions, follows_repairs=bool(self.repairs))
+
+    @property
+    def urgent_work(self) -> list[str]:
+        """Return the goals of the repairs, and the other steps of the first screen."""
+        return [*(repair.title for repair in self.repairs), *(action.text for action in self.immediate)]
 
     @property
     def later_actions(self) -> int:
@@ -265,7 +277,7 @@ class ReportContent:
     def pointer_to_actions(self) -> str:
         """Return where a reader of the ticket or the terminal finds the steps that are not immediate."""
         count = self.later_actions
-        noun = "more step" if count < len(self.actions) else "recommended action"
+        noun = "more step" if self.repairs or count < len(self.actions) else "recommended action"
         return f"The full report lists {count_words(count, noun)}." if count else ""
 
     @property

@@ -291,7 +291,7 @@ def postmortem_template(report: ReportContent) -> Fold:
         Row("Impact:", summary.impact, items=guests),
         *(Row("Root cause:", f"{each.answer} {each.detail}", near=report.near(each.findings)) for each in causes),
         _trigger(report),
-        Row("Action items:", "" if report.immediate else "To be completed.", items=[a.text for a in report.immediate]),
+        Row("Action items:", "" if report.urgent_work else "To be completed.", items=report.urgent_work),
         Row("Detection and lessons learned:", "To be completed."),
     ]
     return fold._replace(rows=rows)

@@ -45,7 +45,8 @@ class MarkdownMarkup(TextMarkup):
 
     def numbered(self, number: int, lines: Sequence[str]) -> str:
         """Return the item with its further lines indented."""
-        return f"{number}. " + "\n   ".join(lines)
+        marker = f"{number}. "
+        return marker + f"\n{' ' * len(marker)}".join(lines)
 
     def table(self, header: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
         """Return a pipe table."""

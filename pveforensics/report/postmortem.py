@@ -1,5 +1,6 @@
 """The post-mortem: a complete Markdown document for a wiki, with a marked blank wherever only people know the answer."""
 
+import textwrap
 from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.case import schema
@@ -24,6 +25,7 @@ from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.overview import listed_outages, outage_sentences
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.postmortem_outline import Chapter, Outline
+from pveforensics.report.repair_text import MarkupRepairs
 from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.report.what_to_do import Action
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
@@ -298,18 +300,27 @@ class _Postmortem:
 
     def _action_items(self) -> Iterator[str]:
         report = self.report
+        yield from self._repairs()
         for group in report.all_actions:
             yield f"### {group.title}"
             yield self._prose(group.note, report.end_of_logs)
             items = plan_action_items(group)
             yield _bullets(map(self._action_item, items))
             yield from () if items else map(self._caution, group.cautions)
-        if all(each.is_caution for each in report.actions):
+        if not report.repairs and all(action.is_caution for action in report.actions):
             yield f"- [ ] {_todo('Add any action that you decide on, with its owner and due date.')}"
         yield self._next_failure()
         if accepted := accepted_findings(report).rows:
             yield "### Accepted findings"
             yield _bullets(self._prose(f"{row.name} {row.text}", row.near) for row in accepted)
+
+    def _repairs(self) -> Iterator[str]:
+        """Yield one checkbox for each repair, because one person takes all of its steps."""
+        writer = MarkupRepairs(self.clock, MARKDOWN)
+        yield "### Now" if self.report.repairs else ""
+        for repair in self.report.repairs:
+            yield f"- [ ] {self._prose(repair.title)} Owner: _TODO_. Due: _TODO_."
+            yield from (textwrap.indent(block, "  ") for block in writer.body(repair))
 
     def _next_failure(self) -> str:
         line = self.report.next_failure

@@ -6,6 +6,7 @@ import textwrap
 from markupsafe import Markup
 
 LONGEST = 4_096  # A value with more characters is truncated, with a note that gives its length.
+VERBATIM = " " * 5  # The indentation of commands and log lines. Commands are never wrapped, so that they can be copied.
 
 # These are the control characters except tab and newline, the soft hyphen, zero-width and bidi controls, line and
 # paragraph separators, variation and tag characters that hide text, surrogates (undecodable bytes), and noncharacters.
@@ -32,6 +33,11 @@ def as_one_line(value: str) -> str:
 def show_whole_name(value: str) -> str:
     """Return the escaped text on one line with all its spaces, because they can be part of a file name."""
     return str(show_hidden_characters(value)).replace("\n", "\\n").replace("\t", "\\t")
+
+
+def show_command(command: str) -> str:
+    """Return the escaped command on one line. It keeps its spaces and its length, or it would be another command."""
+    return _HIDDEN.sub(_escape, command).replace("\n", "\\n").replace("\t", "\\t")
 
 
 def wrap_lines(text: str, width: int, first: str = "", rest: str = "") -> list[str]:

@@ -10,7 +10,8 @@ from pveforensics.report.labels import OTHER_PROBLEMS, TOPICS, label_of
 from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.safe_text import as_one_line, shorten, wrap_lines
+from pveforensics.report.repair_text import PlainRepairs, whole_command
+from pveforensics.report.safe_text import VERBATIM, as_one_line, shorten, wrap_lines
 from pveforensics.report.what_to_do import Action
 from pveforensics.wording import count_words
 
@@ -19,7 +20,6 @@ _MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 5, 3
 _MOST_OUTAGES, _MOST_RULES = 5, 8
 _MOST_PROBLEMS = 5
 _LONGEST_LINE = 220
-VERBATIM = " " * 5  # The indentation of commands and log lines. Commands are never wrapped, so that they can be copied.
 BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
 
 
@@ -87,6 +87,7 @@ class _Screen:
 
     def actions(self) -> Iterator[str]:
         report = self.report
+        yield from PlainRepairs(report.clock, self.width).lines(report.first_repairs)
         for group in report.what_to_do:
             yield self.wrap(f"{group.title}: {group.note}", near=report.end_of_logs)
             for number, action in enumerate(group.steps, group.first_number):
@@ -101,19 +102,9 @@ class _Screen:
     def _action(self, number: int, action: Action) -> Iterator[str]:
         yield self.wrap(f"{action.text} {action.caution}", f"{number}  ", action.near)
         if action.command:
-            yield from self._command(as_one_line(action.node), as_one_line(action.command))
+            yield from whole_command(action.node, as_one_line(action.command), self.width)
         if action.expected:
             yield self.wrap(action.expected, "   ", action.near)
-
-    def _command(self, node: str, command: str) -> Iterator[str]:
-        """Yield a command behind its node, or on a line of its own if both are too wide."""
-        joined = f"{VERBATIM}on {node}:  {command}"
-        if node and len(joined) <= self.width:
-            yield joined
-            return
-        if node:
-            yield from wrap_lines(f"on {node}:", self.width, VERBATIM, VERBATIM)
-        yield VERBATIM + command
 
     def story(self) -> Iterator[str]:
         report = self.report

@@ -6,8 +6,9 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.safe_text import as_one_line, wrap_lines
-from pveforensics.report.terminal import PLAIN, VERBATIM
+from pveforensics.report.repair_text import PlainRepairs
+from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_lines
+from pveforensics.report.terminal import PLAIN
 from pveforensics.wording import count_words
 
 _NARROWEST, _WIDEST_PROSE = 40, 100
@@ -23,6 +24,7 @@ class TextScreen:
         self.width = max(_NARROWEST, width)
         self.verbose = verbose
         self.colour = colour
+        self.repair_writer = PlainRepairs(clock, min(self.width, _WIDEST_PROSE))
 
     def _limit(self, most: int) -> int:
         return sys.maxsize if self.verbose else most

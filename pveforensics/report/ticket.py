@@ -11,6 +11,8 @@ from pveforensics.report.labels import OTHER_PROBLEMS, TOPICS, label_of
 from pveforensics.report.markup import TextMarkup
 from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
+from pveforensics.report.repair_text import MarkupRepairs
+from pveforensics.report.repairs import RepairSelection, select_repairs
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.what_to_do import Action, ActionGroup
 from pveforensics.wording import count_words
@@ -29,6 +31,8 @@ class _Extent(NamedTuple):
     has_next_failure: bool = True
     outages: int = 4
     problems: int = 5
+    has_story: bool = True
+    has_other_steps: bool = True
 
 
 _EXTENTS = (
@@ -43,19 +47,36 @@ _EXTENTS = (
 def write_ticket(report: ReportContent, markup: TextMarkup, footer: str = "") -> str:
     """Return the summary in at most 4,000 characters.
 
-    Lists get shorter until it fits. After that, whole blocks are left out at the end rather than cut in the middle.
+    Lists get shorter until it fits, and then repairs are reduced to their goals.
+    After that, whole blocks are left out at the end rather than cut in the middle.
     A `footer` is always kept as the last paragraph.
     """
     ticket = _Ticket(report, markup)
     ending = [footer] if footer else []
     blocks: list[str] = []
-    for extent in _EXTENTS:
-        blocks = ticket.blocks(extent)
+    for repairs, extent in _layouts(report):
+        blocks = ticket.blocks(repairs, extent)
         if _fits(blocks + ending):
             break
     while len(blocks) > 1 and not _fits(blocks + ending):
         blocks.pop()
     return "\n\n".join(blocks + ending)[: LIMIT - 1].rstrip() + "\n"
+
+
+def _layouts(report: ReportContent) -> Iterator[tuple[RepairSelection, _Extent]]:
+    """Yield what a ticket can show, the best first. Only the steps that protect data displace the story."""
+    repairs = report.first_repairs
+    yield from ((repairs, extent) for extent in _EXTENTS)
+    if not report.repairs:
+        return
+    without_other_steps = _EXTENTS[-1]._replace(has_other_steps=False)
+    without_story = without_other_steps._replace(has_story=False)
+    yield repairs, without_other_steps
+    protective = select_repairs(report.repairs, lambda repair: repair.protects_data)
+    if protective.whole:
+        yield from ((protective, extent) for extent in (without_other_steps, without_story))
+    goals = RepairSelection((), report.repairs)
+    yield from ((goals, extent) for extent in (*_EXTENTS, without_other_steps, without_story))
 
 
 def _fits(blocks: Sequence[str]) -> bool:
@@ -69,7 +90,7 @@ class _Ticket:
         self.report = report
         self.markup = markup
 
-    def blocks(self, extent: _Extent) -> list[str]:
+    def blocks(self, repairs: RepairSelection, extent: _Extent) -> list[str]:
         """Return the blocks that have content, in order."""
         report, clock, bold = self.report, self.report.clock, self.markup.bold
         status = bold(f"Status: {self._plain(report.status, 50)}.")
@@ -82,8 +103,8 @@ class _Ticket:
             self._status_line(),
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
             self._overview(extent.outages),
-            self._story(),
-            self._actions(),
+            self._story() if extent.has_story else "",
+            *self._actions(repairs, extent),
             self._next_failure() if extent.has_next_failure else "",
             self._impact(extent.guests),
             self._timeline() if extent.has_timeline else "",
@@ -126,11 +147,18 @@ class _Ticket:
         statement = self._prose(f"{at_end.statement} {at_end.detail}", end)
         return f"{self.markup.bold('Status at end of logs')}{when}: {statement}"
 
-    def _actions(self) -> str:
+    def _actions(self, repairs: RepairSelection, extent: _Extent) -> list[str]:
+        """Return the blocks of the section. The other steps are one block, so that none loses its caution."""
         report = self.report
-        blocks = [block for group in report.what_to_do for block in self._action_group(group)]
-        blocks += [report.pointer_to_actions] if report.pointer_to_actions else []
-        return self._section("What to do", ["\n\n".join(blocks)])
+        groups = report.what_to_do
+        pointer = report.pointer_to_actions
+        if not extent.has_other_steps:
+            groups = [group._replace(steps=()) for group in groups if group.cautions]
+            pointer = "The full report lists more steps." if report.actions else ""
+        others = [block for group in groups for block in self._action_group(group)]
+        others += [pointer] if pointer else []
+        first, *rest = (*MarkupRepairs(report.clock, self.markup).blocks(repairs), "\n\n".join(others))
+        return [self._section("What to do", [first]), *rest]
 
     def _action_group(self, group: ActionGroup) -> Iterator[str]:
         """Yield the blocks of one purpose."""

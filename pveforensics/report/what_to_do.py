@@ -89,12 +89,15 @@ def _without_repeated_conditions(steps: Sequence[Action]) -> list[Action]:
     return shortened
 
 
-def group_actions(actions: Iterable[Action], if_nothing_now: str = "") -> list[ActionGroup]:
+def group_actions(
+    actions: Iterable[Action], if_nothing_now: str = "", *, follows_repairs: bool = False
+) -> list[ActionGroup]:
     """Return the groups that have content, in the order in which they are worked through."""
     by_purpose = group_by_key((action.purpose, action) for action in actions)
     groups: list[ActionGroup] = []
     number = 1
-    for purpose, title in _TITLES.items():
+    titles = _TITLES | {Purpose.NOW: "In addition"} if follows_repairs else _TITLES
+    for purpose, title in titles.items():
         members = by_purpose.get(purpose, ())
         steps = _without_repeated_conditions([action for action in members if not action.is_caution])
         cautions = [action for action in members if action.is_caution]

@@ -11,6 +11,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import OTHER_PROBLEMS
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
+from pveforensics.report.repairs import RepairSelection, display_repairs, select_repairs
 from pveforensics.report.text_screen import TextScreen, command_lines, join_blocks
 from pveforensics.report.what_to_do import Action, action_of
 from pveforensics.unattended.nightly_memory import CheckMail, CheckMemory
@@ -147,8 +148,12 @@ class _NewsScreen(TextScreen):
     def actions(self) -> Iterator[str]:
         steps = self._steps()
         actions = [step for step in steps if not step.is_caution]
-        if steps:
+        repairs = self._repairs()
+        if steps or repairs.whole or repairs.by_goal:
             yield "WHAT TO DO"
+        yield from self.repair_writer.lines(repairs)
+        if steps and (repairs.whole or repairs.by_goal):
+            yield "In addition:"
         for step in steps:
             if step.is_caution:
                 yield from self._wrap(f"{step.text} {step.caution}", "Caution: ", step.near)
@@ -209,17 +214,27 @@ class _NewsScreen(TextScreen):
             parts.append("ongoing")
         return ", ".join(parts)
 
-    def _steps(self) -> list[Action]:
-        """Return the steps for the news and for the rest of their incidents, because one can depend on another."""
+    def _addressed_findings(self) -> set[str]:
+        """Return the ids of the news and of the rest of their incidents, because their steps depend on each other."""
         reported = {finding.id for item in self.problems for finding in item.findings}
         incidents = (incident for incident in self.document.incidents if not reported.isdisjoint(incident.findings))
-        addressed = reported.union(*(incident.findings for incident in incidents))
+        return reported.union(*(incident.findings for incident in incidents))
+
+    def _repairs(self) -> RepairSelection:
+        """Return the repairs for the news and those that protect data whole. The others were mailed before."""
+        addressed = self._addressed_findings()
+        repairs = display_repairs(self.document.repairs or ()) if addressed else []
+        return select_repairs(repairs, lambda repair: repair.protects_data or not addressed.isdisjoint(repair.findings))
+
+    def _steps(self) -> list[Action]:
+        """Return the steps for the news that are not part of a repair."""
+        addressed = self._addressed_findings()
         findings: dict[str, Finding] = {finding.id: finding for finding in self.document.findings}
         steps = []
         for step in self.document.steps:
             # What must not be done about an earlier problem still applies.
-            is_standing_caution = bool(reported) and step.immediate and step.remedy.step == "hold"
-            if step.findings and (is_standing_caution or not addressed.isdisjoint(step.findings)):
+            is_standing_caution = bool(addressed) and step.immediate and step.remedy.step == "hold"
+            if step.findings and not step.repair and (is_standing_caution or not addressed.isdisjoint(step.findings)):
                 near = time_us(findings[step.findings[0]].start)
                 steps.append(action_of(step.remedy, near, is_immediate=step.immediate))
         return sorted(steps, key=lambda step: not step.is_immediate)

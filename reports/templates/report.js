@@ -27,19 +27,44 @@
   addEventListener("afterprint", () => {
     for (const fold of openedForPrint) fold.open = false;
   });
-  get("copy").addEventListener("click", async event => {
-    const button = event.currentTarget, ticket = get("ticket"), label = button.textContent;
+  const announcement = document.createElement("p");
+  announcement.className = "announcement";
+  announcement.setAttribute("aria-live", "polite");
+  document.querySelector("main").append(announcement);
+  const copy = async text => {
     try {
-      await navigator.clipboard.writeText(ticket.value);
+      await navigator.clipboard.writeText(text);
+      return true;
     } catch {
-      ticket.hidden = false;
-      ticket.select();
-      document.execCommand("copy");
-      ticket.hidden = true;
+      // A page that is served without HTTPS has no clipboard API.
+      const field = document.createElement("textarea");
+      field.className = "announcement";
+      field.value = text;
+      document.body.append(field);
+      field.select();
+      const isCopied = document.execCommand("copy");
+      field.remove();
+      return isCopied;
     }
-    button.textContent = "Copied";
-    setTimeout(() => { button.textContent = label; }, 2000);
-  });
+  };
+  const copyOnClick = (button, text) => {
+    const label = button.textContent;
+    button.addEventListener("click", async () => {
+      button.textContent = announcement.textContent = await copy(text) ? "Copied" : "Not copied";
+      button.focus();
+      setTimeout(() => { button.textContent = label; announcement.textContent = ""; }, 2000);
+    });
+  };
+  copyOnClick(get("copy"), get("ticket").value);
+  for (const code of document.querySelectorAll(".cmd > code")) {
+    const command = [...code.childNodes].map(line => line.textContent).join("\n");
+    const button = document.createElement("button");
+    button.type = "button";
+    button.textContent = "Copy";
+    button.setAttribute("aria-label", `Copy command: ${command}`);
+    copyOnClick(button, command);
+    code.after(button);
+  }
   get("print").addEventListener("click", () => print());
   const zone = get("zone");
   let isUtc = false;

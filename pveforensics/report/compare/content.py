@@ -12,6 +12,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.phrases import as_sentence, known_times, time_us
+from pveforensics.report.repairs import DisplayedRepair, display_repairs
 from pveforensics.report.what_to_do import Action, action_of
 from pveforensics.wording import count_words, list_nodes
 
@@ -147,6 +148,11 @@ class ComparisonContent:
         return " ".join(filter(None, (document.at_end_problem, document.at_end.statement, document.at_end.detail)))
 
     @property
+    def repairs(self) -> list[DisplayedRepair]:
+        """The repairs for the state at the end of the new logs."""
+        return display_repairs(self.document.repairs)
+
+    @property
     def actions(self) -> list[RowAction]:
         """The recommended steps: first the immediate ones, then those for what is new or worse."""
         return [action for action in self._advice() if not action.step.is_caution]
@@ -189,6 +195,8 @@ class ComparisonContent:
     def _advice(self) -> list[RowAction]:
         advice = []
         for action in self.document.actions:
+            if action.in_repair:
+                continue
             row = next(iter(self.look_up(action.rows)), None)
             step = action_of(action.remedy, near_row(row) if row else None, is_immediate=action.immediate)
             advice.append(RowAction(step, row))

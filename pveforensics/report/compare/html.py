@@ -11,6 +11,7 @@ from pveforensics.report.content import location_of
 from pveforensics.report.html import render_page
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.prose import plain_prose
+from pveforensics.report.repairs import select_repairs
 from pveforensics.report.safe_text import split_at_match
 
 _MOST_HEADLINE_WORDS = 30
@@ -45,6 +46,7 @@ def compare_html(document: Comparison) -> str:
         doc=document,
         content=content,
         headline=headline,
+        first_repairs=select_repairs(content.repairs),
         anchors={row.id: f"finding-{number}" for number, row in enumerate(document.rows[: limits.rows], 1)},
         most=limits,
         wording=wording,

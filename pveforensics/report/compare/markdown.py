@@ -18,6 +18,8 @@ from pveforensics.report.compare.content import (
 from pveforensics.report.content import location_of
 from pveforensics.report.markdown import MARKDOWN, describe_excess
 from pveforensics.report.phrases import as_sentence
+from pveforensics.report.repair_text import MarkupRepairs
+from pveforensics.report.repairs import RepairSelection
 from pveforensics.report.safe_text import as_one_line, shorten
 
 _MOST_ROWS = 30
@@ -59,9 +61,13 @@ class _ComparisonWriter:
 
     def actions(self) -> Iterator[str]:
         actions, cautions = self.content.actions, self.content.cautions
-        if not actions and not cautions:
+        repairs = self.content.repairs
+        if not (repairs or actions or cautions):
             return
         yield MARKDOWN.heading("What to do")
+        yield from MarkupRepairs(self.content.clock, MARKDOWN).blocks(RepairSelection(repairs))
+        if repairs and actions:
+            yield MARKDOWN.bold("In addition:")
         for number, action in enumerate(actions[:_MOST_ACTIONS], 1):
             step = action.step
             lines = [MARKDOWN.bold(self._prose(step.text, step.near))]

@@ -17,6 +17,7 @@ from pveforensics.report.compare.content import (
 )
 from pveforensics.report.content import location_of
 from pveforensics.report.phrases import as_sentence
+from pveforensics.report.repairs import select_repairs
 from pveforensics.report.safe_text import wrap_lines
 from pveforensics.report.terminal import BOLD, RED, WIDTH, verbatim_line
 from pveforensics.report.text_screen import TextScreen, command_lines, join_blocks
@@ -86,9 +87,14 @@ class _ComparisonScreen(TextScreen):
 
     def actions(self) -> Iterator[str]:
         actions, cautions = self.content.actions, self.content.cautions
-        if not actions and not cautions:
+        repairs = self.content.repairs
+        if not (repairs or actions or cautions):
             return
         yield "WHAT TO DO"
+        selection = select_repairs(repairs, lambda repair: repair.is_immediate or self.verbose)
+        yield from self.repair_writer.lines(selection, "that -v shows")
+        if repairs and actions:
+            yield "In addition:"
         shown = actions[: self._limit(_MOST_ACTIONS)]
         for number, action in enumerate(shown, 1):
             step, label = action.step, f"{number:<2} "

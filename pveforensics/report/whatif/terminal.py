@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from pveforensics.model import join_names
 from pveforensics.report.content import location_of
 from pveforensics.report.phrases import as_sentence
-from pveforensics.report.safe_text import as_one_line, wrap_lines
-from pveforensics.report.terminal import BOLD, RED, VERBATIM, WIDTH, verbatim_line
+from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_lines
+from pveforensics.report.terminal import BOLD, RED, WIDTH, verbatim_line
 from pveforensics.report.text_screen import TextScreen, command_lines, join_blocks
 from pveforensics.report.whatif.content import (
     WhatIfContent,

@@ -1,0 +1,97 @@
+"""Every output shows all steps of a repair, or its goal and its cautions."""
+
+import html
+from collections.abc import Callable
+
+import pytest
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.compare.schema import Comparison
+from pveforensics.report.compare.html import compare_html
+from pveforensics.report.compare.markdown import compare_markdown
+from pveforensics.report.html import report_html
+from pveforensics.report.jira import jira_summary
+from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.terminal import terminal_summary
+from pveforensics.report.ticket import LIMIT
+
+Output = Callable[[schema.Document], str]
+
+
+def repair(name: str, count: int, *, immediate: bool) -> schema.Repair:
+    steps = [
+        schema.RepairStep(text="Check the volume.", node="alpha", command=f"zfs list '{name}  <{number}>'")
+        for number in range(count)
+    ]
+    return schema.Repair(id=name, goal=f"Save {name}.", cautions=[f"Keep {name}."], steps=steps, immediate=immediate)
+
+
+def report(*repairs: schema.Repair) -> schema.Document:
+    copies = [
+        schema.AdvisedStep(haste="off", remedy=schema.Remedy(text="A copy"), immediate=True, repair=source.id)
+        for source in repairs
+    ]
+    return schema.Document(
+        schema=schema.SCHEMA,
+        summary=schema.Summary(headline="A failure.", impact_level="major"),
+        repairs=list(repairs),
+        steps=copies,
+    )
+
+
+def visible(page: str) -> str:
+    return html.unescape(page.partition("<textarea")[0])
+
+
+def counts(text: str, source: schema.Repair) -> set[int]:
+    return {text.count(str(step.command)) for step in source.steps}
+
+
+FIRST, SECOND = repair("mail", 12, immediate=True), repair("shop", 3, immediate=False)
+
+
+@pytest.mark.parametrize("write", [terminal_summary, markdown_summary, jira_summary])
+def test_a_summary_has_the_first_repair_whole_and_the_goal_of_the_next(write: Output) -> None:
+    text = write(report(FIRST, SECOND))
+    assert (counts(text, FIRST), counts(text, SECOND)) == ({1}, {0})
+    assert all(part in text for part in ("Repair 2: Save shop.", "Keep shop.", "in the full report"))
+    assert "A copy" not in text
+    assert "No immediate action" not in text
+
+
+def test_a_document_has_each_step_once() -> None:
+    document, comparison = report(FIRST, SECOND), Comparison(repairs=[FIRST, SECOND])
+    pages = map(visible, (report_html(document), compare_html(comparison)))
+    for text in (*pages, postmortem_markdown(document), compare_markdown(comparison)):
+        assert counts(text, FIRST) == counts(text, SECOND) == {1}
+        assert "A copy" not in text
+
+
+@pytest.mark.parametrize("write", [markdown_summary, jira_summary])
+def test_a_ticket_never_has_a_part_of_a_repair(write: Output) -> None:
+    outcomes = set()
+    for count in range(40, 80, 3):
+        long = replace(repair("mail", count, immediate=True), stage="data")
+        text = write(report(long))
+        (shown,) = counts(text, long)
+        assert len(text) <= LIMIT
+        assert "Keep mail." in text
+        assert shown or "Data is at risk" in text
+        outcomes.add(shown)
+    assert outcomes == {0, 1}
+
+
+def test_a_long_command_stays_on_one_line() -> None:
+    long = replace(FIRST, steps=[schema.RepairStep(text="List them.", command="zfs list" + " tank/disk" * 600)])
+    assert counts(terminal_summary(report(long), 40), long) == counts(visible(report_html(report(long))), long) == {1}
+
+
+def test_each_command_keeps_its_own_outcome() -> None:
+    steps = [
+        schema.RepairStep(text="Verify.", command=f"qm status {vmid}", expect=state, continues=vmid > 100)
+        for vmid, state in ((100, "running"), (101, "running"), (102, "stopped"))
+    ]
+    text = " ".join(terminal_summary(report(replace(FIRST, steps=steps))).split())
+    assert "1 Verify. qm status 100 qm status 101 Expected: running. qm status 102 Expected: stopped." in text
