@@ -1,7 +1,9 @@
 """Lookups in a case that all parts of the incident summary share."""
 
+from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
+from itertools import accumulate
 from operator import itemgetter
 
 from pveforensics.grouping import group_by_key
@@ -28,7 +30,7 @@ from pveforensics.model import (
     working_things,
 )
 from pveforensics.span_index import SpanIndex, span_of_times
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _SAME_TIME_US = 3 * SECOND // 2
 
@@ -304,8 +306,17 @@ class CaseIndex:
         node = self.nodes.get(line.node)
         if line.at is None or node is None:
             return line.at
-        offsets = [each.seconds for each in node.clock_offsets if each.start is None or each.start.us <= line.at.us]
-        return line.at.plus(-(offsets[-1] if offsets else node.clock_offset_s))
+        begun = bisect_right(self._offset_starts_us[node.name], line.at.us)
+        return line.at.plus(-(node.clock_offsets[begun - 1].seconds if begun else node.clock_offset_s))
+
+    @cached_property
+    def _offset_starts_us(self) -> Mapping[str, Sequence[int]]:
+        """The ascending times from which each offset or a later one applies. A clock may have been set back."""
+        starts = {}
+        for node in self.case.nodes:
+            newest_first = (offset.start.us if offset.start else -FOREVER_US for offset in reversed(node.clock_offsets))
+            starts[node.name] = list(accumulate(newest_first, min))[::-1]
+        return starts
 
     def lines_at(self, moment: Instant, lines: Iterable[Evidence]) -> tuple[Evidence, ...]:
         """Return those lines that were written at a moment, in their given order."""
