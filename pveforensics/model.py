@@ -698,8 +698,7 @@ class Remedy(Struct, frozen=True, gc=False):
 
     `haste` is one of HASTES, or empty for the default of the finding's class. A step with `while_down` is obsolete once
     the finding's guests are running again. `follows_check` marks a step that depends on the result of a `look`, and
-    `reaches` names a node that the command connects to. `restores` is `node` or `guest` for a step that was added
-    because one of them is still down.
+    `reaches` names a node that the command connects to.
     """
 
     text: str
@@ -715,7 +714,6 @@ class Remedy(Struct, frozen=True, gc=False):
     while_down: bool = False
     follows_check: bool = False
     reaches: str = ""
-    restores: str = ""
     while_same_boot: bool = False
     """The step is done or moot once the finding's nodes have booted again."""
     while_offline: bool = False
@@ -726,8 +724,6 @@ class Remedy(Struct, frozen=True, gc=False):
     """What the step achieves. Steps with the same goal are one action, however their rules word it."""
     cause: str = ""
     """The step applies only if one of these words is the finding's leading cause, or with `unknown`, if no cause is likely."""
-    follows_return: bool = False
-    """The step needs a node that another step brings back."""
     requires: "Precondition | None" = None
     """What must hold before the step is safe. After `give_advice`, the check that establishes it has this too."""
 

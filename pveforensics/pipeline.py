@@ -14,6 +14,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.adapt import give_advice
 from pveforensics.advice.backup_server_steps import drop_node_steps
+from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
 from pveforensics.bundle.progress import ShowBytes
@@ -207,9 +208,10 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     case = accept_findings(case, entries)
     findings, steps = give_advice(drop_node_steps(case.findings, history.backup_servers), history, case.at_end)
     advised = replace(case, findings=findings, steps=steps)
+    planner = RepairPlanner(pack.procedures, reconstruction.view)
     if options.guest is not None:
-        return restrict_to_guest(settle_case(advised), case, options.guest)
-    return _add_next_failure(add_downtimes(add_summary(advised)), reconstruction)
+        return restrict_to_guest(settle_case(advised), options.guest, planner)
+    return _add_next_failure(add_downtimes(add_summary(advised, planner)), reconstruction)
 
 
 def _date_incident_time(case: Case) -> Case:

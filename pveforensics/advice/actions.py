@@ -10,12 +10,24 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.advice.causal_chain import NO_CHAIN, CausalChain
 from pveforensics.advice.long_lists import drop_side_issues
 from pveforensics.advice.purposes import assign_purposes
-from pveforensics.findings.same_steps import is_protective, merge_equal_steps
+from pveforensics.advice.repair_selection import find_answered
+from pveforensics.findings.same_steps import ANY_NODE, is_protective, merge_equal_steps
 from pveforensics.grouping import group_by_key
-from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, GuestState, Purpose, Status
+from pveforensics.incidents.causal_chain import NO_CHAIN, CausalChain
+from pveforensics.model import (
+    AdvisedStep,
+    AtEnd,
+    Course,
+    Criticality,
+    Ending,
+    Finding,
+    GuestState,
+    Purpose,
+    Repair,
+    Status,
+)
 from pveforensics.rulepack.vocabulary import HASTES
 
 MOST_IMMEDIATE = 3
@@ -23,7 +35,6 @@ MOST_IMMEDIATE = 3
 _STEP_ORDER = {"hold": 0, "look": 1, "press": 2, "later": 3}
 _PREVENTION_ORDER = {"later": 0, "press": 1}
 _PURPOSE_ORDER: dict[str, int] = {purpose: position for position, purpose in enumerate(Purpose)}
-_RECOVERY_ORDER = {"node": 0, "guest": 1}
 _NOT_FAILURES = frozenset({"misconfiguration", "evidence_gap", "planned_shutdown"})
 _URGENCY = {haste: position for position, haste in enumerate(HASTES)}
 _AFTER_ROOT_CAUSE = len(HASTES)  # The urgency of a step for a consequence that has ended.
@@ -44,7 +55,6 @@ class _StepRank(NamedTuple):
     age: float
     urgency: int
     is_project: bool
-    recovery_order: int
     is_side_issue: bool
     minus_severity: int
     minus_start: float
@@ -60,6 +70,7 @@ def order_actions(
     status: Status = Status.UNKNOWN,
     *,
     chain: CausalChain = NO_CHAIN,
+    repairs: Sequence[Repair] = (),
 ) -> tuple[AdvisedStep, ...]:
     """Return all steps with their purposes and without duplicates, those of the first screen (`immediate`) first.
 
@@ -72,13 +83,18 @@ def order_actions(
     merged = merge_equal_steps(ordered, findings, node_names, ranking.scope)
     by_id = {finding.id: finding for finding in findings}
     merged = assign_purposes(list(map(ranking.put_main_finding_first, merged)), by_id, at_end, ranking.is_current)
-    if status in (Status.ONGOING, Status.UNKNOWN):
+    merged = _without_repeats_of(repairs, merged)
+    has_repair = any(key in leading for repair in repairs for key in repair.findings)
+    if status in (Status.ONGOING, Status.UNKNOWN) and not has_repair:
         merged = _with_step_for_now(merged, ranking)
     candidates = sorted(
         filter(ranking.may_be_immediate, merged), key=lambda step: (not is_protective(step), ranking.urgency(step))
     )
+    if repairs:
+        answered = find_answered(repairs)
+        candidates = [step for step in candidates if _adds_to_repairs(step, answered)]
     focused = _focus_on_causes([step for step in candidates if not _is_caution(step)], chain)
-    actions = _choose_for_each_purpose(focused, ranking.rules)
+    actions = _choose_for_each_purpose(focused, ranking.rules, fills_slots=not repairs)
     cautions = [step for step in candidates if _is_caution(step) and _is_caution_relevant(step, actions)]
     immediate = _by_purpose([*_put_checks_first(actions), *_choose_caution(cautions, ranking)])
     others = [step for step in merged if step not in immediate]
@@ -87,6 +103,22 @@ def order_actions(
         *(replace(step, immediate=False) for step in _by_purpose(_put_checks_first(others))),
     )
     return tuple(drop_side_issues(marked, by_id, {*leading, *at_end.ongoing}))
+
+
+def _without_repeats_of(repairs: Sequence[Repair], steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
+    """Return the steps without those that a repair already has."""
+    taken = {(step.node, step.command or step.text.removesuffix(".")) for repair in repairs for step in repair.steps}
+    taken |= {(ANY_NODE, action) for _, action in taken}
+    return [step for step in steps if (step.remedy.node, step.remedy.command or step.remedy.text) not in taken]
+
+
+def _adds_to_repairs(step: AdvisedStep, answered: Collection[str]) -> bool:
+    """Return whether a step belongs on a first screen that has a repair. What protects data always does."""
+    if step.haste in ("overwritten", "doubtful"):
+        return True
+    if _is_caution(step):
+        return step.purpose == Purpose.NOW
+    return step.purpose != Purpose.NOW or _main_finding(step) not in answered
 
 
 def _focus_on_causes(candidates: Sequence[AdvisedStep], chain: CausalChain) -> list[AdvisedStep]:
@@ -101,7 +133,7 @@ def _focus_on_causes(candidates: Sequence[AdvisedStep], chain: CausalChain) -> l
 
     def can_wait(step: AdvisedStep) -> bool:
         is_urgent = step.haste in ("overwritten", "doubtful") or not needs_change.isdisjoint(step.findings)
-        return chain.are_side_effects(step.findings) and not is_urgent and not step.remedy.restores
+        return chain.are_side_effects(step.findings) and not is_urgent
 
     for_later = [
         step for step in candidates if step.purpose != Purpose.NOW and not chain.are_side_effects(step.findings)
@@ -122,15 +154,12 @@ def _with_step_for_now(steps: list[AdvisedStep], ranking: "_StepRanking") -> lis
 
 
 def _put_checks_first(steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
-    """Return the steps in their order, except that each check moves ahead of the first change for one of its findings.
-
-    A step that brings a node back stays ahead, because the checks may need that node.
-    """
+    """Return the steps in their order, except that each check moves ahead of the first change for one of its findings."""
     checks = (step for step in steps if step.remedy.step == "look")
     checks_by_finding = group_by_key((name, check) for check in checks for name in check.findings)
     ordered: list[AdvisedStep] = []
     for step in steps:
-        if step.remedy.step in ("press", "later") and step.remedy.restores != "node":
+        if step.remedy.step in ("press", "later"):
             for name in step.findings:
                 ordered += checks_by_finding.pop(name, ())
         ordered.append(step)
@@ -204,7 +233,7 @@ class _StepRanking:
         name = _main_finding(step)
         if self._is_repair_of_past_consequence(step):
             return False
-        if name in self._leading or (step.remedy.restores and step.haste == "off"):
+        if name in self._leading:
             return True
         if self._leading and step.purpose != Purpose.NOW:  # It would read as the cause or the fix of the leading one.
             return False
@@ -274,7 +303,6 @@ class _StepRanking:
             age=minus_start if scope is _Scope.OTHER else 0,
             urgency=self._urgency_for(step, name),
             is_project=step.remedy.step == "later",
-            recovery_order=_RECOVERY_ORDER.get(step.remedy.restores, len(_RECOVERY_ORDER)),
             is_side_issue=name not in self._first_failures,
             minus_severity=-finding.criticality.rank if finding else 0,
             minus_start=minus_start,
@@ -285,8 +313,6 @@ class _StepRanking:
     def _urgency_for(self, step: AdvisedStep, name: str) -> int:
         """Return the urgency of a step for one finding. A check is as urgent as the steps that depend on it."""
         urgency = self._own_urgency(step.haste, name)
-        if step.remedy.restores:
-            return _URGENCY.get(step.haste, urgency)  # The node or guest is still down, even if its finding has ended.
         if step.remedy.step == "look":
             return min(urgency, self._urgency_of_checks.get(name, urgency))
         return urgency
@@ -355,23 +381,19 @@ def _is_caution(step: AdvisedStep) -> bool:
     return step.remedy.step == "hold" and not step.remedy.command
 
 
-def _choose_for_each_purpose(candidates: Sequence[AdvisedStep], rules: dict[str, str]) -> list[AdvisedStep]:
-    """Return the most urgent steps for now, and one step for each other purpose. Further checks fill empty slots."""
+def _choose_for_each_purpose(
+    candidates: Sequence[AdvisedStep], rules: dict[str, str], *, fills_slots: bool
+) -> list[AdvisedStep]:
+    """Return the most urgent steps for now, and one step for each other purpose. Further checks can fill empty slots."""
     by_purpose = group_by_key((step.purpose, step) for step in candidates)
     chosen = _choose_actions(by_purpose[Purpose.NOW], rules, [], MOST_IMMEDIATE)
     # A measure says more than the check that leads to it.
     measures = sorted(by_purpose[Purpose.PREVENT], key=lambda step: _PREVENTION_ORDER.get(step.remedy.step, 2))
     for steps in (by_purpose[Purpose.DIAGNOSE], measures):
         chosen = _choose_actions(steps, rules, chosen, len(chosen) + 1)
-    chosen = _choose_actions(by_purpose[Purpose.DIAGNOSE] or measures, rules, chosen, MOST_IMMEDIATE)
-    return sorted(chosen, key=lambda step: (_stage(step), candidates.index(step)))
-
-
-def _stage(step: AdvisedStep) -> int:
-    """Return a sort key by which only what saves data precedes the return of a node, which other steps may need."""
-    if step.haste == "overwritten" and not step.remedy.follows_return:
-        return 0
-    return 1 if step.remedy.restores == "node" else 2
+    if fills_slots:
+        chosen = _choose_actions(by_purpose[Purpose.DIAGNOSE] or measures, rules, chosen, MOST_IMMEDIATE)
+    return sorted(chosen, key=lambda step: (step.haste != "overwritten", candidates.index(step)))
 
 
 def _choose_actions(
@@ -395,8 +417,6 @@ def _can_join_chosen(step: AdvisedStep, chosen: Sequence[AdvisedStep]) -> bool:
     chosen, and no step is chosen twice.
     """
     if step in chosen or (step.remedy.follows_check and not any(_is_check_for(step, other) for other in chosen)):
-        return False
-    if step.remedy.follows_return and all(other.remedy.restores != "node" for other in chosen):
         return False
     return step.remedy.step != "later" or all(each.remedy.step != "later" for each in chosen)
 

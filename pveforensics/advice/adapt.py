@@ -1,14 +1,13 @@
 """The recommended steps: the remedies of all findings, adapted to the state of the cluster at the end of the logs."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import accumulate
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.advice.later_boots import has_booted_since
 from pveforensics.advice.preconditions import PreconditionEvidence
-from pveforensics.advice.recovery_steps import ENDS_A_NODE, put_returns_first, write_recovery_steps
+from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.vacuumed_journals import reads_removed_entries
 from pveforensics.findings.remedies import extend_until
 from pveforensics.findings.same_steps import split_nodes
@@ -19,6 +18,7 @@ from pveforensics.incidents.recovery import Recoveries
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import (
     LIKELY,
+    NODE_ENDING_CLASSES,
     AdvisedStep,
     AtEnd,
     Course,
@@ -30,6 +30,7 @@ from pveforensics.model import (
     join_names,
 )
 from pveforensics.rulepack.vocabulary import HASTES
+from pveforensics.wording import name_guests
 
 _WRITES_TO_ETC_PVE = LazyPattern(
     r"\b(?:qm|pct) (?:unlock|set|create|clone|destroy|migrate|template|delsnapshot|snapshot|rollback|move[-_]disk|disk|resize)\b"
@@ -60,22 +61,16 @@ def give_advice(
     adviser = _Adviser(findings, history, at_end)
     advised: list[Finding] = []
     steps: list[AdvisedStep] = []
-    waiting: dict[str, list[Finding]] = defaultdict(list)
     for finding in findings:
         remedies = list(adviser.applicable(finding))
         cautioned = tuple(map(adviser.with_unavailable_nodes, remedies))
         # Most findings keep their remedies, and copies of thousands of them would take several megabytes.
         advised.append(finding if cautioned == finding.remedies else replace(finding, remedies=cautioned))
         for remedy in () if finding.accepted else remedies:
-            for node in adviser.unavailable_for(remedy):
-                waiting[node].append(finding)
             if (possible := adviser.on_available_nodes(remedy)) is not None:
                 haste = remedy.haste or adviser.usual_haste(finding, remedy)
                 steps.append(AdvisedStep(possible, haste, (finding.id,)))
-    counted = [finding for finding in advised if not finding.accepted]
-    recovery = write_recovery_steps(counted, steps, waiting, history.cluster, at_end)
-    allowed = [step for step in recovery if not adviser.is_forbidden(step.remedy, "")]
-    return tuple(advised), _merge_identical(put_returns_first([*allowed, *steps]))
+    return tuple(advised), _merge_identical(steps)
 
 
 class _Adviser:
@@ -89,9 +84,9 @@ class _Adviser:
         self._boots = history.boots
         self._has_qdevice = history.cluster.qdevice
         self._journal_starts = history.journal_starts
-        self._versions = _major_versions(history)
+        self._versions = major_versions(history)
         self._recoveries = Recoveries(history.intervals, history.boots, at_end)
-        self._forbidden = _forbidden_commands(findings, self._recoveries, self._running)
+        self._prohibitions = find_prohibitions(findings, history, at_end)
         self._preconditions = PreconditionEvidence(history, at_end)
         self._guest_nodes = at_end.guest_nodes
         self._after_last_lines = group_by_key(
@@ -116,27 +111,13 @@ class _Adviser:
         connects (`reaches`) is unavailable.
         """
         if any(f"power on {node}" in remedy.acts for node in self._unavailable):
-            return None  # The node has its own recovery step.
+            return None  # The node has its own repair.
         if not self.unavailable_for(remedy):
             return remedy
         available = [node for node in split_nodes(remedy.node, self._states) if node not in self._unavailable]
         if not available or remedy.reaches in self._unavailable:
             return None
         return replace(remedy, node=join_names(available, None))
-
-    def is_forbidden(self, remedy: Remedy, finding_id: str) -> bool:
-        """Return whether a remedy runs a command that a finding other than its own (`finding_id`) forbids.
-
-        Only remedies that change something (`press` and `later`) can be forbidden. A forbidden command matches by its
-        first words, so `qm start` also forbids `qm start 100`.
-        """
-        if remedy.step not in ("press", "later"):
-            return False
-        for act in (*remedy.acts, remedy.command):
-            for beginning in accumulate(act.split(" "), "{} {}".format):
-                if beginning in self._forbidden and self._forbidden[beginning] != {finding_id}:
-                    return True
-        return False
 
     def applicable(self, finding: Finding) -> Iterator[Remedy]:
         """Yield the remedies that are still needed, not forbidden and fit the version, with a caution about quorum.
@@ -149,7 +130,7 @@ class _Adviser:
                 continue
             fits = self._fits_version(remedy, node) and _fits_cause(remedy, finding)
             is_needed = fits and not self._is_obsolete(remedy, finding)
-            if is_needed and not self.is_forbidden(remedy, finding.id):
+            if is_needed and not is_forbidden(remedy, self._prohibitions, finding.id):
                 cautioned = _add_caution(remedy, self._quorum_caution(remedy, node))
                 yield from self._preconditions.guard(self._with_qdevice(cautioned, finding), finding)
 
@@ -239,7 +220,7 @@ class _Adviser:
             return "off" if NodeState.NO_QUORUM in map(self._states.get, finding.nodes) else "cause"
         if finding.class_ == "ha_failure" and self._are_guests_running(finding):
             return "cause"
-        if finding.class_ in ENDS_A_NODE:
+        if finding.class_ in NODE_ENDING_CLASSES | {"hardware_error"}:
             is_still_down = finding.end is None and not self._unavailable.isdisjoint(finding.nodes)
             return "unprotected" if is_still_down else "cause"
         return str(CLASSES.get(finding.class_, {}).get("haste", "cause"))
@@ -269,30 +250,34 @@ def _ends_with_problem(remedy: Remedy, finding: Finding) -> bool:
     return finding.course is Course.OUTAGE and remedy.step == "hold" and remedy.haste != "overwritten"
 
 
-def _major_versions(history: History) -> dict[str, str]:
+def major_versions(history: History) -> dict[str, str]:
+    """Return the major version of Proxmox VE on each node whose packages are known."""
     packages = (each for each in history.intervals if each.subject.startswith("package:pve-manager@"))
     return {each.node: each.fields.get("version", "").partition(".")[0] for each in packages}
 
 
-def _forbidden_commands(
-    findings: Iterable[Finding], recoveries: Recoveries, running: set[str]
-) -> Mapping[str, set[str]]:
-    """Return the beginnings of forbidden commands, each with the ids of the findings that forbid it.
+def is_forbidden(remedy: Remedy, prohibitions: Prohibitions, finding_id: str = "") -> bool:
+    """Return whether a remedy makes a change that anything but its own finding forbids."""
+    is_change = remedy.step in ("press", "later")
+    return is_change and bool(prohibitions.reason_against((*remedy.acts, remedy.command), (finding_id,)))
 
-    A precaution that applies only while its problem lasts forbids nothing after the recovery, and a step for guests
-    that are down forbids nothing once they are running.
-    """
-    forbidden: dict[str, set[str]] = defaultdict(set)
-    for finding in findings:
-        has_recovered = recoveries.has_recovered(finding)
+
+def find_prohibitions(findings: Iterable[Finding], history: History, at_end: AtEnd) -> Prohibitions:
+    """Return what the remedies forbid, except those that expired with their problem or the restart of their guests."""
+    prohibitions = Prohibitions()
+    forbidding = [(finding, remedy) for finding in findings for remedy in finding.remedies if remedy.forbids]
+    if not forbidding:
+        return prohibitions
+    recoveries = Recoveries(history.intervals, history.boots, at_end)
+    running = {state.guest for state in at_end.guests if state.state is GuestState.RUNNING}
+    for finding, remedy in forbidding:
         are_running = bool(finding.guests) and running.issuperset(finding.guests)
-        unexpired = (remedy for remedy in finding.remedies if not (remedy.lasting and has_recovered))
-        in_force = (
-            remedy for remedy in unexpired if not (remedy.while_down and remedy.step == "press" and are_running)
-        )
-        for command in (command for remedy in in_force for command in remedy.forbids):
-            forbidden[command].add(finding.id)
-    return forbidden
+        is_done = remedy.while_down and remedy.step == "press" and are_running
+        if is_done or (remedy.lasting and recoveries.has_recovered(finding)):
+            continue
+        for command in remedy.forbids:
+            prohibitions.add(command, finding.id, name_guests(f"{remedy.text.rstrip('.')}."))
+    return prohibitions
 
 
 def _add_caution(remedy: Remedy, caution: str) -> Remedy:

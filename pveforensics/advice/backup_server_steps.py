@@ -25,4 +25,9 @@ def _for_server(finding: Finding) -> Finding:
 
 
 def _needs_node(remedy: Remedy) -> bool:
-    return any(map(_NODE_WORDS.search, (remedy.text, remedy.command)))
+    return any(map(needs_proxmox_ve, (remedy.text, remedy.command)))
+
+
+def needs_proxmox_ve(text: str) -> bool:
+    """Return whether a text or command names a tool or feature of a Proxmox VE node."""
+    return _NODE_WORDS.search(text) is not None

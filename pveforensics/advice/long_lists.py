@@ -33,7 +33,7 @@ def drop_side_issues(
 
 def _is_essential(step: AdvisedStep, reasons: Sequence[Finding], current: Collection[str]) -> bool:
     remedy = step.remedy
-    if step.immediate or step.purpose == Purpose.NOW or remedy.step == "later" or remedy.requires or remedy.restores:
+    if step.immediate or step.purpose == Purpose.NOW or remedy.step == "later" or remedy.requires:
         return True
     return not reasons or any(finding.id in current or finding.class_ == "misconfiguration" for finding in reasons)
 

@@ -21,8 +21,6 @@ def assign_purposes(
     down = {guest.guest for guest in at_end.guests if guest.state is GuestState.DOWN}
 
     def is_needed_now(step: AdvisedStep) -> bool:
-        if step.remedy.restores:
-            return step.haste != "cause"
         if step.remedy.step == "later":
             return False
         if step.haste in _DATA_AT_RISK:
@@ -35,7 +33,7 @@ def assign_purposes(
         current = [findings[name] for name in step.findings if name in findings and is_current(step, findings[name])]
         return any(_addresses_state(step, finding, at_end) for finding in current)
 
-    changes = (step for step in steps if step.remedy.step == "press" and not step.remedy.restores)
+    changes = (step for step in steps if step.remedy.step == "press")
     changed_now = {name for step in changes if is_needed_now(step) for name in step.findings}
 
     def purpose_of(step: AdvisedStep) -> Purpose:
@@ -70,7 +68,5 @@ def _purpose_after_failure(step: AdvisedStep, findings: Sequence[Finding]) -> Pu
         return Purpose.PREVENT
     if remedy.command.startswith(_COLLECTS_LOGS):
         return Purpose.DIAGNOSE
-    serves_diagnosis = (
-        remedy.step == "look" or bool(remedy.restores) or (remedy.step == "hold" and step.haste != "again")
-    )
+    serves_diagnosis = remedy.step == "look" or (remedy.step == "hold" and step.haste != "again")
     return Purpose.DIAGNOSE if serves_diagnosis else Purpose.PREVENT

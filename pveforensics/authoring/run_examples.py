@@ -10,11 +10,12 @@ from msgspec.structs import replace
 from pveforensics.authoring.taken_lines import describe_taken_lines
 from pveforensics.errors import InputError, RulePackError
 from pveforensics.findings.error_series import reads_unrecognized_errors
-from pveforensics.model import BundleInfo, Case, Check, Finding, NotRead, Options, Outcome
+from pveforensics.model import BundleInfo, Case, Check, Finding, NotRead, Options, Outcome, Repair
 from pveforensics.pipeline import make_case
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.clauses import BenignRule, Example, Rule
 from pveforensics.rulepack.errors import using_errors
+from pveforensics.rulepack.procedures import RepairExample
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.rulepack.single_files import unknown_base
 from pveforensics.sources.logs.formats.recognize import recognize
@@ -73,7 +74,41 @@ def run_examples(pack: RulePack, mine: RulePack | None = None) -> list[ExampleRe
     rules: tuple[Rule | BenignRule, ...] = (*chosen.rules, *chosen.benign)
     plain = _with_plain_outcomes(pack)
     results += [_run_example(rule, example, plain) for rule in rules for example in rule.examples]
+    for procedure in chosen.procedures:
+        results += [_run_repair_example(procedure.id, example, plain) for example in procedure.examples]
     return results
+
+
+def _run_repair_example(procedure: str, example: RepairExample, pack: RulePack) -> ExampleResult:
+    try:
+        repairs = case_of_example(example, pack).repairs
+    except Exception as error:  # noqa: BLE001 - An exception in any stage is reported as a failed example.
+        return ExampleResult(procedure, example.name, ok=False, message=f"{type(error).__name__}: {error}")
+    message = compare_repairs(procedure, example, repairs)
+    return ExampleResult(procedure, example.name, not message, message)
+
+
+def compare_repairs(procedure: str, example: RepairExample, repairs: Sequence[Repair]) -> str:
+    """Return how the repairs differ from what an example of a procedure expects, or an empty string."""
+    own = [repair for repair in repairs if repair.procedure == procedure]
+    if bool(own) != example.fires:
+        found = ", ".join(repair.procedure for repair in repairs) or "none"
+        return f"expected {'this repair' if example.fires else 'no such repair'}; got {found}"
+    commands = "; ".join(step.command for repair in own or repairs for step in repair.steps if step.command)
+    remaining = commands
+    for command in example.commands:
+        if command not in remaining:
+            return f"expected `{command}` in this order; got {commands}"
+        remaining = remaining.partition(command)[2]
+    if unwanted := [command for command in example.never if command in commands]:
+        return f"expected no `{unwanted[0]}`; got {commands}"
+    prose = " ".join(map(_prose_of, own))
+    return next((f"expected '{phrase}'; got {prose}" for phrase in example.says if phrase not in prose), "")
+
+
+def _prose_of(repair: Repair) -> str:
+    of_steps = (text for step in repair.steps for text in (step.text, step.expect, step.otherwise))
+    return " ".join(filter(None, (repair.goal, *repair.cautions, *of_steps, *repair.afterward)))
 
 
 def _test_signatures(tested: Sequence[Signature], signatures: Sequence[Signature]) -> list[ExampleResult]:

@@ -49,6 +49,7 @@ def rules_list(folders: Folders = None, rules: arguments.RuleFolders = None) -> 
     rows = [f"rule       {rule.id:34} {rule.class_:24} {rule.title}" for rule in pack.rules]
     rows += [f"question   {question.id:34} {len(question.hypotheses)} hypotheses" for question in pack.questions]
     rows += [f"benign     {benign.id:34} {benign.text}" for benign in pack.benign]
+    rows += [f"repair     {repair.id:34} {repair.stage:24} {repair.goal}" for repair in pack.procedures if repair.goal]
     rows += [f"signature  {signature.id:34} {signature.kind:34} {signature.says}" for signature in pack.signatures]
     typer.echo("\n".join(rows) if rows else "No rules were found.")
 
@@ -171,7 +172,7 @@ def _only_with_identities(pack: "RulePack", identities: list[str]) -> "RulePack"
     if not identities:
         return pack
     known = {entry.id for entry in pack.signatures} | {entry.id for entry in pack.rules}
-    known |= {entry.id for entry in pack.benign}
+    known |= {entry.id for entry in pack.benign} | {entry.id for entry in pack.procedures}
     for identity in identities:
         if identity not in known:
             raise UsageError(f"{identity}: not a directory, and not the ID of a rule, benign message or signature.")
@@ -179,6 +180,7 @@ def _only_with_identities(pack: "RulePack", identities: list[str]) -> "RulePack"
         signatures=tuple(entry for entry in pack.signatures if entry.id in identities),
         rules=tuple(entry for entry in pack.rules if entry.id in identities),
         benign=tuple(entry for entry in pack.benign if entry.id in identities),
+        procedures=tuple(entry for entry in pack.procedures if entry.id in identities),
     )
 
 

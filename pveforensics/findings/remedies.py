@@ -117,7 +117,7 @@ def fill_command(template: str, wording: SentenceWords) -> str:
     command = ""
     for literal, placeholder in pieces:
         command += literal
-        argument = _as_argument(_command_value(placeholder, wording, command), command)
+        argument = as_argument(_command_value(placeholder, wording, command), command)
         if not argument:
             return ""
         command += argument
@@ -155,7 +155,7 @@ def _command_value(placeholder: re.Match[str], wording: SentenceWords, command: 
     return value.removesuffix(" UTC") if wording.is_zone_guessed(name, moment) else value
 
 
-def _as_argument(value: str, command: str) -> str:
+def as_argument(value: str, command: str) -> str:
     """Return a value in a form that is safe to append to `command`, or an empty string if there is none."""
     begins_word = not command or command[-1].isspace()
     looks_like_option = begins_word and value.startswith("-")

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from msgspec import Struct
 
 from pveforensics.incidents.candidate_changes import CandidateChange
+from pveforensics.incidents.causal_chain import CausalChain, trace_chain
 from pveforensics.incidents.fences import FenceFacts
 from pveforensics.incidents.impact_level import ImpactRating
 from pveforensics.incidents.incident_view import IncidentView
@@ -91,6 +92,11 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def id(self) -> str:
         """The ID of the incident."""
         return self.view.incident.id
+
+    @property
+    def chain(self) -> CausalChain:
+        """Its findings by their part in it: causes, the main failure and side effects."""
+        return trace_chain(self.view.findings, self.view.incident.links, self.view.group)
 
     @property
     def is_outage(self) -> bool:

@@ -4,15 +4,16 @@ from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from pveforensics.advice.recovery_steps import ENDS_A_NODE
 from pveforensics.case import schema
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Purpose
+from pveforensics.model import NODE_ENDING_CLASSES, Purpose
 from pveforensics.report.phrases import as_sentence
 from pveforensics.wording import name_guests
 
 _TITLES = {Purpose.NOW: "Now", Purpose.DIAGNOSE: "Find the cause", Purpose.PREVENT: "Prevent it"}
-_CLUSTER_FAILURES = frozenset({"quorum_loss", "network_failure", "ha_failure", "ha_replication_mismatch", *ENDS_A_NODE})
+_CLUSTER_FAILURES = frozenset(
+    {"quorum_loss", "network_failure", "ha_failure", "ha_replication_mismatch", "hardware_error", *NODE_ENDING_CLASSES}
+)
 
 
 class Action(NamedTuple):

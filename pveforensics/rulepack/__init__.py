@@ -16,6 +16,7 @@ from pveforensics.rulepack.error_structure import ErrorStructure
 from pveforensics.rulepack.errors import ERRORS_FILE
 from pveforensics.rulepack.older_fields import accept_split_values
 from pveforensics.rulepack.parsed_form import ParsedForm, PathChange, change_entry_paths
+from pveforensics.rulepack.procedures import Procedure
 from pveforensics.rulepack.shadowing import mark_shadowed
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.rulepack.taken_names import TakenNames, find_taken_names
@@ -56,6 +57,7 @@ class RulePack(NamedTuple):
     """The tables that give an error without a signature its subject and class."""
     folders: tuple[str, ...] = ()
     """The directories of the pack, from which the routine messages are read when a line needs them."""
+    procedures: tuple[Procedure, ...] = ()
 
     @property
     def entries(self) -> tuple[Rule | Question | BenignRule, ...]:
@@ -68,7 +70,7 @@ class RulePack(NamedTuple):
             return self
         roots = [Path(folder).resolve() for folder in folders]
 
-        def is_chosen(entry: Signature | Rule | Question | BenignRule) -> bool:
+        def is_chosen(entry: Signature | Rule | Question | BenignRule | Procedure) -> bool:
             return any(map(Path(entry.path).resolve().is_relative_to, roots))
 
         return self._replace(
@@ -76,6 +78,7 @@ class RulePack(NamedTuple):
             rules=tuple(filter(is_chosen, self.rules)),
             questions=tuple(filter(is_chosen, self.questions)),
             benign=tuple(filter(is_chosen, self.benign)),
+            procedures=tuple(filter(is_chosen, self.procedures)),
         )
 
 
@@ -92,7 +95,7 @@ def load_pack(extra: Sequence[str] = (), *, examples: bool = True) -> RulePack:
 
 def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
     """Read a pack from its files, without the cache. Raises RulePackError with file and line."""
-    from pveforensics.rulepack import load, routine_files, single_files, verdicts  # noqa: PLC0415 - YAML is slow.
+    from pveforensics.rulepack import load, procedure_files, routine_files, single_files, verdicts  # noqa: PLC0415 - YAML is slow.
 
     signatures = load.load_signatures(folders)
     findings, questions, benign = (load.load_folder(folders, name) for name in ("findings", "questions", "benign"))
@@ -117,6 +120,7 @@ def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
         taken=taken,
         error_structure=single_files.load_error_structure(folders[0]),
         folders=tuple(map(str, folders)),
+        procedures=procedure_files.load_procedures(folders[0]),
     )
     # The first directory is the shipped pack. Only the entries of other packs need the remaining steps.
     added = [each for each in pack.entries if not Path(each.path).is_relative_to(folders[0])]
@@ -155,6 +159,7 @@ def _read_without_examples(folders: tuple[Path, ...], sha256: str) -> RulePack:
     return pack._replace(
         signatures=tuple(replace(signature, samples=()) for signature in pack.signatures),
         rules=tuple(replace(rule, examples=()) for rule in pack.rules),
+        procedures=tuple(replace(procedure, examples=()) for procedure in pack.procedures),
     )
 
 
@@ -165,6 +170,7 @@ def _change_paths(pack: RulePack, change: PathChange) -> RulePack:
         rules=change_entry_paths(rules, change),
         questions=change_entry_paths(pack.questions, change),
         benign=change_entry_paths(pack.benign, change),
+        procedures=change_entry_paths(pack.procedures, change),
         folders=tuple(map(change, pack.folders)),
     )
 

@@ -6,6 +6,8 @@ from msgspec.structs import replace
 
 from pveforensics.advice.pacemaker import drop_proxmox_steps
 from pveforensics.advice.prevention import choose_prevention
+from pveforensics.advice.repair_selection import select_repairs
+from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.incidents.assess import assess_incidents
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import settle_causes
@@ -52,9 +54,9 @@ from pveforensics.wording import name_guests
 ChooseOpening = Callable[[CaseIndex, TimePhrases, Sequence[AssessedIncident]], Opening]
 
 
-def add_summary(case: Case) -> Case:
+def add_summary(case: Case, planner: RepairPlanner | None = None) -> Case:
     """Return a case that has `at_end` and its advice with the summary, the impact, the story and ordered actions."""
-    return write_summary(settle_case(case), choose_opening)
+    return write_summary(settle_case(case), choose_opening, planner)
 
 
 def settle_case(case: Case) -> Case:
@@ -62,11 +64,13 @@ def settle_case(case: Case) -> Case:
     return add_mechanisms(settle_causes(drop_proxmox_steps(case)))
 
 
-def write_summary(case: Case, choose: ChooseOpening) -> Case:
+def write_summary(case: Case, choose: ChooseOpening, planner: RepairPlanner | None = None) -> Case:
     """Return a case whose causes are settled with its summary, led by the opening that `choose` returns."""
     index = CaseIndex(without_accepted(case))
     times = TimePhrases(index.clock, index.start, index.end)
     incidents = assess_incidents(index)
+    if planner is not None:
+        case = planner.add_repairs(case, index, incidents)
     opening = choose(index, times, incidents)
     return write_first_screen(describe_incidents(case, index, incidents, opening), index, incidents, opening)
 
@@ -89,6 +93,7 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     lead = opening.incident
     status = overall_status(index, opening.status, [incident.status for incident in incidents])
     leading = list(lead.view.findings if lead else opening.findings)
+    case = replace(case, repairs=select_repairs(case.repairs, {finding.id for finding in leading}))
     statement, detail = write_status_line(index, status, leading)
     detail = f"{detail} {describe_ongoing_accepted(case)}".strip()
     summary = _summarize(index, opening, status, incidents, case.summary.incidents)
@@ -97,9 +102,7 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
         case,
         summary=replace(summary, facts=(*summary.facts, *describe_accepted(case))),
         at_end=replace(index.case.at_end, statement=statement, detail=detail),
-        steps=choose_prevention(
-            arrange_steps(case, index, leading, lead.status if lead else opening.status, lead), lead
-        ),
+        steps=choose_prevention(arrange_steps(case, leading, lead.status if lead else opening.status, lead), lead),
     )
 
 

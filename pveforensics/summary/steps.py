@@ -6,11 +6,9 @@ from collections.abc import Iterable, Sequence
 from msgspec.structs import replace
 
 from pveforensics.advice.actions import order_actions
-from pveforensics.advice.causal_chain import NO_CHAIN, trace_chain
-from pveforensics.advice.state_checks import write_state_checks
+from pveforensics.advice.repair_selection import list_repair_steps
 from pveforensics.grouping import group_by_key
-from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.downtime_rows import find_guests_left_stopped
+from pveforensics.incidents.causal_chain import NO_CHAIN
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Case, Finding, ImpactRow, Status
@@ -20,38 +18,18 @@ from pveforensics.wording import guest_label
 
 def arrange_steps(
     case: Case,
-    index: CaseIndex,
     leading: Sequence[Finding],
     status: Status,
     lead: AssessedIncident | None,
 ) -> tuple[AdvisedStep, ...]:
     """Return the steps with their purposes, given the findings and the status of what leads the report."""
     impact = lead.impact if lead else ()
-    not_restarted = {row.guest for row in impact if row.effect == "down" and row.end is None}
-    is_open = status in (Status.ONGOING, Status.UNKNOWN)
-    unresolved = leading if is_open else ()
-    checks = write_state_checks(
-        case.steps, unresolved, case.at_end, not_restarted if is_open else (), _guests_left_stopped(index)
-    )
     rows_by_goal = group_by_key((f"keep newer data of {row.guest}", row) for row in impact)
-    steps = (*checks, *(_with_newer_backup(step, rows_by_goal[step.remedy.goal]) for step in case.steps))
-    addressed = [*leading, *_cited_failures(case, leading)]
-    chain = trace_chain(lead.view.findings, lead.view.incident.links, lead.view.group) if lead else NO_CHAIN
-    return order_actions(steps, case.findings, {finding.id for finding in addressed}, case.at_end, status, chain=chain)
-
-
-def _guests_left_stopped(index: CaseIndex) -> dict[str, str]:
-    """Map each guest that stayed down after planned work on its node to the id of that shutdown.
-
-    A guest that an ongoing failure names is left to the steps for that failure.
-    """
-    story = index.case.guest_story
-    explained = {guest for key in index.case.at_end.ongoing for guest in index.findings[key].guests}
-    return {
-        guest: stop.id
-        for guest, stop in find_guests_left_stopped(index)
-        if guest not in explained and (story is None or guest == story.guest)
-    }
+    steps = [_with_newer_backup(step, rows_by_goal[step.remedy.goal]) for step in case.steps if not step.repair]
+    addressed = {finding.id for finding in (*leading, *_cited_failures(case, leading))}
+    chain = lead.chain if lead else NO_CHAIN
+    others = order_actions(steps, case.findings, addressed, case.at_end, status, chain=chain, repairs=case.repairs)
+    return tuple(sorted((*list_repair_steps(case.repairs), *others), key=lambda step: not step.immediate))
 
 
 def _with_newer_backup(step: AdvisedStep, impact: Iterable[ImpactRow]) -> AdvisedStep:

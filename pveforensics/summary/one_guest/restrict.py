@@ -4,8 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.advice.adapt import give_advice
-from pveforensics.advice.pacemaker import drop_proxmox_steps
+from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.incidents.assess import assess_incidents
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import row_of_outages
@@ -26,7 +25,6 @@ from pveforensics.model import (
     AdvisedStep,
     Case,
     Downtime,
-    Finding,
     GuestOutage,
     GuestState,
     GuestStory,
@@ -43,11 +41,10 @@ from pveforensics.summary.one_guest.opening import GuestOpener
 from pveforensics.wording import count_words, guest_label
 
 
-def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
+def restrict_to_guest(advised: Case, given: str, planner: RepairPlanner | None = None) -> Case:
     """Return the case `advised`, whose causes are settled, with the summary of one guest.
 
-    `unadvised` is the same case before its remedies were adapted, from which the steps are chosen again. Raises
-    UsageError unless `given` names exactly one guest.
+    Raises UsageError unless `given` names exactly one guest.
     """
     guest = find_guest(advised, given)
     counted = CaseIndex(without_accepted(advised))
@@ -58,10 +55,13 @@ def restrict_to_guest(advised: Case, unadvised: Case, given: str) -> Case:
     case = replace(index.case, guest_story=story)
     opener = GuestOpener(index, state, case.counted_findings)
     scope = CaseIndex(without_accepted(_with_state_of_story(case, guest, opener.node)))
-    incidents = list(_select_incidents(scope, assess_incidents(counted), guest))
+    assessed = assess_incidents(counted)
+    incidents = list(_select_incidents(scope, assessed, guest))
     opening, selection = opener.open(incidents)
 
-    case = drop_proxmox_steps(replace(case, steps=_steps_of_story(unadvised, case.counted_findings, guest)))
+    case = replace(case, steps=_steps_of_story(case))
+    if planner is not None:
+        case = planner.add_repairs(case, counted, assessed)
     case = describe_incidents(case, counted, incidents, opening)
     downtimes = tuple(row for row in add_downtimes(case).downtimes if row.guest == guest)
     case = _with_impact_on_guest(write_first_screen(case, scope, incidents, opening), index, story)
@@ -168,17 +168,11 @@ def _summarize_impact(guest: str, downtimes: Sequence[ImpactRow], others: Sequen
     return " ".join(dict.fromkeys(sentences))
 
 
-def _steps_of_story(case: Case, findings: Sequence[Finding], guest: str) -> tuple[AdvisedStep, ...]:
-    """Return the steps that the story's findings ask for, and those that protect the data of any guest.
-
-    All findings are consulted, because one outside the story may forbid a command. Other guests that are down are
-    left out, so that no step starts them.
-    """
-    guests = tuple(each for each in case.at_end.guests if each.guest == guest or each.state is not GuestState.DOWN)
-    _, steps = give_advice(case.findings, case.history, replace(case.at_end, guests=guests))
-    ids = {each.id for each in findings}
+def _steps_of_story(case: Case) -> tuple[AdvisedStep, ...]:
+    """Return the steps that the story's findings ask for, and those that protect the data of any guest."""
+    ids = {finding.id for finding in case.counted_findings}
     selected = []
-    for step in steps:
+    for step in case.steps:
         if step.haste == "overwritten":
             selected.append(step)
         elif own := tuple(key for key in step.findings if key in ids):

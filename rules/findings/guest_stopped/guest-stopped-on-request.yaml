@@ -22,13 +22,6 @@ per: node
 find:
   - {as: stop, state: guest.left_stopped, on: same}
 guests: "{stop.fields.guest}"
-look:
-  - text: "Check with {stop.fields.actor} whether {guests} is meant to stay stopped"
-press:
-  - text: "Start {guests} if it should be running"
-    on: "{node}"
-    command: "{tool} start {vmid}"
-    while: lasting
 why: |
   Every task names the user or API token that requested it. Proxmox VE does not restart a guest that was stopped on
   request, except at the next boot of its node if `onboot` is set.

@@ -5,7 +5,7 @@ from facts import at
 from pve import case, excerpt
 
 from pveforensics.advice.actions import order_actions
-from pveforensics.advice.causal_chain import trace_chain
+from pveforensics.incidents.causal_chain import trace_chain
 from pveforensics.model import (
     AdvisedStep,
     AtEnd,

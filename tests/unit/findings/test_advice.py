@@ -7,10 +7,10 @@ import pytest
 from facts import at, line, span
 from msgspec.structs import replace
 from pve import case
+from pveforensics.advice.state_checks import write_state_checks
 
 from pveforensics.advice.actions import order_actions
 from pveforensics.advice.adapt import give_advice
-from pveforensics.advice.state_checks import write_state_checks
 from pveforensics.model import (
     AtEnd,
     Boot,

@@ -37,7 +37,7 @@ KILLED = downtime("vm:1050", 2000, 2600, state="killed", node_before="beta")
 def story(guest, *findings, **keys):
     case = account(*findings, **keys)
     case = replace(case, history=replace(case.history, guest_names=NAMES, guest_nodes=HOMES))
-    return restrict_to_guest(case, case, guest)
+    return restrict_to_guest(case, guest)
 
 
 def after_outage(guest, more=()):

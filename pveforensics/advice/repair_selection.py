@@ -1,0 +1,53 @@
+"""Chooses the repairs that the first screen shows whole, and lists their steps among the other ones."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.advice.states.guests_down import GUEST_PROCEDURES
+from pveforensics.model import AdvisedStep, Purpose, Remedy, Repair, RepairStage, StepRole
+
+_KINDS = {StepRole.CHECK: "look", StepRole.PROTECT: "hold", StepRole.CHANGE: "press", StepRole.VERIFY: "look"}
+_HASTES = {RepairStage.DATA: "overwritten", RepairStage.REDUNDANCY: "unprotected"}
+
+
+def select_repairs(repairs: Sequence[Repair], leading: Collection[str]) -> tuple[Repair, ...]:
+    """Mark all repairs that protect data, and those that end the outage of the `leading` findings or else the first."""
+    own = [repair for repair in repairs if any(key in leading for key in repair.findings)]
+    shown = [repair for repair in own if repair.stage is not RepairStage.REDUNDANCY] or own[:1] or repairs[:1]
+    ids = {repair.id for repair in shown}
+    guests = {guest for repair in shown for guest in repair.guests}
+
+    def is_shown(repair: Repair) -> bool:
+        is_for_same_guest = repair.stage is not RepairStage.REDUNDANCY and not guests.isdisjoint(repair.guests)
+        return repair.id in ids or repair.stage is RepairStage.DATA or is_for_same_guest
+
+    return tuple(replace(repair, immediate=is_shown(repair)) for repair in repairs)
+
+
+def find_answered(repairs: Sequence[Repair]) -> set[str]:
+    """Return the ids of the findings that the repairs resolve. Starting a guest does not resolve what stopped it."""
+    return {key for repair in repairs if repair.procedure not in GUEST_PROCEDURES for key in repair.findings}
+
+
+def list_repair_steps(repairs: Sequence[Repair]) -> list[AdvisedStep]:
+    """Return the steps of the repairs in the form of `steps`, which has each action once for a node."""
+    distinct: dict[tuple[str, str], AdvisedStep] = {}
+    for repair in sorted(repairs, key=lambda repair: not repair.immediate):
+        for step in _as_advised_steps(repair):
+            distinct.setdefault((step.remedy.node, step.remedy.command or step.remedy.text), step)
+    return list(distinct.values())
+
+
+def _as_advised_steps(repair: Repair) -> Iterator[AdvisedStep]:
+    haste = _HASTES.get(repair.stage, "off")
+    for position, step in enumerate(repair.steps):
+        remedy = Remedy(
+            step.text.removesuffix("."),
+            _KINDS[step.role],
+            step.command or "",
+            caution="" if position else " ".join(repair.cautions),
+            node=step.node,
+            expect=f"{step.expect} Otherwise: {step.otherwise}".strip() if step.otherwise else step.expect,
+        )
+        yield AdvisedStep(remedy, haste, repair.findings, repair.immediate, Purpose.NOW, repair.id)

@@ -1,0 +1,160 @@
+"""Writes the steps of one repair from its procedure and the facts of its subjects."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.advice.placeholders import MOST_NAMED, RepairFacts, fill_shell, fill_text, names_in, select_facts
+from pveforensics.advice.prohibitions import Prohibitions
+from pveforensics.advice.states.context import Need
+from pveforensics.grouping import group_by_key
+from pveforensics.model import RepairStep, StepRole
+from pveforensics.rulepack.procedures import FACT, ConditionalText, Procedure, StepTemplate
+from pveforensics.wording import name_guests, sort_names
+
+_EVERY = "every_"
+_UNNAMED_NODE = "the affected node"
+_LACKS_A_NAME = (
+    "The next step needs a name that is missing from the bundle or is not safe in a command. "
+    "Check the name on the node, and collect again."
+)
+
+
+class _Use(NamedTuple):
+    """The facts with which a step is written once, and the need that they belong to."""
+
+    need: Need
+    facts: RepairFacts
+
+
+class StepWriter:
+    """Collects the steps of one repair. Each step is taken for all subjects before the next one begins."""
+
+    def __init__(self, procedures: Mapping[str, Procedure], prohibitions: Prohibitions | None = None) -> None:
+        self._procedures = procedures
+        self._prohibitions = prohibitions or Prohibitions()
+        self._since_last_change: set[tuple[str, str, str]] = set()
+        self._has_several_subjects = False
+        self.steps: list[RepairStep] = []
+        self.cautions: dict[str, None] = {}
+        self.afterward: dict[str, None] = {}
+        self.unfinished: set[Need] = set()
+        """The needs whose steps end before their state is repaired."""
+        self.templates: list[StepTemplate] = []
+        """The templates that applied. Subjects for which these are equal differ only in their names."""
+
+    def write(self, needs: Sequence[Need]) -> None:
+        """Append the steps for needs that have the same procedure."""
+        self._has_several_subjects = len(needs) > 1
+        self._write_procedure(self._procedures[needs[0].procedure], [_Use(need, need.facts) for need in needs])
+
+    def _write_procedure(self, procedure: Procedure, uses: Sequence[_Use]) -> None:
+        self.cautions |= dict.fromkeys(_write_texts(procedure.cautions, uses))
+        for template in procedure.steps:
+            selected = _select(template, self._continuing(uses))
+            if template.include:
+                self._write_procedure(self._procedures[template.include], selected)
+            elif selected:
+                self._write_step(template, selected)
+        self.afterward |= dict.fromkeys(_write_texts(procedure.afterward, self._continuing(uses)))
+
+    def _continuing(self, uses: Iterable[_Use]) -> list[_Use]:
+        return [use for use in uses if use.need not in self.unfinished]
+
+    def _write_step(self, template: StepTemplate, uses: Sequence[_Use]) -> None:
+        obstacles = {use.need: obstacle for use in uses if (obstacle := self._find_obstacle(template, use))}
+        self.unfinished.update(obstacles)
+        possible = _with_lists(template.text, self._continuing(uses))
+        self.templates += [template] * len(possible)
+        steps = list(dict.fromkeys(step for use in possible for step in _fill_step(template, use.facts)))
+        if len(steps) > MOST_NAMED and len(template.commands) == 1:
+            steps = _join_commands(steps)
+        self._append(steps)
+        for need, obstacle in obstacles.items():
+            subject = f" for {name_guests(need.subject)}" if self._has_several_subjects else ""
+            self._append([RepairStep(StepRole.PROTECT, f"Stop here{subject}. {obstacle}")])
+        if template.last:
+            self.unfinished.update(use.need for use in uses)
+
+    def _find_obstacle(self, template: StepTemplate, use: _Use) -> str:
+        """Return why a step cannot be taken, or an empty string."""
+        if not _fill_step(template, use.facts):
+            return _LACKS_A_NAME
+        if template.role in (StepRole.CHECK, StepRole.VERIFY):
+            return ""
+        acts = (fill_shell(act, use.facts) or "" for act in (*template.commands, *template.acts))
+        return self._prohibitions.reason_against(acts, {use.need, *(finding.id for finding in use.need.findings)})
+
+    def _append(self, steps: Iterable[RepairStep]) -> None:
+        """Append the steps of one template, without those that were already taken since the last change."""
+        previous_text = ""
+        for step in steps:
+            action = (step.node, step.command or step.text, step.expect)
+            if action in self._since_last_change:
+                continue
+            if step.role in (StepRole.PROTECT, StepRole.CHANGE):
+                self._since_last_change.clear()
+            self._since_last_change.add(action)
+            if not self._extend_check(step):
+                self.steps.append(replace(step, continues=step.text == previous_text))
+            previous_text = step.text
+
+    def _extend_check(self, step: RepairStep) -> bool:
+        """Add a check to an earlier one that shows the same output, and return whether there is one."""
+        if step.command is None or step.role in (StepRole.PROTECT, StepRole.CHANGE):
+            return False
+        for position in reversed(range(len(self.steps))):
+            earlier = self.steps[position]
+            if earlier.role in (StepRole.PROTECT, StepRole.CHANGE):
+                break
+            if (earlier.node, earlier.command) == (step.node, step.command):
+                self.steps[position] = replace(
+                    earlier,
+                    text=_add_sentence(earlier.text, step.text),
+                    expect=_add_sentence(earlier.expect, step.expect),
+                    otherwise=_add_sentence(earlier.otherwise, step.otherwise),
+                )
+                return True
+        return False
+
+
+def _add_sentence(text: str, sentence: str) -> str:
+    return text if sentence in text else f"{text} {sentence}".strip()
+
+
+def _select(template: ConditionalText, uses: Iterable[_Use]) -> list[_Use]:
+    selected = [_Use(use.need, facts) for use in uses for facts in select_facts(template, use.facts)]
+    return _with_lists(template.text, selected)
+
+
+def _with_lists(text: str, uses: list[_Use]) -> list[_Use]:
+    """Return the uses with a fact such as `every_guest`, which names the `guest` of all of them, if the text has one."""
+    lists = {}
+    for placeholder in FACT.finditer(text):
+        if (fact := placeholder[1]) and fact.startswith(_EVERY):
+            names = sort_names(name for use in uses for name in names_in(use.facts, fact.removeprefix(_EVERY)))
+            lists[fact] = fill_text("{names}", {"names": names}) or ""
+    return [_Use(use.need, {**use.facts, **lists}) for use in uses] if lists else uses
+
+
+def _write_texts(templates: Iterable[ConditionalText], uses: Sequence[_Use]) -> Iterator[str]:
+    for template in templates:
+        yield from filter(None, (fill_text(template.text, use.facts) for use in _select(template, uses)))
+
+
+def _fill_step(template: StepTemplate, facts: RepairFacts) -> list[RepairStep]:
+    """Return a step for each command of a template, or one for manual work, or nothing if a name is unusable."""
+    text, expect, otherwise = (fill_text(part, facts) for part in (template.text, template.expect, template.otherwise))
+    commands = [fill_shell(command, facts) for command in template.commands]
+    if text is None or expect is None or otherwise is None or None in commands:
+        return []
+    node = fill_text(template.on, facts)
+    step = RepairStep(template.role, text, _UNNAMED_NODE if node is None else node, None, expect, otherwise)
+    return [replace(step, command=command) for command in commands] or [step]
+
+
+def _join_commands(steps: Iterable[RepairStep]) -> list[RepairStep]:
+    """Return one command line for the steps that differ only in their commands."""
+    commands = group_by_key((replace(step, command=None), step.command or "") for step in steps)
+    return [replace(step, command="; ".join(lines)) for step, lines in commands.items()]

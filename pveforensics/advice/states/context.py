@@ -1,0 +1,107 @@
+"""What the finders of states can read, and what they yield."""
+
+from collections.abc import Sequence
+from functools import cached_property
+
+from msgspec import Struct
+
+from pveforensics.advice.adapt import major_versions
+from pveforensics.advice.placeholders import Fact, RepairFacts
+from pveforensics.findings.same_steps import ANY_NODE
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.history.configuration import Configuration
+from pveforensics.history.configuration.build import configuration_of_view
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import Ending, Finding, NodeState, RepairStage, Status
+from pveforensics.wording import guest_label, sort_names
+
+
+class Need(Struct, frozen=True, eq=False):
+    """One subject in a state that a procedure ends, with the facts for that procedure and the findings that it answers."""
+
+    procedure: str
+    subject: str
+    facts: RepairFacts
+    findings: Sequence[Finding] = ()
+    guests: Sequence[str] = ()
+    """The guests that it concerns. One that is down is started only after this repair."""
+    nodes: Sequence[str] = ()
+    """The nodes on which no guest can start before this repair."""
+    settles: Sequence[str] = ()
+    """The guests that the procedure itself starts, or of which it says why they must stay down."""
+    stage: RepairStage | None = None
+    """The stage, if it is not that of the procedure."""
+
+
+class StateContext:
+    """The case without its accepted findings, its incident records, and the configuration and command output."""
+
+    def __init__(self, index: CaseIndex, incidents: Sequence[AssessedIncident], view: TimelineIndex) -> None:
+        self.case = index.case
+        self.index = index
+        self.incidents = incidents
+        self.view = view
+        self.nodes = {node.name: node for node in self.case.at_end.nodes}
+        self._versions = major_versions(self.case.history)
+        self._incidents = {finding.id: incident for incident in incidents for finding in incident.view.findings}
+
+    @cached_property
+    def configuration(self) -> Configuration:
+        """The configuration as it was collected."""
+        return configuration_of_view(self.view)
+
+    @cached_property
+    def any_node(self) -> str:
+        """A node that is online, for a command that works on any. It is `any node` if none is known."""
+        online = {name for name, node in self.nodes.items() if node.state is NodeState.ONLINE and not node.absent}
+        named = {node.name for node in self.case.nodes if node.name_basis not in ("id", "placeholder")}
+        candidates = (online & named) - self.case.history.backup_servers - {UNKNOWN_NODE}
+        return next(iter(sort_names(candidates)), ANY_NODE)
+
+    def major_version(self, node: str = "") -> str:
+        """Return the major version of Proxmox VE on a node, or else that of all nodes, or an empty string."""
+        versions = set(self._versions.values())
+        return self._versions.get(node) or (versions.pop() if len(versions) == 1 else "")
+
+    def incident_of(self, finding: Finding) -> AssessedIncident | None:
+        """Return the record of the incident that has a finding."""
+        return self._incidents.get(finding.id)
+
+    def may_persist(self, finding: Finding) -> bool:
+        """Return whether a finding is ongoing, or nothing shows that it is over."""
+        if finding.id in self.index.ongoing:
+            return True
+        if self.index.has_recovered(finding) or finding.ending is Ending.SILENCE:
+            return False
+        incident = self.incident_of(finding)
+        return finding.end is None or incident is None or incident.status is not Status.RECOVERED
+
+    def open_findings(self, *rules: str) -> list[Finding]:
+        """Return the findings of these rules that may persist."""
+        return list(filter(self.may_persist, self.index.findings_of_rules(rules)))
+
+    def node_of(self, guest: str) -> str:
+        """Return the node that has a guest at the end of the logs, or an empty string."""
+        node = self.case.at_end.guest_nodes.get(guest, "")
+        return "" if node == UNKNOWN_NODE else node
+
+    def guest_facts(self, guest: str) -> dict[str, Fact]:
+        """Return the facts that every procedure about a guest can use."""
+        kind, _, vmid = guest.partition(":")
+        is_vm = kind != "ct"
+        return {
+            "guest": guest,
+            "label": guest_label(guest, self.index.record_of(guest).name),
+            "vmid": vmid,
+            "tool": "qm" if is_vm else "pct",
+            "config_dir": "qemu-server" if is_vm else "lxc",
+            "node": self.node_of(guest),
+            "is_ha": guest in self._managed_by_ha,
+            "is_vm": is_vm,
+        }
+
+    @cached_property
+    def _managed_by_ha(self) -> set[str]:
+        return {resource.sid for resource in self.configuration.resources or () if resource.state != "ignored"}

@@ -1,0 +1,78 @@
+"""Finds the guests that were running and are down at the end of the logs, or whose restart is not logged."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from pveforensics.advice.placeholders import Fact
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.incidents.downtime_rows import find_guests_left_stopped
+from pveforensics.incidents.guests_at_end import find_state_of_guest, is_failed_start
+from pveforensics.incidents.rank import first_ranked
+from pveforensics.model import Course, Finding, GuestState, NodeState, Status
+
+GUEST_DOWN = "guest-down"
+GUEST_IN_DOUBT = "guest-state-unknown"
+GUEST_STOPPED = "guest-left-stopped"
+GUEST_PROCEDURES = (GUEST_DOWN, GUEST_IN_DOUBT, GUEST_STOPPED)
+
+
+def find_guests_down(context: StateContext) -> Iterator[Need]:
+    """Yield one need for each such guest. Its findings explain the downtime, but a start does not answer them."""
+    found = {guest: (GUEST_IN_DOUBT, [cause]) for guest, cause in _without_logged_restart(context)}
+    for guest, shutdown in find_guests_left_stopped(context.index):
+        is_stopped = find_state_of_guest(context.index, guest).state is GuestState.STOPPED
+        found[guest] = (GUEST_STOPPED if is_stopped else GUEST_IN_DOUBT, [shutdown])
+    heads = {row.guest: incident.view.head for incident in context.incidents for row in incident.impact}
+    for state in context.case.at_end.guests:
+        if state.state is GuestState.DOWN:
+            found[state.guest] = (GUEST_DOWN, _explain_downtime(context, state.guest, heads))
+    for stop in context.case.findings:
+        if stop.class_ == "guest_stopped":
+            found |= dict.fromkeys(stop.guests, (GUEST_STOPPED, [stop]))
+    for guest, (procedure, findings) in found.items():
+        is_removed = any(outage.removed for outage in context.index.outages_of(guest)[-1:])
+        if findings and not is_removed:
+            yield Need(procedure, guest, _facts(context, guest), findings, guests=(guest,))
+
+
+def find_start_obstacles(context: StateContext, guest: str) -> list[Finding]:
+    """Return the failures that would make a start fail now, or would let it do harm."""
+    outages = context.index.outages_of(guest)[-1:]
+    delaying = context.index.look_up(key for outage in outages for key in outage.prolonged_by)
+    candidates = (*context.index.failures_naming(guest), *delaying)
+    is_blocked_by_fault = {"storage_failure", "ha_failure", "ha_replication_mismatch", "hardware_error"}
+    obstacles = []
+    for failure in filter(context.may_persist, candidates):
+        is_lasting_fault = failure.class_ in is_blocked_by_fault and failure.course is not Course.EVENT
+        has_start_failed = is_failed_start(failure) and failure.class_ in ("task_failure", "ha_failure")
+        if is_lasting_fault or has_start_failed:
+            obstacles.append(failure)
+    return obstacles
+
+
+def _without_logged_restart(context: StateContext) -> Iterator[tuple[str, Finding]]:
+    """Yield the guests in an unknown state that a current incident took down, with its main failure."""
+    unknown = {state.guest for state in context.case.at_end.guests if state.state is GuestState.UNKNOWN}
+    first = first_ranked(context.incidents)
+    for incident in context.incidents:
+        if incident.status is Status.ONGOING or (incident is first and incident.status is Status.UNKNOWN):
+            rows = (row for row in incident.impact if row.effect == "down" and row.end is None)
+            yield from ((row.guest, incident.view.head) for row in rows if row.guest in unknown)
+
+
+def _explain_downtime(context: StateContext, guest: str, heads: Mapping[str, Finding]) -> list[Finding]:
+    index = context.index
+    causes = index.look_up(outage.caused_by for outage in index.outages_of(guest)[-1:] if outage.caused_by)
+    naming: Sequence[Finding] = index.failures_naming(guest)
+    causes += (failure for failure in naming if failure.id in index.ongoing)
+    return causes or ([heads[guest]] if guest in heads else list(naming[-1:]))
+
+
+def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
+    facts = context.guest_facts(guest)
+    if node := context.nodes.get(context.node_of(guest)):
+        is_outside_cluster = node.state in (NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
+        facts["waits_for_node"] = node.is_unavailable or is_outside_cluster
+    for outage in context.index.outages_of(guest)[-1:]:
+        facts["stays_down"] = outage.stays_down
+        facts["actor"] = (outage.actor or "") if outage.stays_down == "stopped_on_request" else ""
+    return facts

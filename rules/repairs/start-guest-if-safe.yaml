@@ -1,0 +1,32 @@
+id: start-guest-if-safe
+steps:
+  - role: protect
+    text: Do not start {guest} yet. {prohibition}
+    when: prohibition
+    last: true
+  - role: protect
+    text: Do not start {every_guest} until the failure is repaired. Then collect again for the remaining steps.
+    when: waits_for_repair
+    last: true
+  - role: check
+    text: Find the node and the state of {every_guest}, which the bundle does not show.
+    unless: node
+    on: "{any_node}"
+    command: pvesh get /cluster/resources --type vm
+    expect: The status is `running`.
+    otherwise: Start the guest on the listed node, once that node and the guest's storage work.
+    last: true
+  - role: check
+    text: Check that {node} is online and has quorum.
+    when: waits_for_node
+    on: "{node}"
+    command: pvecm status
+    expect: "`Quorate: Yes`."
+    otherwise: Stop. Do not start its guests on another node while they may be running on {node}.
+  - role: change
+    text: "Resolve this failure first, with the steps of its finding: {obstacle}."
+    when: obstacle
+  - include: start-guest
+afterward:
+  - text: To start {every_guest} automatically after a reboot, enable “Start at boot” (`onboot`) in the guest's options.
+    when: stays_down=no_onboot

@@ -1,0 +1,29 @@
+id: start-guest
+steps:
+  - role: change
+    text: Start {every_guest}.
+    unless: is_ha
+    on: "{node}"
+    command: "{tool} start {vmid}"
+    acts: ["ha-manager set {guest} --state started"]
+  - role: change
+    text: Request the start of {every_guest} from HA.
+    when: is_ha
+    on: "{node}"
+    command: ha-manager set {guest} --state started
+    acts: ["{tool} start {vmid}"]
+  - role: verify
+    text: Verify the start.
+    unless: is_ha
+    on: "{node}"
+    command: "{tool} status {vmid}"
+    expect: "`status: running`."
+    otherwise: Read the error of the start task, and collect again.
+  # HA may choose another node, on which alone `qm status` would work.
+  - role: verify
+    text: Verify that HA has started {every_guest}.
+    when: is_ha
+    on: "{any_node}"
+    command: ha-manager status
+    expect: The state is `started` within two minutes.
+    otherwise: Read the error of the start task, and collect again.
