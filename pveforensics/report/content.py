@@ -1,5 +1,6 @@
 """Looks up the content that the page, the ticket and the terminal summary share in a JSON report."""
 
+import functools
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -14,7 +15,7 @@ from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import times_in
-from pveforensics.report.repairs import display_repairs, select_repairs
+from pveforensics.report.repairs import DisplayedRepair, display_repairs, select_repairs
 from pveforensics.report.what_to_do import Action, ActionGroup, action_of, describe_relevant_scenario, group_actions
 from pveforensics.summary.migration import complete_document
 from pveforensics.timebase import SECOND, Instant
@@ -74,9 +75,17 @@ class ReportContent:
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
         self.repairs = display_repairs(doc.repairs or ())
         self.first_repairs = select_repairs(self.repairs)
-        self.repairs_by_finding = group_by_key((key, repair) for repair in self.repairs for key in repair.findings)
         self.actions = [self._action(step) for step in doc.steps if not step.repair]
-        self.immediate = [each for each in self.actions if each.is_immediate and not each.is_caution]
+
+    @property
+    def immediate(self) -> list[Action]:
+        """The steps of the first screen that are neither a caution nor part of a repair."""
+        return [action for action in self.actions if action.is_immediate and not action.is_caution]
+
+    @functools.cached_property
+    def repairs_by_finding(self) -> Mapping[str, Sequence[DisplayedRepair]]:
+        """The repairs that answer each finding."""
+        return group_by_key((key, repair) for repair in self.repairs for key in repair.findings)
 
     @property
     def next_failure(self) -> str:

@@ -137,3 +137,18 @@ def test_it_prints_on_four_pages_with_the_answer_on_the_first(open_report, name)
     assert sentence in pages[0]
     assert "Whattodo" in pages[0] or "Outagesintheselogs" in pages[0]
     assert len(pages) <= 4
+
+
+@pytest.mark.parametrize("has_clipboard_api", [True, False])
+def test_the_button_of_a_command_copies_it_and_is_not_printed(open_report, has_clipboard_api):
+    page = open_report(cases.fenced())
+    page.context.grant_permissions(["clipboard-read", "clipboard-write"])
+    page.evaluate("navigator.clipboard.writeText('')")
+    if not has_clipboard_api:
+        page.evaluate("navigator.clipboard.writeText = undefined")
+    command = page.locator(".cmd code").first.text_content()
+    page.get_by_role("button", name=f"Copy command: {command}").first.press("Enter")
+    page.locator("[aria-live]", has_text=re.compile("^Copied")).wait_for()
+    assert page.evaluate("navigator.clipboard.readText()") == command
+    page.emulate_media(media="print")
+    assert page.locator(".cmd button:visible").count() == 0

@@ -18,10 +18,7 @@ per: node
 find:
   - {as: risk, state: config.backup, where: {what: no_storage}, on: same}
 storages: "{risk.fields.storage}"
-look:
-  - text: "Check the target storage of the backup job and the defined storages"
-    on: "any node"
-    command: "cat /etc/pve/jobs.cfg /etc/pve/storage.cfg"
+look: []
 hold: []
 press:
   - text: "Enable or define storage {risk.fields.storage}, or select another storage for the backup job"

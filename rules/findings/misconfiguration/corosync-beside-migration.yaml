@@ -18,10 +18,7 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.migration, on: same}
-look:
-  - text: "Check which networks migration and corosync use"
-    on: "any node"
-    command: "grep -E '^(migration|replication)' /etc/pve/datacenter.cfg; corosync-cfgtool -n"
+look: []
 hold: []
 press: []
 later:

@@ -18,10 +18,7 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: [config.network, config.ceph], where: {what: [all_links, one_of_several], present: "yes"}, on: same}
-look:
-  - text: "Check the addresses of the corosync links and the storages"
-    on: "{risk.node}"
-    command: "corosync-cfgtool -n; grep -E '^[a-z]|server|portal|monhost' /etc/pve/storage.cfg"
+look: []
 hold: []
 press: []
 later:

@@ -30,6 +30,7 @@ hold:
   - text: "Do not manually start guests that may still be running on the missing nodes"
 press:
   - text: "Bring the missing nodes back online, or remove permanently failed nodes from the cluster, instead of keeping the lowered value"
+    caution: "If HA has recovered a replicated guest from a missing node, disable its replication job first. Otherwise, the job overwrites the newer data on that node."
 why: |
   Lowering the expected votes lets a minority of the nodes be quorate. If the missing nodes are still running in another
   partition, both sides can write to the same disks and configuration.

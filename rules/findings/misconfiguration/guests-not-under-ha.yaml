@@ -13,10 +13,7 @@ confidence: 0.95
 per: node
 find:
   - {as: risk, state: config.unwatched, on: same}
-look:
-  - text: "List the guests that HA manages"
-    on: "any node"
-    command: "ha-manager config"
+look: []
 hold: []
 press: []
 later:

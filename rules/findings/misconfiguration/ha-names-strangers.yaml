@@ -17,15 +17,11 @@ confidence: 0.9
 per: node
 find:
   - {as: risk, state: config.groups, on: same}
-look:
-  - text: "Compare the cluster nodes with the nodes in the HA groups and rules"
-    on: "any node"
-    command: "pvecm nodes; cat /etc/pve/ha/groups.cfg /etc/pve/ha/rules.cfg"
-    expect: "only one of the two files exists, depending on the Proxmox VE version."
+look: []
 hold: []
 press: []
 later:
-  - text: "Correct the node names, and make sure that each strict rule or restricted group lists more than one node"
+  - text: "Correct or remove {risk.fields.strangers} in HA group or rule {risk.fields.what}, and make sure that each strict rule or restricted group lists more than one node"
 why: |
   Renamed, removed or mistyped nodes remain in HA groups and rules. The missing failover targets often go unnoticed
   until a node fails.

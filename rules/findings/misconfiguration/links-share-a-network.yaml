@@ -14,10 +14,7 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.paths, where: {what: one_network}, on: same}
-look:
-  - text: "Check the network of each corosync link"
-    on: "{risk.node}"
-    command: "corosync-cfgtool -n; ip -br address"
+look: []
 hold: []
 press: []
 later:

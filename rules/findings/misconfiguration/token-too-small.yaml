@@ -18,10 +18,7 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.token, where: {what: small}, on: same}
-look:
-  - text: "Check the effective corosync token timeout"
-    on: "any node"
-    command: "corosync-cmapctl | grep -E 'runtime.config.totem.(token|consensus)'"
+look: []
 hold: []
 press: []
 later:

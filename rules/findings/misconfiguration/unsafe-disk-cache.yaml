@@ -21,14 +21,11 @@ merge: 0s
 find:
   - {as: risk, state: config.cache, on: same}
 guests: "{risk.fields.guest}"
-look:
-  - text: "List the disks that have a cache mode set"
-    on: "the node of {risk.fields.guest}"
-    command: "qm config {vmid} | grep cache="
+look: []
 hold: []
 press: []
 later:
-  - text: "Set the cache mode of these disks to the default, then shut down and start the guest"
+  - text: "Set the cache mode of {risk.fields.disks} of {risk.fields.guest} to the default, then shut down and start the guest"
 why: |
   A node that is fenced, crashes or loses power cannot flush its cache. With cache=unsafe, this can corrupt the guest's
   databases and file systems, even on shared storage.

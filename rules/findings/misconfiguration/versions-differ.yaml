@@ -12,10 +12,7 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.versions, on: same}
-look:
-  - text: "Check the package versions on each node"
-    on: "each node"
-    command: "pveversion -v"
+look: []
 hold: []
 press: []
 later:
