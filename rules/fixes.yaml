@@ -2,7 +2,7 @@
 #
 # `text` has no final period. `on` is where to run the command, and is any node by default. `guest_command` is run for
 # each {guest}. Every placeholder in a command is quoted. A step that needs a value that no bundle has, such as a new
-# address, has no command.
+# address, has no command. `checks` names a procedure in rules/repairs/ whose live checks precede the command.
 
 # --- HA rules and groups
 #
@@ -77,30 +77,35 @@ check_replica:
     `WRITTEN` of 0, and {home} must also have its newest snapshot.
 
 enable_job:
+  checks: check-replica
   text: Enable the replication of {guests} to {target}
   command: pvesr enable {job}
   caution: Check why the job was disabled. Its next run overwrites the replica on {target}.
 
 shorten_schedule:
+  checks: check-replica
   text: Replicate {guests} to {target} every 15 minutes
   command: pvesr update {job} --schedule '*/15'
 
 run_job:
+  checks: check-replica
   text: Run the replication of {guests} to {target} now
   on: "{home}"
   command: pvesr schedule-now {job}
 
 repair_job:
+  checks: check-replica
   text: Repair the replication of {guests} to {target}, and let it complete a sync
   on: "{home}"
   command: pvesr schedule-now {job}
   caution: First read the job's log in /var/log/pve/replicate/ on {home} and fix its error. The next run overwrites the log.
 
 rename_dataset:
+  checks: check-guest-location
   text: Rename the leftover dataset {dataset} on {target}
   on: "{target}"
   command: zfs rename {dataset} {aside}
-  caution: Check that the guest is not running on {target}. Keep the renamed dataset until you know that its data is not needed.
+  caution: Keep the renamed dataset until you know that its data is not needed.
 
 include_disk:
   text: Include {key} of {guests} in replication

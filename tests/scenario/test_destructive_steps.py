@@ -1,5 +1,6 @@
 """A step that can destroy data is recommended only with evidence that it is safe, however little the bundle has."""
 
+import itertools
 import random
 import tarfile
 from pathlib import Path
@@ -59,10 +60,40 @@ def checks_in_place_of(case, command):
     return [remedy for remedy in remedies if remedy.requires and remedy.requires.withheld == command]
 
 
+def procedures(case):
+    return [repair.procedure for repair in case.repairs]
+
+
+def commands_before_the_rename(case):
+    rename = "zfs rename {0}/vm-100-disk-0 {0}/old-vm-100-disk-0"
+    renames = (rename.format("rpool/data"), rename.format("tank"))
+    return set(itertools.takewhile(lambda command: command not in renames, commands(case)))
+
+
+def test_two_replicas_of_one_guest_are_both_saved():
+    jobs = "local: 100-0\n\ttarget beta\n\tsource alpha\n\nlocal: 100-1\n\ttarget gamma\n\tsource alpha\n"
+    files = {**with_replica("8M"), "gamma/zfs-list.txt": listing("2M", SNAPSHOT.replace("100-0", "100-1"))}
+    [repair] = analyzed({**files, "alpha/etc/pve/replication.cfg": jobs}, "replicated-ha-guest").repairs
+    assert [step.node for step in repair.steps if "zfs rename" in step.command] == ["beta", "gamma"]
+
+
+def test_many_diverged_replicas_share_one_procedure_and_a_sorted_table():
+    vmids = range(900, 1100)
+    error = (
+        "Mar 14 02:30:05 alpha pvescheduler[41]: {0}-0: got unexpected replication job error - No common base snapshot"
+    )
+    disk = "local-zfs:vm-{0}-disk-0\n"
+    files = {GUEST.replace("100", str(vmid)): f"memory: 16\nscsi0: {disk}".format(vmid) for vmid in vmids}
+    files["alpha/var/log/syslog"] = "".join(f"{error} on volume(s) {disk}".format(vmid) for vmid in vmids)
+    files["alpha/etc/pve/replication.cfg"] = "".join(f"local: {vmid}-0\n\ttarget beta\n\n" for vmid in vmids)
+    [repair] = analyzed(files, "three-nodes").repairs
+    assert [row[-1] for row in repair.table[1:]] == [f"rpool/data/vm-{vmid}-disk-0" for vmid in vmids]
+
+
 def test_a_job_is_run_again_if_its_replica_is_unchanged():
     case = analyzed(with_replica("0"), "replicated-ha-guest")
     assert RUN_JOB in commands(case)
-    assert checks_in_place_of(case, RUN_JOB) == []
+    assert procedures(case) == ["failing-replication"]
 
 
 @pytest.mark.parametrize("replica", [("8M",), ("0", "rpool/data/vm-100-disk-0@rescue")])
@@ -70,15 +101,17 @@ def test_a_job_is_disabled_instead_if_its_replica_has_data_of_its_own(replica):
     case = analyzed(with_replica(*replica), "replicated-ha-guest")
     assert "pvesr disable 100-0" in commands(case)
     assert RUN_JOB not in commands(case)
-    assert checks_in_place_of(case, RUN_JOB) == []
+    assert procedures(case) == ["newer-data-on-replica"]
+    assert "pvesr enable 100-0" not in commands_before_the_rename(case)
 
 
 @pytest.mark.parametrize("missing", ["alpha/zfs-list.txt", "beta/zfs-list.txt"])
 def test_without_both_lists_the_check_takes_the_place_of_the_run(missing):
     files = {path: text for path, text in with_replica("0").items() if path != missing}
     case = analyzed(files, "replicated-ha-guest")
-    [check] = checks_in_place_of(case, RUN_JOB)
-    assert (check.step, check.node) == ("look", "beta")
+    [repair] = case.repairs
+    check = repair.steps[0]
+    assert (check.role, check.node) == ("check", "beta")
     assert RUN_JOB not in (*commands(case), check.expect)
     assert "run the job again" in check.expect
 
@@ -140,4 +173,5 @@ def test_no_part_of_the_evidence_leads_to_the_run_that_destroys_the_newest_data(
     removed = random.Random(seed).sample(KINDS_OF_EVIDENCE, 1 + seed % 3)
     files = recorded_files("fenced-newer-data-on-old-node")
     write_tree({path: data for path, data in files.items() if not any(kind in path for kind in removed)}, tmp_path)
-    assert not {RUN_JOB, "pvesr enable 100-0"} & guarded_commands(analyze([str(tmp_path)], PACK)), removed
+    case = analyze([str(tmp_path)], PACK)
+    assert not {RUN_JOB, "pvesr enable 100-0"} & (guarded_commands(case) | commands_before_the_rename(case)), removed

@@ -49,7 +49,7 @@ class DivergenceRule(StrEnum):
     NEWER_THAN_SOURCE = "l"
 
 
-_DATA_ONLY_ON_TARGET = (
+DATA_ONLY_ON_TARGET = (
     DivergenceRule.SNAPSHOT_ONLY_ON_TARGET,
     DivergenceRule.WRITTEN_ON_TARGET,
     DivergenceRule.NEWER_THAN_SOURCE,
@@ -176,7 +176,7 @@ def _replica_state(
     """
     disks = _replicated_disks(guest)
     is_listed = bool(disks) and all(configuration.holds(job.target, disk) is not None for disk in disks)
-    if any(fault.sure and fault.rule in _DATA_ONLY_ON_TARGET for fault in faults):
+    if any(fault.sure and fault.rule in DATA_ONLY_ON_TARGET for fault in faults):
         unchanged = "no"
     elif is_listed and not faults and all(map(_is_exact_copy, pairs)):
         unchanged = "yes"

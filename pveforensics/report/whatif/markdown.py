@@ -65,10 +65,10 @@ class _WhatIfWriter:
         yield MARKDOWN.heading("What to do")
         for fix in fixes[:_MOST_ITEMS]:
             lines = [MARKDOWN.bold(self._prose(as_sentence(fix.text)))]
-            where = self._prose(f"On {fix.node}:") + " " if fix.node else ""
-            lines += [f" - {where}{MARKDOWN.verbatim(as_one_line(line))}" for line in fix.command.splitlines()]
             if fix.caution:
                 lines.append(" - " + self._prose(f"Caution: {fix.caution}"))
+            where = self._prose(f"On {fix.node}:") + " " if fix.node else ""
+            lines += [f" - {where}{MARKDOWN.verbatim(as_one_line(line))}" for line in fix.command.splitlines()]
             lines.append(" - " + self._prose(self.content.describe_fix(fix)))
             yield MARKDOWN.numbered(fix.number, lines)
         yield from describe_excess(fixes, _MOST_ITEMS, "change")

@@ -145,12 +145,12 @@ class _WhatIfScreen(TextScreen):
             label = f"{fix.number:<2} "
             indent = " " * len(label)
             yield from self._wrap(as_sentence(fix.text), label)
+            if fix.caution:
+                yield from self._wrap(f"Caution: {fix.caution}", indent)
             commands = fix.command.splitlines()
             most_commands = self._limit(_MOST_COMMANDS)
             yield from command_lines(fix.node, commands[:most_commands], self.width)
             yield from self._more(len(commands[most_commands:]), "command", indent)
-            if fix.caution:
-                yield from self._wrap(f"Caution: {fix.caution}", indent)
             yield from self._wrap(self.content.describe_fix(fix), indent)
         yield from self._more(len(fixes) - len(shown), "change")
 

@@ -3,7 +3,8 @@
 from msgspec.structs import replace
 
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.configuration import AffinityRule, Disk, Guest, ReplicationJob, ReplicationState
+from pveforensics.history.configuration import AffinityRule, Disk, Guest, NodeDatasets, ReplicationJob, ReplicationState
+from pveforensics.history.configuration.replica_names import name_aside
 from pveforensics.model import join_names
 from pveforensics.timebase import SECOND, Instant
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep, StateDraft
@@ -147,16 +148,12 @@ class DatasetRename(SingleGuestChange, frozen=True):
         """Remove the dataset from the node's lists."""
         draft.snapshots[self.node].pop(self.dataset, None)
         if draft.datasets[self.node].pop(self.dataset, None) is not None:
-            draft.datasets[self.node][self._new_name()] = {}
+            draft.datasets[self.node][name_aside(NodeDatasets(draft.datasets[self.node]), self.dataset)] = {}
 
     def step(self, state: ClusterState) -> FixStep:
         """Return the step that renames the dataset."""
-        return self._step(state, "rename_dataset", target=self.node, dataset=self.dataset, aside=self._new_name())
-
-    def _new_name(self) -> str:
-        # Proxmox VE owns every volume whose name begins like that of a guest disk.
-        pool, _, name = self.dataset.rpartition("/")
-        return f"{pool}/old-{name}"
+        aside = name_aside(state.configuration.listing(self.node), self.dataset)
+        return self._step(state, "rename_dataset", target=self.node, dataset=self.dataset, aside=aside)
 
 
 class ImageEjection(SingleGuestChange, frozen=True):

@@ -28,6 +28,19 @@ class FixTemplate(Struct, frozen=True, forbid_unknown_fields=True):
     command: str = ""
     guest_command: str = ""
     caution: str = ""
+    checks: str = ""
+
+
+class LiveCheck(Struct, frozen=True):
+    """The parts of a repair procedure's check that a fix shows."""
+
+    on: str
+    command: str
+    expect: str
+
+
+class _CheckProcedure(Struct, frozen=True):
+    steps: tuple[LiveCheck, ...]
 
 
 class FixText(Struct, frozen=True):
@@ -45,6 +58,15 @@ def fix_templates() -> Mapping[str, FixTemplate]:
     return msgspec.convert(load_yaml(rules_folder() / "fixes.yaml"), dict[str, FixTemplate])
 
 
+@functools.cache
+def _live_checks(key: str) -> tuple[LiveCheck, ...]:
+    """Return the checks that precede a template's command, because a guest may have moved since the collection."""
+    procedure = fix_templates()[key].checks
+    if not procedure:
+        return ()
+    return msgspec.convert(load_yaml(rules_folder() / "repairs" / f"{procedure}.yaml"), _CheckProcedure).steps
+
+
 def write_fix(configuration: Configuration, steps: Sequence[FixStep]) -> FixText:
     """Return one fix for the steps. Steps that differ only in their guests share a sentence."""
     sentences = []
@@ -56,6 +78,9 @@ def write_fix(configuration: Configuration, steps: Sequence[FixStep]) -> FixText
             "guests": _name_guests(configuration, (sid for step in same for sid in step.guests)),
         }
         sentences.append(template.text.format_map(values))
+        if checks := _live_checks(same[0].key):
+            cautions.append("Run the commands one at a time.")
+            cautions += (f"Continue only if {check.expect.format_map(values)}" for check in checks)
         cautions.append(template.caution.format_map(values))
     node, command = _script(steps)
     return FixText(". ".join(sentences), node, command, " ".join(filter(None, dict.fromkeys(cautions))))
@@ -89,7 +114,7 @@ def _name_guests(configuration: Configuration, guests: Iterable[str]) -> str:
 
 def _script(steps: Sequence[FixStep]) -> tuple[str, str]:
     """Return the node on which to type the commands, and their lines. Commands for further nodes use `ssh`."""
-    commands = [(node_to_run_on(step), line) for step in steps for line in _lines(step)]
+    commands = [command for step in steps for command in _commands(step)]
     # The later commands depend on the earlier ones, so none is given if one cannot be.
     if not commands or not all(map(_is_safe_to_type, steps)):
         return "", ""
@@ -103,10 +128,13 @@ def _is_safe_to_type(step: FixStep) -> bool:
     return all(value.isprintable() and not value.startswith("-") for value in (*step.values.values(), *step.guests))
 
 
-def _lines(step: FixStep) -> list[str]:
+def _commands(step: FixStep) -> list[tuple[str, str]]:
+    """Return the node and the line of each command of a step, beginning with its checks."""
     template = fix_templates()[step.key]
     quoted = {name: shlex.quote(value) for name, value in step.values.items()}
     lines = [template.command.format_map(quoted)]
     if template.guest_command:
         lines += (template.guest_command.format_map({**quoted, "guest": shlex.quote(sid)}) for sid in step.guests)
-    return list(filter(None, lines))
+    nodes = {**step.values, "source": step.values.get("home", "")}
+    checks = [(check.on.format_map(nodes), check.command.format_map(quoted)) for check in _live_checks(step.key)]
+    return [*checks, *((node_to_run_on(step), line) for line in lines if line)]

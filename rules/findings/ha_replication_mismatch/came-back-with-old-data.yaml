@@ -37,28 +37,6 @@ look:
     on: "{back.fields.node_after}"
     command: "pvesr status"
     expect: "`LastSync` is `-` or earlier than the recovery. A later time or `SYNCING` means that the newer data on {back.fields.node_before} has been or is being overwritten."
-hold:
-  - text: "Disable the replication job of {back.fields.guest}, because its next run overwrites the newest data on {back.fields.node_before} as soon as that node is reachable"
-    on: "any node"
-    caution: "A migration runs even a disabled job. Do not migrate the guest to {back.fields.node_before}, and turn off failback if HA prefers that node."
-    command: "pvesr disable {back.fields.jobid}"
-    haste: overwritten
-    forbids: ["pvesr enable {back.fields.jobid}", "pvesr schedule-now {back.fields.jobid}", "migrate {vmid}"]
-    where: {jobid: {not: ""}}
-  - text: "Find the replication job of {back.fields.guest} and disable it with `pvesr disable`, because its next run overwrites the newest data on {back.fields.node_before}"
-    on: "any node"
-    caution: "A migration runs even a disabled job. Do not migrate the guest to {back.fields.node_before}, and turn off failback if HA prefers that node."
-    command: "pvesr list"
-    haste: overwritten
-    forbids: ["migrate {vmid}"]
-    where: {jobid: ""}
-  - text: "Do not start {back.fields.guest} on {back.fields.node_before} until its disks there are backed up. The newer data can be copied from these disks"
-    goal: "keep newer data of {back.fields.guest}"
-press:
-  - text: "While replication of {back.fields.guest} is disabled, rename its disks on {back.fields.node_before} with the prefix `old-` to preserve their data, then enable the job again"
-    on: "{back.fields.node_before}"
-    follows_check: true
-    haste: overwritten
 why: |
   After a recovery, the replication job reverses its direction automatically. It runs about a minute after the old node
   returns, regardless of its schedule. That run rolls back the disks there and discards everything written between the

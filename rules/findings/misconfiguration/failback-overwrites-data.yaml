@@ -23,28 +23,6 @@ find:
     any:
       - {state: guest.restored, where: {guest: "{back.fields.guest}", node_before: "{back.fields.to}", overwritten: {not: "yes"}, saved: "no"}, on: any}
       - {state: volume.diverged, where: {guest: "{back.fields.guest}", target: "{back.fields.to}", rule: [d, k, l], present: "yes"}, on: any}
-look: []
-hold:
-  - text: "Turn off failback for {back.fields.guest}, so that HA does not migrate it to {back.fields.to} and overwrite the data there"
-    on: "any node"
-    command: "ha-manager set {back.fields.guest} --failback 0"
-    where: {by: rule}
-    haste: overwritten
-  - text: "Turn off failback in HA group {back.fields.id}, so that HA does not migrate {back.fields.guest} to {back.fields.to} and overwrite the data there"
-    on: "any node"
-    command: "ha-manager groupset {back.fields.id} --nofailback 1"
-    where: {by: group}
-    pve: "7 8"
-    haste: overwritten
-  - text: "Turn off failback for {back.fields.guest} once its HA group has been converted to a rule, and keep {back.fields.to} offline until then"
-    on: "any node"
-    command: "ha-manager set {back.fields.guest} --failback 0"
-    where: {by: group}
-    pve: "9"
-    haste: overwritten
-press: []
-later:
-  - text: "Turn failback on again after the data of {back.fields.guest} on {back.fields.to} has been saved"
 why: |
   With failback, HA moves a guest to the online node with the highest priority, in the same round in which that node
   returns. The migration of a replicated guest always replicates it first, and that run discards whatever the target

@@ -30,17 +30,6 @@ find:
         - {event: migration.copy_refused, on: same, between: [way.start - 2m, way.end + 2m]}
         - {event: command.failed, where: {command: {contains: "@__migration__"}}, on: same, between: [way.start - 2m, way.end + 2m]}
     coverage: best_effort
-look:
-  - text: "Compare the snapshot GUIDs and the `written` property on the source and the target"
-    on: "both nodes"
-    command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{way.fields.vmid}-disk-; zfs get -H written | grep -- -{way.fields.vmid}-disk-"
-    expect: "both sides share a GUID, which identifies the volume as an old replica. If they do not, or `written` is above 0 on the target, inspect its data first."
-hold:
-  - text: "Do not start the guest on the target or destroy any volume until you have identified the existing volume there"
-press:
-  - text: "After you have confirmed that the disk on {node} is the correct one, rename the volume on the target with the prefix `old-`, then repeat the transfer"
-    follows_check: true
-    caution: "Rename the volume only on the target. On {node}, the guest would lose its only current disk."
 why: |
   Replication sends a full sync if the source and the target have no common snapshot. A full sync does not overwrite an
   existing volume, so every run fails. HA could start the guest from that volume without any error.

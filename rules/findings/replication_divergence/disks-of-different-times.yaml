@@ -21,18 +21,6 @@ find:
   - {as: lost, state: volume.diverged, where: {rule: e, present: "yes"}, on: same}
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
-look:
-  - text: "Compare the snapshot GUIDs of each disk on both nodes"
-    on: "{lost.fields.source} and {lost.fields.target}"
-    command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-"
-hold:
-  - text: "Do not start {lost.fields.guest} on {lost.fields.target}, because its disks there are inconsistent with each other"
-    haste: doubtful
-press:
-  - text: "Rename the disks of {lost.fields.guest} on {lost.fields.target} with the prefix `old-`, then run a full sync"
-    goal: "full sync of {lost.fields.jobid}"
-    follows_check: true
-    caution: "Do this only on {lost.fields.target}, and only while the guest is not running there. On the wrong node, the guest loses its only current disk."
 why: |
   Disks from different replication runs do not match each other. For example, a database on one disk can be older or
   newer than its transaction log on another.

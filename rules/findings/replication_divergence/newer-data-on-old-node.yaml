@@ -21,25 +21,6 @@ find:
   - {as: lost, state: volume.diverged, where: {rule: l, present: "yes"}, on: same}
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
-look:
-  - text: "Check whether a replication run of {lost.fields.guest} is in progress"
-    on: "{lost.fields.source}"
-    command: "pvesr status"
-    expect: "the job is not `SYNCING`. If it is, stop the run immediately, because it destroys the newer data."
-hold:
-  - text: "Disable the replication job of {lost.fields.guest}, because its next run destroys the newer data on {lost.fields.target}"
-    on: "any node"
-    caution: "A migration runs even a disabled job. Do not migrate the guest to {lost.fields.target}, and turn off failback if HA prefers that node."
-    command: "pvesr disable {lost.fields.jobid}"
-    haste: overwritten
-    forbids: ["pvesr enable {lost.fields.jobid}", "pvesr schedule-now {lost.fields.jobid}", "migrate {vmid}"]
-  - text: "Do not start {lost.fields.guest} on {lost.fields.target} until you have decided which data is correct"
-press:
-  - text: "While replication of {lost.fields.guest} is disabled, rename its disks on {lost.fields.target} with the prefix `old-` to preserve their data, then enable the job again"
-    on: "{lost.fields.target}"
-    follows_check: true
-    caution: "Do this only on {lost.fields.target}. On {lost.fields.source}, the guest would lose its active disk."
-    haste: overwritten
 why: |
   After a recovery, a guest runs on the data of the last sync. Later writes exist only on the old node, and replication
   in the reverse direction rolls them back.

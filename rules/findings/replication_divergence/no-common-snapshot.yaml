@@ -31,19 +31,6 @@ find:
   - {as: fixed, state: job.failed, where: {jobid: "{lost.fields.jobid}", recovered: "yes"}, on: same, between: [lost.start, lost.end + 1m], optional: true}
 jobs: "{lost.fields.jobid}"
 guests: ["{lost.fields.sid}", "vm:{lost.fields.vmid}", "ct:{lost.fields.ctid}"]
-look:
-  - text: "Compare the snapshot GUIDs of the guest's disks on both nodes, and check which side was written to last"
-    on: "both nodes"
-    command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-; zfs get -H written | grep -- -{vmid}-disk-"
-    expect: "both sides share a GUID, which is a common snapshot. `written` above 0 on the target means that the replica was modified."
-    while: lasting
-hold:
-  - text: "Do not start the guest from the replica or destroy either side until you know which one is correct"
-press:
-  - text: "Keep the correct disk, rename the one on the other node with the prefix `old-`, then run a full sync"
-    goal: "full sync of {lost.fields.jobid}"
-    follows_check: true
-    caution: "On the wrong node, the guest loses its only current disk."
 why: |
   Replication sends the changes since the last common snapshot. Without one, the replica is no longer updated, and HA
   would start the guest with outdated data. A new full sync replaces the replica.

@@ -20,17 +20,6 @@ find:
   - {as: lost, state: volume.diverged, where: {rule: f, present: "yes"}, on: same}
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
-look:
-  - text: "Compare the snapshot GUIDs of each disk on both nodes"
-    on: "{lost.fields.source} and {lost.fields.target}"
-    command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-; zfs get -H written | grep -- -{vmid}-disk-"
-hold:
-  - text: "Do not start {lost.fields.guest} on {lost.fields.target} or destroy either side until you know which one is correct"
-press:
-  - text: "Rename the disks of {lost.fields.guest} on {lost.fields.target} with the prefix `old-`, then run a full sync"
-    goal: "full sync of {lost.fields.jobid}"
-    follows_check: true
-    caution: "Do this only on {lost.fields.target}, and only while the guest is not running there. On the wrong node, the guest loses its only current disk."
 why: |
   The job status is recorded on the source and does not reflect changes to the replica. HA would start the guest with
   older data than `pvesr status` indicates.

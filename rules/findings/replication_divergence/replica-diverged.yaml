@@ -28,18 +28,6 @@ find:
   - {as: lost, state: volume.diverged, where: {rule: [a, b, c], present: "yes"}, on: same}
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
-look:
-  - text: "Compare the snapshot GUIDs of the guest's disks on both nodes, and check which side was written to last"
-    on: "both nodes"
-    command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-; zfs get -H written | grep -- -{vmid}-disk-"
-    expect: "both sides share a GUID. Without one, no incremental run can succeed. `written` above 0 on {lost.fields.target} means that the replica was modified."
-hold:
-  - text: "Do not start {lost.fields.guest} on {lost.fields.target} or destroy either side until you know which one is correct"
-press:
-  - text: "Rename the disks of {lost.fields.guest} on {lost.fields.target} with the prefix `old-`, then run a full sync"
-    goal: "full sync of {lost.fields.jobid}"
-    follows_check: true
-    caution: "Do this only on {lost.fields.target}, and only while the guest is not running there. On the wrong node, the guest loses its only current disk."
 why: |
   Replication sends the changes since the last common snapshot. Without one, the replica is no longer updated, and HA
   would start the guest with outdated data. A new full sync replaces the replica.

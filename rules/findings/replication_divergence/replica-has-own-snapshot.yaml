@@ -21,19 +21,6 @@ find:
   - {as: lost, state: volume.diverged, where: {rule: d, present: "yes"}, on: same}
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
-look:
-  - text: "Check whether data was written to the replica since the last sync"
-    on: "{lost.fields.target}"
-    command: "zfs list -t snapshot -o name,creation,written,used {lost.fields.volume}"
-    expect: "`WRITTEN` is 0 for {lost.fields.snapshot}. A higher value means that the replica was modified before that snapshot was taken."
-hold:
-  - text: "If snapshot {lost.fields.snapshot} is still needed, disable replication job {lost.fields.jobid} before its next run[[ at {lost.fields.next_run}]]"
-    follows_check: true
-    on: "any node"
-    caution: "A migration runs even a disabled job. Do not migrate the guest to {lost.fields.target}, and turn off failback if HA prefers that node."
-    command: "pvesr disable {lost.fields.jobid}"
-    forbids: ["pvesr enable {lost.fields.jobid}", "pvesr schedule-now {lost.fields.jobid}", "migrate {vmid}"]
-press: []
 why: |
   Each replication run makes the replica identical to its source. Snapshots that exist only on the replica are removed
   without a log message.

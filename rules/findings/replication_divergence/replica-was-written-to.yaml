@@ -25,18 +25,6 @@ find:
   - {as: lost, state: volume.diverged, where: {rule: k, present: "yes"}, on: same}
 guests: "{lost.fields.guest}"
 jobs: "{lost.fields.jobid}"
-look:
-  - text: "Check how much data was written to the replica"
-    on: "{lost.fields.target}"
-    command: "zfs list -Hp -t snapshot -o name,guid,creation | grep -- -{vmid}-disk-; zfs get -H written | grep -- -{vmid}-disk-"
-hold:
-  - text: "If the data written to the replica is still needed, disable replication job {lost.fields.jobid} before its next run[[ at {lost.fields.next_run}]]"
-    follows_check: true
-    on: "any node"
-    caution: "A migration runs even a disabled job. Do not migrate the guest to {lost.fields.target}, and turn off failback if HA prefers that node."
-    command: "pvesr disable {lost.fields.jobid}"
-    forbids: ["pvesr enable {lost.fields.jobid}", "pvesr schedule-now {lost.fields.jobid}", "migrate {vmid}"]
-press: []
 why: |
   Each replication run rolls back any changes to the replica. If the guest was started from the replica, the data that
   it wrote there is lost.

@@ -77,27 +77,6 @@ causes:
       - {weight: 5.5, because: "the error is not a connection error", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: stated}, on: same, between: [job.start, job.start]}
     decided_by: "the quorum state of the node at that time"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "/var/log/pve/replicate/{job.fields.jobid} on the source"}
-look:
-  - text: "Save and review the log of the last replication run before the next run overwrites it"
-    on: "{node}"
-    command: "cp /var/log/pve/replicate/{job.fields.jobid} /root/ && tail -n 30 /var/log/pve/replicate/{job.fields.jobid}"
-  - text: "Check the age of the replica"
-    on: "{node}"
-    command: "pvesr status"
-    expect: "job {job.fields.jobid} has a `FailCount` of 0. `LastSync` is the time of the data in the replica."
-    while: lasting
-hold:
-  - text: "Do not rely on the replica of guest {job.fields.guest} for a failover until you have checked its age"
-    while: lasting
-press:
-  - text: "Fix the error shown in the replication log"
-    explained: false
-    while: lasting
-  - text: "Run the job again once the cause is fixed"
-    on: "{node}"
-    command: "pvesr schedule-now {job.fields.jobid}"
-    requires: replica-unchanged
-    while: lasting
 why: |
   A failed run does not update the replica. Data written since the last successful sync is lost if the guest has to
   start from the replica.

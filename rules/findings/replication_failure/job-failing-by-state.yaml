@@ -26,24 +26,6 @@ find:
   - {as: unexplained, absence: {state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [target_full, ssh_key]}, on: same}, coverage: best_effort}
 guests: "{job.fields.guest}"
 jobs: "{job.fields.jobid}"
-look:
-  - text: "Save and review the log of the last replication run before the next run overwrites it"
-    on: "{node}"
-    command: "cp /var/log/pve/replicate/{job.fields.jobid} /root/ && tail -n 30 /var/log/pve/replicate/{job.fields.jobid}"
-  - text: "Check the age of the replica"
-    on: "{node}"
-    command: "pvesr status"
-    expect: "`FailCount` is 0. `LastSync` is the time of the data in the replica."
-hold: []
-press:
-  - text: "Fix the error shown in the replication log. If it is only exit code 255, test SSH from {node} to {job.fields.target} first"
-    explained: false
-    while: lasting
-  - text: "Run the job again once the cause is fixed"
-    on: "{node}"
-    command: "pvesr schedule-now {job.fields.jobid}"
-    requires: replica-unchanged
-    while: lasting
 why: |
   A failed run does not update the replica. After three consecutive failures, the job is retried only every 30 minutes.
 not_to_confuse:

@@ -23,21 +23,8 @@ find:
   - {as: job, state: job.stale, where: {level: [late, old]}, on: same}
 guests: "{job.fields.guest}"
 jobs: "{job.fields.jobid}"
-look:
-  - text: "Check the age of the replica and the log of the last run"
-    on: "{node}"
-    command: "pvesr status; tail -n 30 /var/log/pve/replicate/{job.fields.jobid}"
-    expect: "`FailCount` is 0. `LastSync` is the time of the data in the replica."
 hold:
   - text: "Do not reboot {node} until a replication run has succeeded, because HA could start {job.fields.guest} from the outdated replica"
-press:
-  - text: "Fix the error shown in the replication log"
-    while: lasting
-  - text: "Run the job again once the cause is fixed"
-    on: "{node}"
-    command: "pvesr schedule-now {job.fields.jobid}"
-    requires: replica-unchanged
-    while: lasting
 why: |
   A job is not retried while its target is down, so its failure count can stay low. The time of the last successful sync
   shows how current the replica is.

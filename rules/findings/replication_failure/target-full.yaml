@@ -29,21 +29,6 @@ find:
   - {as: received, state: job.failed, where: {jobid: "{job.fields.jobid}", cause: target_full, error: {contains: cannot receive}}, on: same, between: [job.start, job.start], optional: true}
 jobs: "{job.fields.jobid}"
 guests: "{job.fields.sid}"
-look:
-  - text: "Check the state of job {job.fields.jobid}"
-    on: "{node}"
-    command: "pvesr status"
-    expect: "job {job.fields.jobid} has the state `OK`. Otherwise, `Target` names the target node, and `LastSync` is the time of the data in the replica."
-    while: lasting
-hold:
-  - text: "Do not rely on the replica of guest {job.fields.guest} for a failover until you have checked its age"
-    while: lasting
-press:
-  - text: "Free up space in the full pool, usually on the replication target, by deleting volumes and snapshots that are no longer needed"
-    caution: "Do not delete `__replicate_` snapshots, or volumes of guests that run on other nodes. They can be replicas or the only copy of newer data."
-    on: "both nodes"
-    command: "zpool list && zfs list -o space -s used"
-    while: lasting
 why: |
   A failed run does not update the replica. Data written since the last successful sync is lost if the guest has to
   start from the replica.

@@ -25,21 +25,6 @@ find:
   - {as: job, state: job.failed, where: {cause: ssh_key}, on: same}
 jobs: "{job.fields.jobid}"
 guests: "{job.fields.sid}"
-look:
-  - text: "Check the target node of job {job.fields.jobid} and the age of the replica"
-    on: "{node}"
-    command: "pvesr status"
-    expect: "job {job.fields.jobid} has the state `OK`. Otherwise, `Target` names the node whose key is rejected, and `LastSync` is the time of the data in the replica."
-    while: lasting
-hold:
-  - text: "Do not rely on the replica of guest {job.fields.guest} for a failover until you have checked its age"
-    while: lasting
-press:
-  - text: "If the replication target was reinstalled or its SSH keys were changed intentionally, publish its keys to the cluster"
-    follows_check: true
-    on: "the target"
-    command: "pvecm updatecerts"
-    while: lasting
 why: |
   Replication, migration and console access between nodes use SSH, so an untrusted key can affect all three. The replica
   is not updated while the job fails.

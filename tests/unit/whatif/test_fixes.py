@@ -1,5 +1,7 @@
 """Each bad outcome gets the least intrusive fix that cures it and worsens nothing, or says what it would take."""
 
+import shlex
+
 import pytest
 from whatif_clusters import STORAGE_CFG, SampleCluster, SampleGuest
 
@@ -84,12 +86,13 @@ def test_a_new_job_gets_a_free_id(fixes_for):
 
 
 CHECK_REPLICA = "zfs list -t all -o name,written,creation | grep -- -100-disk-"
+CHECK_AND_ENABLE = ["pvesr status --guest 100", f"ssh pve1 '{CHECK_REPLICA}'", "pvesr enable 100-0"]
 
 
 @pytest.mark.parametrize(
-    ("written", "command"), [("0", "pvesr enable 100-0"), ("3G", CHECK_REPLICA), ("-", CHECK_REPLICA)]
+    ("written", "expected"), [("0", CHECK_AND_ENABLE), ("3G", [CHECK_REPLICA]), ("-", [CHECK_REPLICA])]
 )
-def test_a_disabled_job_is_enabled_only_if_its_replica_is_unchanged(fixes_for, written, command):
+def test_a_disabled_job_is_enabled_only_if_its_replica_is_unchanged(fixes_for, written, expected):
     volume = "rpool/data/vm-100-disk-0"
     listing = (
         f"NAME  WRITTEN  TYPE\n{volume}  {written}  volume\n{volume}@__replicate_100-0_1760000000__  0  snapshot\n"
@@ -101,7 +104,7 @@ def test_a_disabled_job_is_enabled_only_if_its_replica_is_unchanged(fixes_for, w
         "pve2/var/lib/pve-manager/pve-replication-state.json": '{"100":{"local/pve1":{"last_sync":1760000000}}}',
     }
     [fix] = fixes_for("node:pve2", on_zfs(replicas={"pve1": 40 * DAY_S}), files=files)
-    assert commands([fix]) == [command]
+    assert commands([fix]) == expected
     assert "overwrites the replica" in fix.wording.caution
 
 
@@ -211,15 +214,20 @@ def test_many_guests_are_proven_together(fixes_for, monkeypatch):
     assert len(players) == 1
 
 
+VM_ON_PVE2 = {"home": "pve2", "tool": "qm", "vmid": "100"}
+
+
 def test_values_are_quoted_and_commands_for_a_second_node_use_ssh():
-    rename = FixStep("rename_dataset", {"target": "pve1", "dataset": "a b/vm;id", "aside": "a b/old"})
+    rename = FixStep("rename_dataset", {**VM_ON_PVE2, "target": "pve1", "dataset": "a b/vm;id", "aside": "a b/old"})
     unlock = FixStep("unlock", {"home": "pve2", "tool": "qm", "vmid": "100", "lock": "create"}, ("vm:100",))
     fix = write_fix(Configuration(), [rename, unlock])
-    assert (fix.node, fix.command) == ("pve1", "zfs rename 'a b/vm;id' 'a b/old'\nssh pve2 'qm unlock 100'")
+    check, remote, local = fix.command.splitlines()
+    assert (fix.node, check, local) == ("pve2", "qm status 100", "qm unlock 100")
+    assert shlex.split(remote) == ["ssh", "pve1", "zfs rename 'a b/vm;id' 'a b/old'"]
 
 
 def test_a_fix_has_no_command_if_a_value_could_be_read_as_an_option():
-    rename = FixStep("rename_dataset", {"target": "pve1", "dataset": "-r", "aside": "old"})
+    rename = FixStep("rename_dataset", {**VM_ON_PVE2, "target": "pve1", "dataset": "-r", "aside": "old"})
     job = FixStep("create_job", {"target": "pve1", "job": "100-0"}, ("vm:100",))
     assert write_fix(Configuration(), [rename, job]).command == ""
 

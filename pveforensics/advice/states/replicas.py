@@ -1,0 +1,237 @@
+"""Finds replicas that hold data of their own, have diverged, or are no longer updated.
+
+A job gets the procedure of only the first of these states, because running it would destroy what the first one saves.
+"""
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+from pveforensics.advice.placeholders import Fact
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.grouping import group_by_key
+from pveforensics.history.configuration.diverged_replicas import DATA_ONLY_ON_TARGET
+from pveforensics.history.configuration.replica_names import name_aside, replaceable_datasets
+from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestState, Interval, NodeState
+from pveforensics.reasons import ssh_target
+
+_OWN_DATA_RULES = (
+    "came-back-with-old-data",
+    "newer-data-on-old-node",
+    "replica-was-written-to",
+    "replica-has-own-snapshot",
+    "failback-overwrites-data",
+)
+_DIVERGED_RULES = (
+    "no-common-snapshot",
+    "replica-diverged",
+    "copy-in-the-way",
+    "disks-of-different-times",
+    "recorded-run-is-missing",
+)
+_FAILING_RULES = ("job-failed", "job-failing-by-state", "replica-is-stale", "target-full", "target-key-unknown")
+_REBALANCING_KEYS = ("/datacenter.crs.ha-auto-rebalance", "/datacenter.crs.ha-rebalance-on-start")
+_CAUSES_WITH_A_STEP = ("ssh_key", "target_full")
+
+
+class ReplicaRoute(NamedTuple):
+    """The direction in which a guest is replicated next. Unknown parts are empty.
+
+    There are several `jobs` only if the guest `awaits_recovery`, since HA's choice decides which of them reverses.
+    """
+
+    guest: str
+    jobs: tuple[str, ...]
+    source: str
+    target: str
+    awaits_recovery: bool = False
+
+    @property
+    def job(self) -> str:
+        """The job, if exactly one is known."""
+        return self.jobs[0] if len(self.jobs) == 1 else ""
+
+
+def find_replica_needs(context: StateContext) -> Iterator[Need]:
+    """Yield one need for each replica that is at risk or out of date."""
+    replicas = _ReplicaStates(context)
+    findings = context.open_findings(*_DIVERGED_RULES, *_FAILING_RULES)
+    by_job = group_by_key((job, finding) for finding in findings for job in finding.jobs or ("",))
+    for route in replicas.with_own_data():
+        of_jobs = [finding for job in route.jobs for finding in by_job.pop(job, ())]
+        yield replicas.need_to_save(route, of_jobs)
+    for job, of_job in by_job.items():
+        yield from replicas.needs_to_sync(job, of_job)
+
+
+def power_on_facts(context: StateContext, node: str) -> dict[str, Fact]:
+    """Return the facts for `before-power-on`. Only the configuration can rule out that a job overwrites the node."""
+    jobs = context.configuration.jobs
+    may_have_job = jobs is None or any(not job.source or node in (job.source, job.target) for job in jobs)
+    may_have_ha = context.configuration.resources != ()
+    return {"returning_node": node, "may_be_overwritten": may_have_job and may_have_ha}
+
+
+class _ReplicaStates:
+    """The states of the history that decide how a replica is repaired."""
+
+    def __init__(self, context: StateContext) -> None:
+        self._context = context
+        self._configuration = context.configuration
+        self._by_state = group_by_key((interval.state, interval) for interval in context.case.history.intervals)
+        self._failbacks = {
+            (back.fields["guest"], back.fields["to"]): back for back in self._states("guest", "failback")
+        }
+        self._doubled = {twice.fields["guest"] for twice in self._states("guest", "doubled") if twice.end is None}
+        self._down_guests = {guest.guest for guest in context.case.at_end.guests if guest.state is GuestState.DOWN}
+        self._in_maintenance = {period.node for period in self._states("ha", "maintenance") if period.end is None}
+        self._power_on = {node: power_on_facts(context, node) for node in context.nodes}
+        job_states = self._states("job", "stale", "failing", "failed", "replica")
+        self._by_job = group_by_key((state.fields["jobid"], state) for state in job_states)
+        at_risk = context.open_findings(*_OWN_DATA_RULES)
+        self._findings_by_guest = group_by_key((guest, finding) for finding in at_risk for guest in finding.guests)
+
+    def _states(self, kind: str, *states: str) -> list[Interval]:
+        named = (interval for state in states for interval in self._by_state.get(state, ()))
+        return [interval for interval in named if interval.subject.startswith(f"{kind}:")]
+
+    def with_own_data(self) -> list[ReplicaRoute]:
+        """Return the replicas with data that the next run destroys."""
+        routes = (*self._left_by_recovery(), *self._modified(), *self._awaiting_recovery())
+        distinct = {(route.guest, route.target): route for route in routes if route.source != route.target}
+        return list(distinct.values())
+
+    def _left_by_recovery(self) -> Iterator[ReplicaRoute]:
+        for recovery in self._states("guest", "restored"):
+            fields = recovery.fields
+            is_intact = fields["overwritten"] == "no" and recovery.end is None
+            if fields["saved"] == "no" and (is_intact or fields["overwritten"] == "possibly"):
+                source = self._context.node_of(fields["guest"]) or fields["node_after"]
+                jobs = (fields["jobid"],) if fields["jobid"] else ()
+                yield ReplicaRoute(fields["guest"], jobs, source, fields["node_before"])
+
+    def _modified(self) -> Iterator[ReplicaRoute]:
+        for volume in self._states("volume", "diverged"):
+            fields = volume.fields
+            if fields["rule"] in DATA_ONLY_ON_TARGET and fields["present"] == "yes":
+                yield ReplicaRoute(fields["guest"], (fields["jobid"],), fields["source"], fields["target"])
+
+    def _awaiting_recovery(self) -> Iterator[ReplicaRoute]:
+        """Yield the replicated HA guests of lost nodes, which HA has recovered by the time that the report is read."""
+        nodes = self._context.nodes.values()
+        states = {node.state for node in nodes if not node.is_unavailable}
+        if NodeState.NO_QUORUM in states and NodeState.ONLINE not in states:
+            return  # Without quorum, HA recovers nothing, and no job can be disabled.
+        lost = {node.name for node in nodes if node.is_unavailable and node.state is not NodeState.SHUT_DOWN}
+        for guest in sorted(self._configuration.sids_to_keep_running):
+            home = self._context.node_of(guest)
+            jobs = self._configuration.jobs_of(guest.partition(":")[2])
+            if home in lost and any(job.target not in lost for job in jobs):
+                source = jobs[0].target if len(jobs) == 1 else ""
+                yield ReplicaRoute(guest, tuple(job.id for job in jobs), source, home, awaits_recovery=True)
+
+    def need_to_save(self, route: ReplicaRoute, of_jobs: Sequence[Finding]) -> Need:
+        """Return the need of a replica with data of its own. It also answers the findings about its failing jobs."""
+        facts = {**self._facts(route), **self._migration_facts(route)}
+        findings = (*self._findings_by_guest.get(route.guest, ()), *of_jobs)
+        if route.awaits_recovery:
+            findings = (*self._losses.get(route.target, ())[-1:], *findings)
+        procedure = "newer-data-on-replica" if facts["disks"] else "newer-data-undecided"
+        started_by_ha = (route.guest,) if route.awaits_recovery else ()
+        subject = f"{route.guest} on {route.target}"
+        return Need(procedure, subject, facts, findings, guests=(route.guest,), settles=started_by_ha)
+
+    @cached_property
+    def _losses(self) -> dict[str, list[Finding]]:
+        losses = (finding for finding in self._context.case.findings if finding.class_ in NODE_ENDING_CLASSES)
+        return group_by_key((node, finding) for finding in losses for node in finding.nodes[:1])
+
+    def needs_to_sync(self, job: str, findings: Sequence[Finding]) -> Iterator[Need]:
+        """Yield the need of a diverged or failing job. A job that only waits for a node resumes by itself."""
+        route = self._route_of(job, findings[-1])
+        facts = self._facts(route)
+        cause = self._last_field(job, "cause")
+        if any(finding.rule in _DIVERGED_RULES for finding in findings):
+            procedure = "diverged-replica" if facts["disks"] else "diverged-replica-undecided"
+        elif self._is_down(route.target) or self._is_down(route.source) or cause == "target_stopped":
+            return
+        else:
+            is_unchanged = self._last_field(job, "unchanged") == "yes" and route.guest not in self._doubled
+            procedure = "failing-replication" if is_unchanged else "failing-replication-undecided"
+            facts |= {"cause": cause, "needs_log": bool(job) and cause not in _CAUSES_WITH_A_STEP}
+        guests = (route.guest,) if route.guest else ()
+        yield Need(procedure, subject=job or route.guest, facts=facts, findings=tuple(findings), guests=guests)
+
+    def _route_of(self, job: str, finding: Finding) -> ReplicaRoute:
+        """Return the direction of a job according to the configuration, or else to its failures."""
+        configured = self._configuration.jobs_by_id.get(job)
+        guest = self._configuration.guest_of(job.partition("-")[0])
+        if configured and guest:
+            return ReplicaRoute(guest.sid, (job,), guest.node, configured.target)
+        sid = finding.guests[0] if len(finding.guests) == 1 else ""
+        if not job:
+            return ReplicaRoute(sid, (), "", "")
+        source = next((state.node for state in reversed(self._by_job.get(job, ()))), "")
+        target = self._last_field(job, "target") or ssh_target(self._last_field(job, "error"))
+        return ReplicaRoute(sid, (job,), source, target)
+
+    def _last_field(self, job: str, name: str) -> str:
+        values = (state.fields.get(name, "") for state in reversed(self._by_job.get(job, ())))
+        return next(filter(None, values), "")
+
+    def _is_down(self, node: str) -> bool:
+        return node in self._context.nodes and self._context.nodes[node].is_unavailable
+
+    def _facts(self, route: ReplicaRoute) -> dict[str, Fact]:
+        configured = self._configuration.jobs_by_id
+        datasets = self._datasets(route)
+        listing = self._configuration.listing(route.target)
+        return {
+            "vmid": route.job.partition("-")[0],
+            **(self._context.guest_facts(route.guest) if route.guest else {}),
+            **self._power_on.get(route.target, {}),
+            "job": route.job,
+            "jobs": route.jobs,
+            "enabled_jobs": [job for job in route.jobs if job not in configured or not configured[job].disabled],
+            "source": route.source,
+            "target": route.target,
+            "target_is_down": self._is_down(route.target),
+            "awaits_recovery": route.awaits_recovery,
+            "datasets": datasets,
+            "disks": [{"dataset": dataset, "aside": name_aside(listing, dataset)} for dataset in datasets],
+        }
+
+    def _datasets(self, route: ReplicaRoute) -> list[str]:
+        """Return the datasets to rename, or none if the guest may be using them or may need them to start."""
+        guest = self._configuration.guests.get(route.guest)
+        is_route_known = all((route.job, route.source, route.target)) and route.source != route.target
+        if guest is None or not is_route_known:
+            return []
+        has_not_started = guest.sid in self._down_guests and not route.awaits_recovery
+        if has_not_started or guest.sid in self._doubled or self._is_down(route.source):
+            return []
+        return replaceable_datasets(self._configuration, guest, route.job, route.source, route.target)
+
+    def _migration_facts(self, route: ReplicaRoute) -> dict[str, Fact]:
+        """Return the ways in which HA can migrate the guest to the target by itself."""
+        failback = self._failbacks.get((route.guest, route.target))
+        group = failback.fields["id"] if failback and failback.fields["by"] == "group" else ""
+        # Proxmox VE 9 converts groups to rules once all nodes are online, so neither failback option is reliable.
+        is_converting = bool(group) and self._context.major_version(route.source) == "9"
+        has_maintenance = bool(self._in_maintenance & {route.source, route.target})
+        may_migrate = self._may_rebalance or has_maintenance or is_converting or route.awaits_recovery
+        return {
+            "fails_back_by_rule": failback is not None and not group,
+            "failback_group": "" if is_converting else group,
+            "ha_may_migrate": may_migrate and route.guest in self._configuration.sids_to_keep_running,
+            "is_ha_known": self._configuration.resources is not None,
+        }
+
+    @cached_property
+    def _may_rebalance(self) -> bool:
+        """Whether any copy of datacenter.cfg enables rebalancing, or the bundle may lack that file."""
+        settings = [setting for setting in self._context.view.timeline.settings if "/datacenter." in setting.subject]
+        if not settings:
+            return not self._configuration.whole
+        values = (setting.state.lower() for setting in settings if setting.subject.endswith(_REBALANCING_KEYS))
+        return any(value not in ("0", "no", "off", "false") for value in values)

@@ -1,0 +1,13 @@
+# After an HA recovery, a job reverses and runs as soon as the old node is online
+# (pve-guest-common:src/PVE/ReplicationState.pm). The logs may end before that recovery.
+id: before-power-on
+steps:
+  - role: check
+    when: may_be_overwritten
+    text: Before {returning_node} rejoins, check that no replication job can overwrite newer data on it.
+    on: "{any_node}"
+    command: pvesr list
+    expect: "no guest that HA recovers from {returning_node} has an enabled job with the target `local/{returning_node}`."
+    otherwise: >-
+      Disable each such job with `pvesr disable`, and turn off HA failback and rebalancing. Enable them again
+      only after you have saved the guest's disks on {returning_node}.

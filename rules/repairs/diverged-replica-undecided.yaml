@@ -1,0 +1,26 @@
+# The bundle does not show the names of the disks, or that the source has usable ones.
+id: diverged-replica-undecided
+stage: redundancy
+goal: Identify the volumes that block replication[[ job {job}]].
+goal_many: Identify the volumes that block the replication jobs.
+table: {Job: job}
+cautions:
+  - Do not start the guest from the replica or destroy either side until you know which one is correct.
+steps:
+  - role: check
+    text: Compare the snapshot GUIDs of the disks on the source and the target.
+    on: both nodes
+    command: "zfs list -t all -o name,guid,written,creation[[ | grep -e NAME -e -{vmid}-disk-]]"
+    expect: >-
+      a disk exists on both nodes without a common snapshot. If the guest runs on the source with the correct data,
+      rename all of its disks on the target with the prefix `old-`. The next run is then a full sync.
+    otherwise: Rename nothing, and collect a complete bundle from both nodes.
+examples:
+  - name: only the journal
+    lines:
+      alpha: |
+        Mar 14 02:30:05 alpha pvescheduler[4100]: 100-0: got unexpected replication job error - No common base snapshot on volume(s) local-zfs:vm-100-disk-0
+    expect: {commands: [zfs list], never: [zfs rename, schedule-now]}
+  - name: no job fails
+    base: replicated-ha-guest
+    expect: {repair: false}

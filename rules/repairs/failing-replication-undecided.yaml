@@ -1,0 +1,34 @@
+# The bundle does not show that the replica is unchanged. A job retries by itself, so removing the cause of its failure
+# overwrites the replica too, and the check comes first.
+id: failing-replication-undecided
+stage: redundancy
+goal: Restore replication[[ job {job}]][[ to {target}]] without overwriting data on the replica.
+goal_many: Restore the replication jobs without overwriting data on their replicas.
+table: {Job: job}
+steps:
+  - role: check
+    when: target
+    text: Check that the replica holds no data of its own, because the next run overwrites it.
+    on: "{target}"
+    command: "zfs list -t all -o name,written,creation[[ | grep -e NAME -e -{vmid}-disk-]]"
+    expect: each disk has a `WRITTEN` of 0, and the source also has its newest snapshot. Only then continue, and run the job again.
+    otherwise: Disable the job until you have saved the data of the replica.
+  - role: check
+    unless: target
+    text: Check that the replica holds no data of its own, because the next run overwrites it.
+    on: the replication target
+    command: "zfs list -t all -o name,written,creation[[ | grep -e NAME -e -{vmid}-disk-]]"
+    expect: each disk has a `WRITTEN` of 0, and the source also has its newest snapshot. Only then continue, and run the job again.
+    otherwise: Disable the job until you have saved the data of the replica.
+  - {include: replication-cause}
+  - {include: verify-replication, when: [source, vmid]}
+examples:
+  - name: no list shows the replica
+    base: replicated-ha-guest
+    lines:
+      alpha: |
+        Mar 14 02:30:05 alpha pvescheduler[4100]: 100-0: got unexpected replication job error - Host key verification failed.
+    expect: {commands: [zfs list, pvecm updatecerts], never: [schedule-now, pvesr enable]}
+  - name: no job fails
+    base: replicated-ha-guest
+    expect: {repair: false}

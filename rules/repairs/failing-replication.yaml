@@ -1,0 +1,37 @@
+id: failing-replication
+stage: redundancy
+goal: Bring the replica of {guest} on {target} up to date.
+goal_many: Bring the outdated replicas up to date.
+table: {Guest: guest, Job: job, Source: source, Target: target}
+steps:
+  - {include: replication-cause}
+  - {include: check-replica}
+  - role: change
+    unless: enabled_jobs
+    text: Enable replication, unless it is meant to stay disabled.
+    on: "{source}"
+    command: pvesr enable {job}
+  - role: change
+    text: Run the job again.
+    on: "{source}"
+    command: pvesr schedule-now {job}
+  - {include: verify-replication}
+examples:
+  - name: the replica is unchanged
+    base: replicated-ha-guest
+    lines:
+      alpha: |
+        Mar 14 02:30:05 alpha pvescheduler[4100]: 100-0: got unexpected replication job error - Host key verification failed.
+    files:
+      alpha/zfs-list.txt: |
+        NAME  WRITTEN  TYPE
+        rpool/data/vm-100-disk-0  4M  volume
+        rpool/data/vm-100-disk-0@__replicate_100-0_1773453300__  0  snapshot
+      beta/zfs-list.txt: |
+        NAME  WRITTEN  TYPE
+        rpool/data/vm-100-disk-0  0  volume
+        rpool/data/vm-100-disk-0@__replicate_100-0_1773453300__  0  snapshot
+    expect: {commands: [pvecm updatecerts, zfs list, pvesr schedule-now 100-0, pvesr status], never: [pvesr enable]}
+  - name: no job fails
+    base: replicated-ha-guest
+    expect: {repair: false}

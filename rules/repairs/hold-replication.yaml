@@ -1,0 +1,40 @@
+# A migration runs even a disabled job (qemu-server:src/PVE/QemuMigrate.pm), so HA must not move the guest either.
+# Rebalancing and maintenance mode disregard `failback`, but skip ignored guests (pve-ha-manager:src/PVE/HA/Manager.pm).
+id: hold-replication
+cautions:
+  - Do not start {every_guest} on {every_target} or migrate there until the disks are renamed. A migration runs even a disabled job.
+steps:
+  - role: protect
+    each: enabled_jobs
+    text: Disable replication, because its next run overwrites the disks on {target}.
+    on: "{any_node}"
+    command: pvesr disable {item}
+  - role: protect
+    unless: jobs
+    text: Find the replication job of {guest}, and disable it with `pvesr disable`, because its next run overwrites the disks on {target}.
+    on: "{any_node}"
+    command: pvesr list
+  - role: check
+    when: awaits_recovery
+    text: Check that HA has recovered the guests of {target}.
+    on: "{any_node}"
+    command: ha-manager status
+    expect: each of them is `started` on another node.
+    otherwise: Wait three minutes. If a guest is running on {target} again, rename nothing, and enable its job again.
+  - role: protect
+    when: fails_back_by_rule
+    text: Turn off failback, because a migration to {target} overwrites the disks there too.
+    on: "{any_node}"
+    command: ha-manager set {guest} --failback 0
+  - role: protect
+    when: failback_group
+    text: Turn off failback, because a migration to {target} overwrites the disks there too.
+    on: "{any_node}"
+    command: ha-manager groupset {failback_group} --nofailback 1
+  - role: protect
+    when: ha_may_migrate
+    text: >-
+      Suspend HA management, so that rebalancing, maintenance mode or failback cannot start a migration to {target}.
+      An ignored guest keeps running, but HA does not recover it.
+    on: "{any_node}"
+    command: ha-manager set {guest} --state ignored

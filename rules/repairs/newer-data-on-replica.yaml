@@ -1,0 +1,82 @@
+# It has no table, because every job must be disabled before the node returns.
+id: newer-data-on-replica
+stage: data
+goal: Save the data of {guest} that exists only on {target} before replication overwrites it.
+goal_many: Save the data of {subjects} before replication overwrites it.
+forbids:
+  - {text: "pvesr enable {item}", each: jobs}
+  - {text: "pvesr schedule-now {item}", each: jobs}
+  - "{tool} migrate {vmid}"
+  - "ha-manager migrate {guest}"
+  - "ha-manager relocate {guest}"
+steps:
+  - {include: hold-replication}
+  - {include: rename-replica}
+  - {include: verify-replication}
+  - role: change
+    when: ha_may_migrate
+    text: Resume HA management.
+    on: "{source}"
+    command: ha-manager set {guest} --state started
+  - role: change
+    when: fails_back_by_rule
+    text: Turn failback on again, which starts the migration to {target}.
+    on: "{source}"
+    command: ha-manager set {guest} --failback 1
+  - role: change
+    when: failback_group
+    text: Turn failback on again once the disks of all guests in the group are renamed. This starts the migration to {target}.
+    on: "{source}"
+    command: ha-manager groupset {failback_group} --nofailback 0
+afterward:
+  - >-
+    Copy the data that you need from the `old-` volumes on {target} before you destroy them. If their newest replication
+    snapshot is later than the failover, a run had already replaced that data.
+examples:
+  - name: the old node is still down, and the guest has several disks
+    base: recovered-onto-replica
+    files:
+      alpha/etc/pve/nodes/beta/qemu-server/100.conf: |
+        efidisk0: local-zfs:vm-100-disk-1,size=1M
+        name: web
+        scsi0: local-zfs:vm-100-disk-0,size=32G
+        scsi1: local-zfs:vm-100-disk-2,replicate=0,size=32G
+    expect:
+      commands:
+        - pvesr disable 100-0
+        - pvesr status --guest 100
+        - zfs rename rpool/data/vm-100-disk-0 rpool/data/old-vm-100-disk-0
+        - zfs rename rpool/data/vm-100-disk-1 rpool/data/old-vm-100-disk-1
+        - pvesr enable 100-0
+      never: [vm-100-disk-2, schedule-now]
+      says: [Bring alpha back online]
+  - name: automatic rebalancing
+    base: recovered-onto-replica
+    files:
+      alpha/etc/pve/datacenter.cfg: "crs: ha=dynamic,ha-auto-rebalance=1\n"
+    expect: {commands: [pvesr disable 100-0, --state ignored, zfs rename, pvesr enable 100-0, --state started]}
+  - name: rebalancing on start
+    base: recovered-onto-replica
+    files:
+      alpha/etc/pve/datacenter.cfg: "crs: ha-rebalance-on-start=1\n"
+    expect: {commands: [--state ignored, zfs rename, --state started]}
+  - name: failback without rebalancing
+    base: recovered-onto-replica
+    files:
+      alpha/etc/pve/datacenter.cfg: "crs: ha=static,ha-auto-rebalance=0\n"
+      alpha/etc/pve/ha/rules.cfg: |
+        node-affinity: prefer-alpha
+          nodes alpha:5,beta:3
+          resources vm:100
+    expect: {commands: [--failback 0, zfs rename, pvesr enable 100-0, --failback 1], never: [--state]}
+  - name: the logs end before the recovery
+    base: replicated-ha-guest
+    lines:
+      beta: |
+        Mar 14 01:10:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'online' => 'unknown'
+        Mar 14 01:10:50 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'fence'
+        Mar 14 01:10:50 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'fence'
+    expect: {commands: [pvesr disable 100-0, ha-manager status, pvesr status, zfs rename, pvesr enable 100-0]}
+  - name: no node was lost
+    base: replicated-ha-guest
+    expect: {repair: false}

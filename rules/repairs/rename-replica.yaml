@@ -1,0 +1,29 @@
+# `pvesr status` lists only the jobs of local guests, so it also shows that the disks on the target are not in use.
+id: rename-replica
+steps:
+  - {include: before-power-on, when: target_is_down}
+  - role: change
+    when: target_is_down
+    text: Bring {target} back online. If it cannot be repaired, stop here and keep its disks.
+    acts: ["power on {target}"]
+  - role: check
+    text: Check that the guest has not moved and that no replication run is in progress.
+    on: "{source}"
+    command: pvesr status --guest {vmid}
+    expect: the job to `local/{target}` is listed, `Enabled` is `No`, and the state is not `SYNCING`.
+    otherwise: Stop, and collect again. The disks on {target} may be in use.
+  - role: change
+    each: disks
+    text: Rename the disks on {target}. This preserves their data under names that replication ignores.
+    on: "{target}"
+    command: zfs rename {dataset} {aside}
+  - role: check
+    text: Check that all disks are renamed and that {target} has space for a full sync.
+    on: "{target}"
+    command: zfs list -o name,used,avail,written | grep -e NAME -e -{vmid}-disk-
+    expect: the name of each replicated disk begins with `old-`, and `AVAIL` exceeds the sum of `USED`.
+    otherwise: Keep the job disabled until you have renamed the remaining disks or freed up space.
+  - role: change
+    text: Enable replication again. Its next run is a full sync.
+    on: "{source}"
+    command: pvesr enable {job}

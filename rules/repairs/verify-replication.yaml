@@ -1,0 +1,8 @@
+id: verify-replication
+steps:
+  - role: verify
+    text: Verify the sync after `NextSync` has passed. A full sync of a large disk can take hours.
+    on: "{source}"
+    command: pvesr status --guest {vmid}
+    expect: "the state is `OK`, `FailCount` is 0, and `LastSync` is recent."
+    otherwise: Wait while the job is `pending` or `SYNCING`. If it fails again, read its log in /var/log/pve/replicate/.
