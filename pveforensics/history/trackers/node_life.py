@@ -392,6 +392,7 @@ def _fields_of_end(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapp
         "expired": "yes" if ending.expired else "no",
         "restarted_by": life.next.by if life.next is not None else "",
         "booted_with": _nodes_booted_with(view, life) if ending.manner == BootManner.UNCLEAN else "",
+        "collected": "yes" if view.snapshots_of(life.node, "collect_manifest") else "",
         "followed": "yes" if life.next is not None else "no",
     }
 

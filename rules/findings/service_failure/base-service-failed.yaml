@@ -38,7 +38,7 @@ look:
     command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
 hold: []
 press:
-  - text: "Fix the error in the journal of {svc.fields.unit}, then start the service"
+  - text: "Start {svc.fields.unit}"
     on: "{node}"
     command: "systemctl start {svc.fields.unit}"
     where: {unit: {not: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}}

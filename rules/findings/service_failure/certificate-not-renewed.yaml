@@ -25,7 +25,7 @@ look:
     command: "openssl x509 -in /etc/pve/local/pve-ssl.pem -noout -dates; pvenode cert info"
 hold: []
 press:
-  - text: "Fix the cause in the quoted error, then renew the certificate"
+  - text: "Renew the certificate"
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
     while: lasting

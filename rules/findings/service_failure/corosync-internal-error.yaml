@@ -25,8 +25,7 @@ look:
     command: "pvecm status; grep MemAvailable /proc/meminfo; journalctl -u corosync -n 100 --no-pager"
 hold:
   - text: "Do not restart corosync on several nodes at once while HA is active"
-press:
-  - text: "Fix the resource shortage or the setting that the quoted error refers to"
+press: []
 why: |
   Corosync continues after it fails to get memory, a timer or a lock, but it skips the affected operation.
 not_to_confuse:

@@ -23,8 +23,7 @@ look:
     command: "corosync-cfgtool -n; journalctl -u corosync -n 100 --no-pager"
 hold:
   - text: "Do not restart corosync on several nodes at once while HA is active"
-press:
-  - text: "Fix the address, port, setting or resource that the first error names"
+press: []
 why: |
   Corosync exits if it cannot initialize its transport or encryption. If only one link cannot be set up, it may
   continue without that link.

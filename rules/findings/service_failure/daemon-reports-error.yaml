@@ -27,9 +27,7 @@ look:
     on: "{node}"
     command: "systemctl status pvedaemon pveproxy pvestatd pvescheduler --no-pager"
 hold: []
-press:
-  - text: "Fix the file, setting or resource that the quoted error refers to"
-    explained: false
+press: []
 why: |
   A service usually keeps running after such an error, but the affected operation fails.
 not_to_confuse:

@@ -71,7 +71,7 @@ hold:
   - text: "Do not delete or replace config.db unless it is proven to be damaged. A wrong host name causes the same symptoms"
     where: {unit: [pve-cluster, pve-cluster.service]}
 press:
-  - text: "Fix the error in the journal of {svc.fields.unit}, then start the service"
+  - text: "Start {svc.fields.unit}"
     on: "{node}"
     command: "systemctl reset-failed {svc.fields.unit} && systemctl start {svc.fields.unit}"
     while: lasting

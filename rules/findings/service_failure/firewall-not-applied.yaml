@@ -22,8 +22,7 @@ look:
     on: "{node}"
     command: "pve-firewall compile; journalctl -u pve-firewall -n 30 --no-pager"
 hold: []
-press:
-  - text: "Fix the firewall rule or the program that the error refers to"
+press: []
 why: |
   Rule changes do not take effect while the firewall cannot load them, and new guests may have no network access.
 not_to_confuse:

@@ -24,8 +24,7 @@ look:
     on: "{node}"
     command: "uptime; ip -s -s link; pveversion -v"
 hold: []
-press:
-  - text: "Fix the overload, the network fault or the differing version or setting that the quoted error indicates"
+press: []
 why: |
   Corosync discards packets that are damaged or in another format, and messages that it cannot queue. Repeated losses
   delay the token and writes to /etc/pve.

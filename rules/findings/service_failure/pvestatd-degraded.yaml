@@ -27,8 +27,7 @@ look:
     command: "journalctl -u pvestatd -n 50 --no-pager"
     expect: "no errors in the last few minutes. pvestatd retries every 10 seconds and does not need a restart."
 hold: []
-press:
-  - text: "Fix the metric server, guest or storage that the quoted error refers to"
+press: []
 why: |
   A status that pvestatd cannot collect or send is missing from the web interface or the metrics. This does not normally
   affect running guests.

@@ -25,8 +25,7 @@ look:
     command: "journalctl -u corosync-qdevice -u corosync-qnetd -n 50 --no-pager"
 hold:
   - text: "Do not reboot a node until `pvecm status` shows the QDevice vote on all nodes"
-press:
-  - text: "Fix the certificate or setting that the quoted error refers to, and then start the service if it has exited"
+press: []
 why: |
   A node gets the QDevice vote only while corosync-qdevice is running and corosync-qnetd accepts its certificate and
   settings.

@@ -26,7 +26,7 @@ look:
     command: "journalctl -u {error.fields.unit}[[ --until {error.end}]] -n 50 --no-pager"
 hold: []
 press:
-  - text: "Fix the error in the journal of {error.fields.unit}, then reload the service"
+  - text: "Reload {error.fields.unit} again"
     on: "{node}"
     command: "systemctl reload {error.fields.unit}"
     while: same_boot

@@ -35,15 +35,15 @@ look:
   - text: "Review the journal of {node} just before the outage"
     on: "{node}"
     command: "journalctl --until {end.start} -n 200 --no-pager"
-  - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
+  - text: "If {node} has a BMC, save its event log and check it for power, temperature, hardware and reset events"
   - text: "Check for a kernel crash record on {node}"
     on: "{node}"
     command: "ls -l /sys/fs/pstore /var/lib/systemd/pstore"
     expect: "files named `dmesg-...` if a crash was recorded. Add them to the bundle."
-hold:
-  - text: "Do not clear or reset the BMC until you have saved its event log. Some BMCs also overwrite their oldest events"
+    where: {end.fields.collected: ""}  # `collect` has already read pstore.
+hold: []
 press:
-  - text: "[[Reduce the memory assigned to the guests of {node}, or migrate some of them. Its memory usage began to rise at about {burden.start}]]"
+  - text: "[[Reduce the memory assigned to the guests of {node}. Its memory usage began to rise at about {burden.start}]]"
     haste: again
   - text: "[[Check the power supply that {node} shares with {end.fields.booted_with} (UPS, PDU, circuit breaker)]]"
     goal: "shared power supply"
