@@ -66,8 +66,6 @@ causes:
     prior: 0.5
     decided_by: "the node's own journal for that boot and the BMC's event log"
 look:
-  - text: "Check the power state and the console of {node}, for example through its BMC, and power it on if it is off"
-    acts: ["power on {node}"]
   - text: "Review the journal of {node} up to the time of the fence"
     on: "{node}"
     command: "journalctl --until {claim.end} -n 300 --no-pager"
@@ -75,9 +73,6 @@ hold:
   - text: "Do not migrate guests back to {node} until you have verified its network"
     while: offline
 press:
-  - text: "[[Power on {node} if it is off, then start the guests that are still on it: {left.fields.guests}]]"
-    acts: ["power on {node}"]
-    haste: off
   - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

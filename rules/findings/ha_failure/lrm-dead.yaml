@@ -51,30 +51,9 @@ causes:
       - {weight: 5.0, stated: true, because: "the service is disabled or masked", state: ha.dead, where: {startup: [disabled, masked]}, on: same}
     decided_by: "the output of `systemctl is-enabled pve-ha-lrm` on the node"
   - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the journal of pve-ha-lrm on the node"}
-look:
-  - text: "Check whether the HA agent (pve-ha-lrm) is disabled, stopped or hung"
-    on: "{node}"
-    command: "systemctl status pve-ha-lrm --no-pager; journalctl -u pve-ha-lrm --since {dead.start} --no-pager | head -n 100"
-    expect: "the service is `enabled` and `active`. If it is `active` but its status is outdated, it is hung, usually on storage or pmxcfs (/etc/pve)."
-hold:
-  - text: "Do not kill or restart a hung pve-ha-lrm, because an armed watchdog then resets {node}"
-    forbids: ["systemctl restart pve-ha-lrm", "systemctl kill pve-ha-lrm"]
-    where: {startup: ""}
-press:
-  - text: "If pve-ha-lrm is hung, restore the storage or the /etc/pve access that it is waiting for"
-    follows_check: true
-    while: lasting
-    where: {startup: ""}
-  - text: "Check where the guests are running with `ha-manager status`, then enable the HA services again"
-    on: "{node}"
-    command: "systemctl enable --now pve-ha-lrm pve-ha-crm"
-    while: lasting
-    where: {startup: disabled}
-  - text: "Check where the guests are running with `ha-manager status`, then enable the HA services again"
-    on: "{node}"
-    command: "systemctl unmask pve-ha-lrm pve-ha-crm && systemctl enable --now pve-ha-lrm pve-ha-crm"
-    while: lasting
-    where: {startup: masked}
+look: []
+hold: []
+press: []
 why: |
   `old timestamp - dead?` means that the status of the LRM is more than 30 seconds old. The HA manager depends on the
   LRM to start, stop and migrate the guests of a node.

@@ -101,10 +101,6 @@ hold:
     while: lasting
     where: {repeated: {not: ""}}
 press:
-  - text: "Check the power state and the console of {trouble.node}, for example through its BMC, and power it on if it is off"
-    where: {presence: {not: silent}}
-    acts: ["power on {trouble.node}"]
-    while: lasting
   - text: "Collect the logs of {trouble.node} and analyze them together with these"
     where: {presence: unseen}
     on: "your own machine"

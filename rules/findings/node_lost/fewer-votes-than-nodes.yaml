@@ -30,6 +30,7 @@ hold:
   - text: "Do not shut down another node until all nodes have rejoined, because the cluster may lose quorum"
 press:
   - text: "Start the missing node or restore its network connection. If it was decommissioned, remove it from the cluster"
+    caution: "If HA recovered replicated guests from that node, first disable their replication jobs (`pvesr list`), which would overwrite its newer data."
 why: |
   A cluster stays quorate while it has a majority of the votes. If it has no vote to spare, the loss of one more node
   makes /etc/pve read-only, and nodes with active HA are fenced.

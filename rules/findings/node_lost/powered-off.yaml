@@ -29,10 +29,7 @@ look:
     on: "the BMC of {node}"
     expect: "an entry about a power supply, the temperature or the power button at the time of the loss."
 hold: []
-press:
-  - text: "Check the power supply of {node}, and power it on"
-    acts: ["power on {node}"]
-    while: lasting
+press: []
 why: |
   A node that loses power cannot notify its peers. They log lost links and a token timeout, as they do after a network
   failure.

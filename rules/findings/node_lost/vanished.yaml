@@ -61,9 +61,6 @@ look:
     command: "uptime -s; journalctl --list-boots"
 hold: []
 press:
-  - text: "Check the power state and the console of {node}, for example through its BMC, and power it on if it is off"
-    acts: ["power on {node}"]
-    while: lasting
   - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

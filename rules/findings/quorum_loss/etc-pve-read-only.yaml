@@ -26,17 +26,10 @@ find:
     coverage: best_effort
   # The start of guests at boot normally waits for the cluster to form.
   - {as: formed, absence: {event: guests_got_quorum, on: same, between: [refused.end, refused.end + 5m]}, coverage: best_effort}
-look:
-  - text: "Check the quorum and the cluster members on {node}"
-    on: "{node}"
-    command: "pvecm status"
-    expect: "the output shows `Quorate: Yes` and lists all nodes. A node that is not listed is down or unreachable."
+look: []
 hold:
   - text: "Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks"
-press:
-  - text: "Restore the corosync network connection to the missing nodes, or start them if they are down. Quorum returns automatically"
-    acts: ["reconnect nodes", "restore the network"]
-    while: lasting
+press: []
 why: |
   Without quorum, /etc/pve is read-only. Guests cannot be started, backups and replication jobs fail, and logins can
   fail. Guests normally keep running unless HA fences the node.

@@ -147,23 +147,10 @@ look:
     where: {awaited: {not: ""}}
     on: "{loss.fields.awaited}"
     command: "journalctl -u corosync -u pve-cluster --since {loss.start} --no-pager | head -n 100"
-  - text: "Check the quorum and the cluster members on {node}"
-    on: "{node}"
-    command: "pvecm status"
-    expect: "the output shows `Quorate: Yes` and lists all nodes. A node that is not listed is down or unreachable."
-    while: lasting
-  - text: "Check the corosync links on {node}"
-    on: "{node}"
-    command: "corosync-cfgtool -n"
-    expect: "every link shows `connected`. Any other state means the fault persists."
-    while: lasting
 hold:
   - text: "Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks"
     forbids: ["pvecm expected"]
-press:
-  - text: "Restore the corosync network connection to the missing nodes, or start them if they are down. Quorum returns automatically"
-    acts: ["reconnect nodes", "restore the network"]
-    while: lasting
+press: []
 why: |
   Without quorum, /etc/pve is read-only. Guests cannot be started or changed, and backups and replication jobs fail. A
   node with active HA is reset by its watchdog about 60 s after its last lock renewal.

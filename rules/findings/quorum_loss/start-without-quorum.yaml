@@ -60,17 +60,10 @@ causes:
     cause: unknown
     prior: 0.5
     decided_by: "the logs of the other nodes for that time"
-look:
-  - text: "Check the quorum and the cluster members on {node}"
-    on: "{node}"
-    command: "pvecm status"
-    expect: "the output shows `Quorate: Yes` and lists all nodes. A node that is not listed is down or unreachable."
+look: []
 hold:
   - text: "Do not force guests to start without quorum, because they may be running on another node"
-press:
-  - text: "Restore the corosync network connection to the missing nodes, or start them if they are down. Quorum returns automatically"
-    acts: ["reconnect nodes", "restore the network"]
-    while: lasting
+press: []
 why: |
   After a boot, guests do not start until the node has quorum. HA does not arm the watchdog before then, so waiting for
   quorum after a boot does not cause fencing.

@@ -67,11 +67,7 @@ look:
     command: "journalctl -u corosync[[ --until {stop.start}]] -n 100 --no-pager"
     where: {killed.fields.unit: ""}
 hold: []
-press:
-  - text: "Start corosync. A start within 40 seconds of the exit also prevents a watchdog reset"
-    on: "{node}"
-    command: "systemctl start corosync pve-cluster"
-    while: lasting
+press: []
 why: |
   pmxcfs loses quorum when corosync stops. A node with an armed HA watchdog resets about 60 seconds later.
 not_to_confuse:

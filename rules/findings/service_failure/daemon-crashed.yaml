@@ -86,22 +86,7 @@ look:
     on: "{node}"
     command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
 hold: []
-press:
-  - text: "Start {svc.fields.unit}"
-    on: "{node}"
-    command: "systemctl reset-failed {svc.fields.unit} && systemctl start {svc.fields.unit}"
-    where: {unit: {not: [watchdog-mux, watchdog-mux.service, pve-guests, pve-guests.service, pve-cluster, pve-cluster.service]}}
-    while: lasting
-  - text: "Check that /var/lib/pve-cluster has free space[[ and that the name {node} resolves to the node's address]], then start pve-cluster"
-    on: "{node}"
-    command: "df -h /var/lib/pve-cluster && getent hosts {node} && systemctl start pve-cluster"
-    where: {unit: [pve-cluster, pve-cluster.service]}
-    while: lasting
-  - text: "Migrate the guests off {node} if there is time. Without watchdog-mux, an armed watchdog resets the node within seconds"
-    where: {unit: [watchdog-mux, watchdog-mux.service]}
-    while: lasting
-  - text: "Check which guests did not start, and start them manually"
-    where: {unit: [pve-guests, pve-guests.service]}
+press: []
 why: |
   Each Proxmox VE service has its own role. pvestatd reports the status of guests and storages, pvescheduler runs backup
   and replication jobs, and pve-cluster provides /etc/pve. Guests normally keep running if one of these services fails,

@@ -62,18 +62,12 @@ look:
   - text: "Check the journal of {svc.fields.unit} for the reason of each exit"
     on: "{node}"
     command: "journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
-  - text: "Check that the name {node} resolves to the node's address and that /var/lib/pve-cluster has free space"
-    on: "{node}"
-    command: "getent hosts {node}; df -h /var/lib/pve-cluster"
-    expect: "the address of {node} in the cluster network (not 127.0.1.1), and a file system with free space."
-    where: {unit: [pve-cluster, pve-cluster.service]}
-hold:
-  - text: "Do not delete or replace config.db unless it is proven to be damaged. A wrong host name causes the same symptoms"
-    where: {unit: [pve-cluster, pve-cluster.service]}
+hold: []
 press:
   - text: "Start {svc.fields.unit}"
     on: "{node}"
     command: "systemctl reset-failed {svc.fields.unit} && systemctl start {svc.fields.unit}"
+    where: {own: ""}  # The services of Proxmox VE have a repair procedure.
     while: lasting
 why: |
   By default, systemd refuses to start a unit more than five times in ten seconds. The unit then stays down until it is

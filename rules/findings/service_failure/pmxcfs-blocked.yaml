@@ -71,15 +71,8 @@ look:
   - text: "Check the journal of pve-cluster and corosync for the reason that pmxcfs was blocked"
     on: "{node}"
     command: "journalctl -u pve-cluster -u corosync[[ --until {trouble.end}]] -n 200 --no-pager"
-hold:
-  - text: "Do not restart pve-cluster on several nodes at once"
-press:
-  - text: "If pmxcfs still hangs (`timeout -k 5 10 ls /etc/pve` times out), restart pve-cluster"
-    follows_check: true
-    on: "{node}"
-    caution: "A node with an armed watchdog resets if pve-cluster is down for 60 seconds."
-    command: "systemctl restart pve-cluster"
-    while: lasting
+hold: []
+press: []
 why: |
   The cluster configuration, the HA status and all cluster locks are stored in pmxcfs. While it is blocked, the
   configuration cannot be changed and the HA services cannot act.

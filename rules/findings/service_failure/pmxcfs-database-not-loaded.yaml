@@ -26,11 +26,8 @@ look:
   - text: "Check the journal of pve-cluster and the free space of /var/lib/pve-cluster"
     on: "{node}"
     command: "journalctl -u pve-cluster -n 50 --no-pager; df -h /var/lib/pve-cluster"
-hold:
-  - text: "Do not change or delete config.db before you have a copy of it"
-press:
-  - text: "Copy config.db to a safe place, then fix the error in the journal and start pve-cluster"
-    explained: false
+hold: []
+press: []
 why: |
   pmxcfs keeps all files of /etc/pve in /var/lib/pve-cluster/config.db, and it exits if it cannot load that database.
 not_to_confuse:

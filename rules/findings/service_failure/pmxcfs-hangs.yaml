@@ -28,30 +28,9 @@ find:
   - as: unexplained  # A logged error of pmxcfs has a finding of its own, which also gives the reason.
     absence: {state: service.blocked, where: {how: stuck, closed_by: ""}, on: same}
     coverage: best_effort
-look:
-  - text: "On the console, check whether /etc/pve still hangs, and check the state of pmxcfs and corosync"
-    on: "{node}"
-    command: "timeout -k 5 10 ls /etc/pve; ps -o pid,stat,wchan:32,comm -C pmxcfs,corosync; timeout -k 5 10 corosync-quorumtool -s"
-    expect: "`ls` returns at once. State `T` means that pmxcfs was stopped by a signal, and state `D` that it is waiting for its disk."
-    haste: "off"
-hold:
-  - text: "Do not restart pve-cluster on several nodes at once"
-press:
-  - text: "Resume the stopped pmxcfs process, unless somebody is debugging it"
-    on: "{node}"
-    command: "systemctl kill --signal=SIGCONT pve-cluster"
-    where: {sign: stopped}
-    follows_check: true
-    haste: "off"
-    while: lasting
-  - text: "If /etc/pve still hangs although the node has quorum and free disk space, restart pve-cluster"
-    on: "{node}"
-    caution: "A node with an armed watchdog resets if pve-cluster is down for 60 seconds."
-    command: "systemctl restart pve-cluster"
-    where: {sign: timeouts}
-    follows_check: true
-    haste: "off"
-    while: lasting
+look: []
+hold: []
+press: []
 why: |
   Every Proxmox VE service reads /etc/pve, and so does sshd, for the keys of root. While pmxcfs does not respond, these
   processes wait and usually log nothing. Running guests are not affected unless the watchdog resets the node.

@@ -41,22 +41,11 @@ causes:
       - {weight: 4.5, because: "a file system of the node was full at some point", state: filesystem.full, on: same}
     decided_by: "the output of `df -h` and `df -i`"
 look:
-  - text: "Check that pve-cluster is running and that /var/lib/pve-cluster has free space"
-    on: "{node}"
-    command: "systemctl status pve-cluster --no-pager; df -h /var/lib/pve-cluster"
-    expect: "the service is `active (running)`, and the file system has free space."
   - text: "Check the journal of pve-cluster on {node} for the reason that pmxcfs ended"
     on: "{node}"
     command: "journalctl -u pve-cluster[[ --until {trouble.end}]] -n 100 --no-pager"
-    where: {closed_by: boot_end}
-hold:
-  - text: "Do not delete or replace config.db unless it is proven to be damaged. A wrong host name causes the same symptoms"
-press:
-  - text: "Start pve-cluster once /var/lib/pve-cluster has free space"
-    on: "{node}"
-    command: "systemctl start pve-cluster"
-    while: lasting
-    where: {closed_by: {not: boot_end}}
+hold: []
+press: []
 why: |
   pmxcfs provides the configuration in /etc/pve. Without it, the web interface does not work, guests cannot be started,
   and HA cannot renew its lock.

@@ -29,18 +29,9 @@ find:
     any:
       - {state: node.without_pmxcfs, where: {logged: "yes"}, on: same}
       - {absence: {state: node.unreachable, on: same, between: [seen.start - 1m, seen.start + 1m]}, coverage: best_effort}
-look:
-  - text: "On the console of {node}, check the state of pve-cluster and the free space for its database"
-    on: "{node}"
-    command: "systemctl status pve-cluster --no-pager; df -h /var/lib/pve-cluster"
-    expect: "the service is `active (running)`, and the file system has free space."
+look: []
 hold: []
-press:
-  - text: "If pve-cluster is stopped and nobody is working on it, start it"
-    on: "{node}"
-    command: "systemctl start pve-cluster"
-    follows_check: true
-    while: lasting
+press: []
 why: |
   The web interface and `/etc/pve/.members` show a node as online only while its pmxcfs is connected. Without pmxcfs, ssh
   on that node also refuses the keys of root, because they are stored in /etc/pve.

@@ -35,19 +35,9 @@ causes:
     prior: 1.5
     decided_by: "the shell history and the logins on the node at that time"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the journal of the node just before the stop"}
-look:
-  - text: "Check why pve-cluster was stopped, and that nobody is running pmxcfs manually for a repair"
-    on: "{node}"
-    command: "journalctl -u pve-cluster -n 20 --no-pager; ps -o pid,args -C pmxcfs"
-    expect: "no pmxcfs process is listed. `pmxcfs -l` means that somebody is working on /etc/pve in local mode."
-    while: lasting
+look: []
 hold: []
-press:
-  - text: "Start pve-cluster, unless it was stopped for work that is still in progress"
-    on: "{node}"
-    command: "systemctl start pve-cluster"
-    follows_check: true
-    while: lasting
+press: []
 why: |
   Without pmxcfs, the web interface does not work, guests cannot be started, and HA cannot renew its lock. ssh also
   refuses the keys of root, because they are stored in /etc/pve.

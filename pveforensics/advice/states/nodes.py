@@ -1,0 +1,136 @@
+"""Finds the nodes that are down, have no corosync or have no quorum at the end of the logs."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.advice.placeholders import RepairFacts
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.advice.states.replicas import power_on_facts
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.failures import is_failure
+from pveforensics.model import NODE_ENDING_CLASSES, Cluster, Finding, GuestState, NodeAtEnd, NodeState
+from pveforensics.wording import sort_names
+
+_LOSES_A_NODE = NODE_ENDING_CLASSES | {"hardware_error", "network_failure", "planned_shutdown"}
+_QUORUM_RULES = ("lost-quorum", "start-without-quorum", "etc-pve-read-only")
+_OFF = (NodeState.DOWN, NodeState.SHUT_DOWN)
+
+
+def find_missing_nodes(context: StateContext) -> Iterator[Need]:
+    """Yield a need for each node that was lost and is not known to be back."""
+    losses = (finding for finding in context.case.findings if finding.class_ in _LOSES_A_NODE)
+    by_node = group_by_key((node, finding) for finding in losses for node in finding.nodes)
+    hosts = {guest.node for guest in context.case.at_end.guests if guest.state is GuestState.DOWN}
+    lost_quorum = context.open_findings(*_QUORUM_RULES) if _is_quorum_lost_to_stops(context) else []
+    for node in context.nodes.values():
+        loss = _findings_of_loss(context, node, by_node.get(node.name, ()))
+        if not loss or _was_removed(node.name, loss, context.case.history.cluster):
+            continue
+        is_needed = node.name in hosts or bool(_nodes_in(context, NodeState.NO_QUORUM))
+        if is_needed or any(map(is_failure, loss)):
+            yield Need(
+                "node-down",
+                subject=node.name,
+                facts={**power_on_facts(context, node.name), **_node_facts(context, node, loss)},
+                findings=(*loss, *lost_quorum),
+                nodes=(node.name,),
+            )
+
+
+def _nodes_in(context: StateContext, *states: NodeState) -> list[str]:
+    return [node.name for node in context.nodes.values() if node.state in states]
+
+
+def _is_quorum_lost_to_stops(context: StateContext) -> bool:
+    """Return whether no node has quorum and some are off, so that there is no reason to suspect the network."""
+    return bool(_nodes_in(context, *_OFF)) and not _nodes_in(context, NodeState.ONLINE)
+
+
+def _findings_of_loss(context: StateContext, node: NodeAtEnd, naming: Sequence[Finding]) -> Sequence[Finding]:
+    """Return the findings that explain why a node is or may be missing, or none if it is running."""
+    if node.name == UNKNOWN_NODE or node.state not in (*_OFF, NodeState.UNKNOWN):
+        return ()
+    if node.state is NodeState.SHUT_DOWN:
+        return [each for each in naming if each.class_ == "planned_shutdown"][-1:]
+    if node.is_unavailable:
+        return [each for each in naming if each.id in context.index.ongoing] or naming[-1:]
+    return [each for each in naming if _may_have_ended_node(context, each)][-1:]
+
+
+def _may_have_ended_node(context: StateContext, finding: Finding) -> bool:
+    is_loss = finding.class_ in NODE_ENDING_CLASSES or finding.rule == "lost-on-the-network"
+    return is_loss and not context.index.has_recovered(finding)
+
+
+def _was_removed(name: str, loss: Sequence[Finding], cluster: Cluster) -> bool:
+    """Return whether a node was removed from the cluster. It must not be started in the same network again."""
+    # The member list proves a removal only if there is evidence for it.
+    if cluster.evidence and cluster.members and all(member.name != name for member in cluster.members):
+        return True
+    causes = (cause.cause for finding in loss for cause in finding.causes[:1])
+    return "node_removed" in causes or any(finding.rule == "removed-while-running" for finding in loss)
+
+
+def _node_facts(context: StateContext, node: NodeAtEnd, loss: Sequence[Finding]) -> dict[str, str | bool]:
+    rules = {finding.rule for finding in loss}
+    power = "unknown"
+    if node.state is NodeState.SHUT_DOWN:
+        power = "shut_down"
+    elif "powered-off" in rules:
+        power = "off"
+    elif "cut-off-running" in rules:
+        power = "on"
+    peers = _nodes_in(context, NodeState.ONLINE) or _nodes_in(context, NodeState.NO_QUORUM)
+    return {
+        "node": node.name,
+        "power": power,
+        "peer": context.any_node if context.any_node in peers else next(iter(peers), ""),
+        "may_be_back": not node.is_unavailable,
+        "lacks_quorum": bool(_nodes_in(context, NodeState.NO_QUORUM)),
+    }
+
+
+def find_stopped_corosync(context: StateContext) -> Iterator[Need]:
+    """Yield a need for each running node whose corosync has crashed, or was stopped and is needed for quorum."""
+    findings = list(context.open_findings("corosync-crashed"))
+    if _nodes_in(context, NodeState.NO_QUORUM):
+        findings += context.open_findings("corosync-stopped")
+    findings += [
+        each for each in context.open_findings("daemon-crashed") if each.subject.startswith("service:corosync@")
+    ]
+    off = _nodes_in(context, *_OFF)
+    for node, of_node in group_by_key((node, each) for each in findings for node in each.nodes).items():
+        if node not in off:
+            facts = {**power_on_facts(context, node), "node": node}
+            yield Need("corosync-down", subject=node, facts=facts, findings=tuple(of_node), nodes=(node,))
+
+
+def find_lost_quorum(context: StateContext) -> Iterator[Need]:
+    """Yield one need for all running nodes that may still have no quorum."""
+    if _is_quorum_lost_to_stops(context):
+        return
+    candidates = set(_nodes_in(context, NodeState.NO_QUORUM, NodeState.UNKNOWN))
+    findings = [each for each in context.open_findings(*_QUORUM_RULES) if not candidates.isdisjoint(each.nodes)]
+    nodes = sort_names({node for finding in findings for node in finding.nodes} & candidates)
+    if not nodes:
+        return
+    cluster = context.case.history.cluster
+    node = nodes[0]
+    facts: RepairFacts = {
+        **power_on_facts(context, node),
+        "node": node,
+        "nodes": nodes,
+        "links": _corosync_interfaces(context, node),
+        "may_be_back": context.nodes[node].state is NodeState.UNKNOWN,
+        "are_peers_running": len(context.nodes) > 1 and not _nodes_in(context, *_OFF, NodeState.UNKNOWN),
+        "has_qdevice": cluster.qdevice,
+    }
+    yield Need("no-quorum", subject=node, facts=facts, findings=tuple(findings), nodes=tuple(nodes))
+
+
+def _corosync_interfaces(context: StateContext, node: str) -> list[str]:
+    """Return the interfaces that have one of the node's corosync addresses."""
+    members = context.case.history.cluster.members
+    addresses = {address for member in members if member.name == node for address in member.addresses}
+    rows = (row for dump in context.view.snapshots_of(node, "interfaces")[-1:] for row in dump.rows)
+    return [row["iface"] for row in rows if row.get("address", "").partition("/")[0] in addresses]

@@ -1,0 +1,129 @@
+"""Finds the nodes on which Proxmox VE services are stopped, failed or hung. Each gets one repair for all units."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+
+from pveforensics.advice.placeholders import RepairFacts
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.advice.states.pmxcfs import pmxcfs_facts
+from pveforensics.grouping import group_by_key
+from pveforensics.history.trackers.services import OWN, unit_of
+from pveforensics.model import Finding, GuestState, NodeState, RepairStage
+
+_PMXCFS = "pve-cluster"
+_LRM = "pve-ha-lrm"
+_GUESTS = "pve-guests"
+
+_RULES_OF_ANY_UNIT = ("daemon-crashed", "daemon-start-limit", "unit-in-bad-state")
+_PMXCFS_DOWN = ("pmxcfs-stopped", "pmxcfs-not-running", "pmxcfs-database-not-loaded")
+_PMXCFS_HUNG = ("pmxcfs-hangs", "pmxcfs-blocked", "pmxcfs-offline-by-status")
+_UNIT_OF_RULE = dict.fromkeys((*_PMXCFS_DOWN, *_PMXCFS_HUNG), _PMXCFS) | {"lrm-dead": _LRM}
+_END_WITH_PMXCFS = ("proxy-without-certificate", "pvestatd-degraded", "scheduled-jobs-skipped")
+
+_BOOT_ORDER = ("watchdog-mux", "pve-firewall", "pvedaemon", "pvestatd", "pveproxy", "pve-ha-crm", _LRM, "pvescheduler")
+"""The daemons that run on every node, in the order in which they depend on each other."""
+
+_FindingsByUnit = Mapping[str, Sequence[Finding]]
+
+
+def find_failed_services(context: StateContext) -> Iterator[Need]:
+    """Yield a need for each running node with services that may still be out of order."""
+    findings = context.open_findings(*_RULES_OF_ANY_UNIT, *_UNIT_OF_RULE)
+    by_node = group_by_key((node, each) for each in findings if _unit_of_finding(each) in OWN for node in each.nodes)
+    for node, of_node in by_node.items():
+        if _is_off(context, node):
+            continue
+        failures = dict(group_by_key((_unit_of_finding(each), each) for each in of_node))
+        facts = _unit_facts(context, node, failures)
+        if _PMXCFS in failures:
+            yield _pmxcfs_need(context, node, of_node, facts)
+        else:
+            yield Need("services-down", subject=node, facts=facts, findings=tuple(of_node), nodes=(node,))
+
+
+def _is_off(context: StateContext, node: str) -> bool:
+    """Return whether a node must first come back, which also starts its services."""
+    state = context.nodes.get(node)
+    if state is None:
+        return False
+    is_lost = state.absent and not context.index.has_current_log(node)
+    return is_lost or state.state in (NodeState.DOWN, NodeState.SHUT_DOWN)
+
+
+def _unit_of_finding(finding: Finding) -> str:
+    return _UNIT_OF_RULE.get(finding.rule) or unit_of(finding.subject.removeprefix("service:").partition("@")[0])
+
+
+def _pmxcfs_need(context: StateContext, node: str, findings: Sequence[Finding], unit_facts: RepairFacts) -> Need:
+    own = [finding for finding in findings if _unit_of_finding(finding) == _PMXCFS]
+    rules = {finding.rule for finding in own}
+    hangs = context.index.intervals(f"service:{_PMXCFS}@{node}", "hung")
+    facts = {
+        **unit_facts,
+        **pmxcfs_facts(context, node, own),
+        "was_stopped": "pmxcfs-stopped" in rules,
+        "is_suspended": any(hang.fields.get("sign") == "stopped" for hang in hangs),
+        "is_clustered": len(context.nodes) > 1 or len(context.view.cluster.members) > 1,
+        "is_listed": _listed_states(context, node).get(_PMXCFS) in ("failed", "inactive"),
+    }
+    symptoms = (finding for finding in context.open_findings(*_END_WITH_PMXCFS) if node in finding.nodes)
+    return Need(
+        "pmxcfs-hung" if rules.issubset(_PMXCFS_HUNG) else "pmxcfs-down",
+        subject=node,
+        facts=facts,
+        findings=(*findings, *symptoms),
+        nodes=(node,),
+        # Most repairs need /etc/pve, but a full disk has to be repaired before it.
+        stage=RepairStage.SERVICES if facts["obstacle"] == "space" else None,
+    )
+
+
+def _listed_states(context: StateContext, node: str) -> dict[str, str]:
+    """Return the state of each unit in the newest output of systemctl."""
+    rows = (row for dump in context.view.snapshots_of(node, "unit_status") for row in dump.rows)
+    return {unit_of(row["unit"]): row["active"] for row in rows if row["active"] and row.get("result") != "silent"}
+
+
+def _unit_facts(context: StateContext, node: str, failures: _FindingsByUnit) -> RepairFacts:
+    """Return the facts for the procedure `start-units`."""
+    listed = _listed_states(context, node)
+    units = {*failures, *(unit for unit in _BOOT_ORDER if listed.get(unit) == "failed")}
+    silences = context.index.intervals(f"ha:{node}", "dead") if _LRM in failures else ()
+    startup = silences[-1].fields.get("startup", "") if silences else ""
+    lrm = "" if startup else _lrm_doubt(failures.get(_LRM, ()), listed.get(_LRM, ""))
+    if lrm == "hung":
+        units.remove(_LRM)
+    return {
+        "node": node,
+        "units": _in_boot_order(units - {_PMXCFS, _GUESTS}),
+        "corrections": _corrections(failures),
+        "lacks_watchdog_mux": "watchdog-mux" in units,
+        "lrm": lrm,
+        "ha_startup": startup,
+        "has_no_ha": context.configuration.resources == (),
+        "autostart_unit": _GUESTS if _GUESTS in units else "",
+        "are_guests_known": _has_guests_down(context, node),
+    }
+
+
+def _corrections(failures: _FindingsByUnit) -> list[str]:
+    """Return the remedies for the errors that the units stated, such as a port in use. They precede the start."""
+    if _PMXCFS in failures:
+        return []  # The other units only report that pmxcfs is missing.
+    remedies = (remedy for findings in failures.values() for finding in findings for remedy in finding.remedies)
+    return [remedy.text for remedy in remedies if remedy.step == "press" and not remedy.command]
+
+
+def _has_guests_down(context: StateContext, node: str) -> bool:
+    return any(guest.node == node and guest.state is GuestState.DOWN for guest in context.case.at_end.guests)
+
+
+def _lrm_doubt(findings: Sequence[Finding], listed_state: str) -> str:
+    """Return `hung` or `unknown` for an LRM with an outdated status, unless it is known to have exited."""
+    if {finding.rule for finding in findings} != {"lrm-dead"} or listed_state in ("failed", "inactive"):
+        return ""
+    return "hung" if listed_state else "unknown"
+
+
+def _in_boot_order(units: Collection[str]) -> list[str]:
+    helpers = sorted(unit for unit in units if unit not in _BOOT_ORDER)
+    return [*helpers, *(unit for unit in _BOOT_ORDER if unit in units)]

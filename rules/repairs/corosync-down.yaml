@@ -1,0 +1,32 @@
+id: corosync-down
+stage: quorum
+goal: Start corosync[[ on {node}]].
+goal_many: Start corosync on {subjects}.
+table: {Node: node}
+steps:
+  - role: check
+    text: Check the configuration of corosync.
+    on: "{node}"
+    command: corosync -t
+    expect: no error.
+    otherwise: Compare /etc/corosync/corosync.conf with that of a working node, and correct the setting that the error names.
+  - {include: before-power-on}
+  - role: change
+    text: Start corosync, unless it was stopped for work that is still in progress.
+    on: "{node}"
+    command: systemctl reset-failed corosync; systemctl start corosync
+    acts: [reconnect nodes]
+  - role: verify
+    text: Verify that the node has joined the cluster.
+    on: "{node}"
+    command: corosync-quorumtool -s
+    expect: "`Quorate: Yes`."
+examples:
+  - name: corosync crashed
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:13:07 alpha systemd[1]: corosync.service: Main process exited, code=killed, status=11/SEGV
+        Mar 14 02:13:07 alpha systemd[1]: corosync.service: Failed with result 'signal'.
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {commands: [corosync -t, systemctl start corosync]}

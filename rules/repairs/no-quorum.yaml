@@ -1,0 +1,52 @@
+id: no-quorum
+stage: quorum
+goal: Restore quorum[[ on {nodes}]].
+cautions:
+  - Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
+forbids: [pvecm expected]
+steps:
+  - role: check
+    when: may_be_back
+    text: Check whether quorum is still missing.
+    on: "{node}"
+    command: pvecm status
+    expect: "`Quorate: No`."
+    otherwise: Stop, because quorum has returned.
+  - role: check
+    text: Check which corosync links are down.
+    on: "{node}"
+    command: corosync-cfgtool -s
+    expect: "`disconnected` for each node that cannot be reached."
+    otherwise: Compare /etc/corosync/corosync.conf and the MTU on all nodes, and check the links for packet loss.
+  - {include: before-power-on}
+  - role: change
+    unless: are_peers_running
+    text: Power on the missing nodes if they are off, except for any that were removed from the cluster.
+    acts: [reconnect nodes]
+  - role: change
+    text: >-
+      Restore the corosync network connection[[ of {node}]][[ on {links}]]. Check the cable, the switch port and its VLAN,
+      and that UDP ports 5405 to 5412 are open. Quorum returns automatically.
+    acts: [reconnect nodes, restore the network]
+  - role: change
+    when: has_qdevice
+    text: Restore the connection to the QDevice (TCP port 5403) too, if its vote is missing.
+  - role: verify
+    text: Verify the quorum.
+    on: "{node}"
+    command: pvecm status
+    expect: "`Quorate: Yes`, and all nodes are listed."
+examples:
+  - name: an isolated node
+    lines:
+      alpha: |
+        Mar 14 02:00:25 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {commands: [corosync-cfgtool, pvecm status], never: [pvecm expected]}
+  - name: quorum has returned
+    lines:
+      alpha: |
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:14:20 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+    expect: {repair: false}

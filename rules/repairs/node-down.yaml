@@ -1,0 +1,72 @@
+id: node-down
+stage: quorum
+goal: Bring {node} back online.
+goal_many: Bring {subjects} back online.
+table: {Node: node}
+cautions:
+  - text: Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
+    when: lacks_quorum
+steps:
+  - role: check
+    when: [may_be_back, peer]
+    text: Check whether {node} is online again, because the logs do not show it.
+    on: "{peer}"
+    command: pvecm nodes
+    expect: "{node} is missing from the list."
+    otherwise: Skip the step that brings it back.
+  - role: check
+    when: may_be_back
+    unless: peer
+    text: Check whether {node} is online again, because the logs do not show it.
+    expect: the node does not respond.
+    otherwise: Skip the step that brings it back.
+  - {include: before-power-on}
+  - role: change
+    when: power=shut_down
+    text: Power on {node}, which was shut down, unless it is still under maintenance.
+    acts: ["power on {node}"]
+  - role: change
+    when: power=off
+    text: Check the power supply of {node}, and power it on.
+    acts: ["power on {node}"]
+  - role: change
+    when: power=on
+    text: Restore the corosync network connection of {node}, which is still running.
+    acts: [reconnect nodes, restore the network]
+  - role: change
+    when: power=unknown
+    text: >-
+      Check the power state and console of {node}. Power it on if it is off, or photograph the screen and reset it if
+      it has crashed. If it is running, restore its network connection.
+    acts: ["power on {node}", reconnect nodes]
+  - role: verify
+    when: peer
+    text: Verify the cluster membership.
+    on: "{peer}"
+    command: pvecm nodes
+    expect: "{node} is listed."
+    otherwise: Stop, and collect the logs of the missing node on its console.
+  - role: verify
+    text: Verify that the Proxmox VE services have started.
+    on: "{node}"
+    command: systemctl is-active pve-cluster pvedaemon pvestatd
+    expect: "`active` for each service."
+    otherwise: Stop, and collect again.
+examples:
+  - name: HA recovered a guest whose storage is unknown
+    lines:
+      beta: |
+        Mar 14 01:10:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'online' => 'unknown'
+        Mar 14 01:11:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'fence'
+        Mar 14 01:12:00 beta pve-ha-crm[2061]: fencing: acknowledged - got agent lock for node 'alpha'
+        Mar 14 01:12:00 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+    expect: {commands: [pvesr list, systemctl is-active], says: [Power it on]}
+  - name: the node is back
+    lines:
+      beta: |
+        Mar 14 01:10:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'online' => 'unknown'
+        Mar 14 01:11:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'fence'
+        Mar 14 01:12:00 beta pve-ha-crm[2061]: fencing: acknowledged - got agent lock for node 'alpha'
+        Mar 14 01:12:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'fence' => 'unknown'
+        Mar 14 01:15:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'online'
+    expect: {repair: false}

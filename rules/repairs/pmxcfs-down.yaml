@@ -1,0 +1,131 @@
+id: pmxcfs-down
+stage: quorum
+goal: Start pve-cluster (/etc/pve)[[ on {node}]]. Use the console if SSH refuses your key.
+cautions:
+  - text: Do not delete or replace config.db unless it is proven to be damaged.
+    unless: [obstacle, was_stopped]
+  - text: Do not change or delete config.db before you have a copy of it.
+    when: obstacle=database
+steps:
+  - role: check
+    unless: [obstacle=hosts|space]
+    text: Check that pmxcfs is not running, and that nobody is working on it.
+    on: "{node}"
+    command: ps -o pid,args -C pmxcfs
+    expect: no process is listed.
+    otherwise: Stop. `pmxcfs -l` means that somebody is repairing /etc/pve in local mode.
+  - role: check
+    unless: [obstacle, was_stopped]
+    text: Check the node's address and the space for the database.
+    on: "{node}"
+    command: hostname --ip-address; df -h /var/lib/pve-cluster
+    expect: an address that does not begin with 127, and a file system with free space.
+    otherwise: Add the node's address and name to /etc/hosts, or free up space.
+  - {include: space-for-pmxcfs, when: obstacle=space}
+
+  - role: check
+    when: obstacle=hosts
+    unless: is_listed
+    text: Check that the node name still does not resolve.
+    on: "{node}"
+    command: hostname --ip-address
+    expect: an error, or only a loopback address such as 127.0.1.1.
+    otherwise: Skip the next step.
+  - role: change
+    when: [obstacle=hosts, address]
+    text: Add the line `{address} {node}` to /etc/hosts. This is the address of {interface}.
+    on: "{node}"
+    command: printf '\n%s %s\n' {address} {node} >> /etc/hosts
+  - role: change
+    when: obstacle=hosts
+    unless: address
+    text: >-
+      Add a line with the node's management IP address, followed by its name[[ {host_name}]], to /etc/hosts.
+      If the host name was changed by mistake, restore it with `hostnamectl set-hostname` instead.
+    on: "{node}"
+
+  - role: change
+    when: obstacle=files
+    text: Move the files that were written to the unmounted /etc/pve to /etc/pve.stray.
+    on: "{node}"
+    # The kernel refuses to rename a mount point, so this cannot move the real configuration.
+    command: mv -T --backup=numbered /etc/pve /etc/pve.stray && mkdir /etc/pve
+  - role: change
+    when: obstacle=mount
+    text: Remove the stale mount of /etc/pve.
+    on: "{node}"
+    command: umount -l /etc/pve
+
+  - role: protect
+    when: obstacle=database
+    text: Copy the database to /root/pve-cluster.
+    on: "{node}"
+    command: cp -a --backup=numbered /var/lib/pve-cluster /root/
+  - role: check
+    when: obstacle=database
+    unless: peer
+    last: true
+    text: Check the database for damage. It may be the only copy of the configuration.
+    on: "{node}"
+    command: sqlite3 -readonly /var/lib/pve-cluster/config.db 'PRAGMA integrity_check'
+    expect: "`ok`. In that case, correct the entry of the table `tree` that pmxcfs logged, and start pve-cluster."
+    otherwise: Restore config.db from a backup of the host or from another cluster node, and start pve-cluster.
+  - role: check
+    when: [obstacle=database, peer]
+    text: Check that {peer} has quorum and the configuration of {node}.
+    on: "{peer}"
+    command: pvecm status && ls -R /etc/pve/nodes/{node}
+    expect: "`Quorate: Yes`, and a configuration file for each guest of {node}."
+    otherwise: Stop. The database of {node} may be the only copy.
+  - role: change
+    when: [obstacle=database, peer]
+    text: Move the database aside. pmxcfs then fetches the configuration from the cluster.
+    on: "{node}"
+    command: mv --backup=numbered /var/lib/pve-cluster/config.db* /root/
+
+  - role: change
+    text: Start pve-cluster.
+    on: "{node}"
+    command: systemctl reset-failed pve-cluster; systemctl start pve-cluster
+  - role: verify
+    text: Verify that /etc/pve is mounted.
+    on: "{node}"
+    command: timeout -k 5 10 ls /etc/pve/local/
+    expect: "`qemu-server` and `lxc` are listed."
+    otherwise: Stop, and collect again.
+  - {include: start-units}
+examples:
+  - name: the node name does not resolve
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pmxcfs[900]: [main] crit: Unable to resolve node name 'alpha' to a non-loopback IP address
+        Mar 14 02:13:08 alpha systemd[1]: pvestatd.service: Failed with result 'exit-code'.
+    files:
+      alpha/etc/network/interfaces: |
+        iface eno2 inet static
+            address 10.1.0.1/24
+        iface vmbr0 inet static
+            address 10.0.0.1/24
+            gateway 10.0.0.254
+    expect: {commands: ["10.0.0.1 alpha >> /etc/hosts", start pve-cluster, start pvestatd], never: [config.db]}
+  - name: the address of the node is unknown
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pmxcfs[900]: [main] crit: Unable to get local IP address
+    expect: {commands: [start pve-cluster], never: [">> /etc/hosts"], says: [management IP address]}
+  - name: the mount point is not empty
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pmxcfs[900]: fuse: mountpoint is not empty
+    expect: {commands: [ps -o, /etc/pve.stray, start pve-cluster]}
+  - name: the only database is damaged
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pmxcfs[900]: [main] crit: memdb_open failed - unable to open database '/var/lib/pve-cluster/config.db'
+    expect: {commands: [cp -a, integrity_check], never: [mv --backup]}
+  - name: a full disk keeps the database from opening
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pmxcfs[900]: [database] crit: commit transaction failed: database or disk is full
+        Mar 14 02:13:07 alpha pmxcfs[900]: [main] crit: memdb_open failed - unable to open database '/var/lib/pve-cluster/config.db'
+    expect: {commands: [df -h, start pve-cluster], never: [config.db]}

@@ -1,0 +1,34 @@
+id: services-down
+stage: services
+goal: Restore the Proxmox VE services[[ on {node}]].
+forbids:
+  - {text: systemctl restart pve-ha-lrm, when: lrm}
+  - {text: systemctl kill pve-ha-lrm, when: lrm}
+steps:
+  - {include: start-units}
+examples:
+  - name: several units failed at boot
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha systemd[1]: pve-ha-lrm.service: Failed with result 'exit-code'.
+        Mar 14 02:13:08 alpha systemd[1]: pvestatd.service: Failed with result 'exit-code'.
+        Mar 14 02:13:09 alpha systemd[1]: pve-guests.service: Failed with result 'exit-code'.
+    expect: {commands: [systemctl start pvestatd pve-ha-lrm, qm list], never: [start pvestatd pve-ha-lrm pve-guests, ps -o]}
+  - name: the unit was started again
+    lines:
+      alpha: |
+        Mar 14 02:13:08 alpha systemd[1]: pvestatd.service: Failed with result 'exit-code'.
+        Mar 14 02:15:08 alpha systemd[1]: Started pvestatd.service - PVE Status Daemon.
+    expect: {repair: false}
+  - name: the HA agent is active, but its status is outdated
+    files:
+      beta/ha-manager-status.txt: |
+        quorum OK
+        master beta (active, Sat Mar 14 02:14:20 2026)
+        lrm alpha (old timestamp - dead?, Sat Mar 14 01:50:00 2026)
+        lrm beta (active, Sat Mar 14 02:14:18 2026)
+      alpha/units.txt: |
+        * pve-ha-lrm.service - PVE Local HA Resource Manager Daemon
+             Loaded: loaded (/lib/systemd/system/pve-ha-lrm.service; enabled; preset: enabled)
+             Active: active (running) since Sat 2026-03-14 01:00:03 UTC; 1h ago
+    expect: {commands: [ps -o, SIGCONT], never: [start pve-ha-lrm]}
