@@ -24,6 +24,7 @@ from pveforensics.model import (
     Ending,
     Finding,
     GuestState,
+    NodeState,
     Purpose,
     Repair,
     Status,
@@ -35,7 +36,6 @@ MOST_IMMEDIATE = 3
 _STEP_ORDER = {"hold": 0, "look": 1, "press": 2, "later": 3}
 _PREVENTION_ORDER = {"later": 0, "press": 1}
 _PURPOSE_ORDER: dict[str, int] = {purpose: position for position, purpose in enumerate(Purpose)}
-_NOT_FAILURES = frozenset({"misconfiguration", "evidence_gap", "planned_shutdown"})
 _URGENCY = {haste: position for position, haste in enumerate(HASTES)}
 _AFTER_ROOT_CAUSE = len(HASTES)  # The urgency of a step for a consequence that has ended.
 
@@ -77,12 +77,17 @@ def order_actions(
     `leading` holds the ids of the findings of the incident that leads the report, and `status` and `chain` are its own.
     The other steps follow by purpose: for the leading incident, for ongoing failures, and then newest first.
     """
-    ranking = _StepRanking(steps, findings, leading, at_end, status)
+    ranking = _StepRanking(steps, findings, leading, at_end, status, chain)
     ordered = sorted(map(ranking.put_main_finding_first, steps), key=ranking.rank)
     node_names = {node.name for node in at_end.nodes}
     merged = merge_equal_steps(ordered, findings, node_names, ranking.scope)
     by_id = {finding.id: finding for finding in findings}
-    merged = assign_purposes(list(map(ranking.put_main_finding_first, merged)), by_id, at_end, ranking.is_current)
+    past = _find_past_events(findings, at_end) if repairs else set()
+
+    def is_current(step: AdvisedStep, finding: Finding) -> bool:
+        return finding.id not in past and ranking.is_current(step, finding)
+
+    merged = assign_purposes(list(map(ranking.put_main_finding_first, merged)), by_id, at_end, is_current)
     merged = _without_repeats_of(repairs, merged)
     has_repair = any(key in leading for repair in repairs for key in repair.findings)
     if status in (Status.ONGOING, Status.UNKNOWN) and not has_repair:
@@ -92,7 +97,7 @@ def order_actions(
     )
     if repairs:
         answered = find_answered(repairs)
-        candidates = [step for step in candidates if _adds_to_repairs(step, answered)]
+        candidates = [step for step in candidates if _adds_to_repairs(step, answered, ranking)]
     focused = _focus_on_causes([step for step in candidates if not _is_caution(step)], chain)
     actions = _choose_for_each_purpose(focused, ranking.rules, fills_slots=not repairs)
     cautions = [step for step in candidates if _is_caution(step) and _is_caution_relevant(step, actions)]
@@ -105,6 +110,12 @@ def order_actions(
     return tuple(drop_side_issues(marked, by_id, {*leading, *at_end.ongoing}))
 
 
+def _find_past_events(findings: Sequence[Finding], at_end: AtEnd) -> set[str]:
+    """Return the ids of the events that count as ongoing only because a guest has not been started again."""
+    online = {node.name for node in at_end.nodes if node.state is NodeState.ONLINE}
+    return {finding.id for finding in findings if finding.logged_end and online.issuperset(finding.nodes)}
+
+
 def _without_repeats_of(repairs: Sequence[Repair], steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
     """Return the steps without those that a repair already has."""
     taken = {(step.node, step.command or step.text.removesuffix(".")) for repair in repairs for step in repair.steps}
@@ -112,10 +123,12 @@ def _without_repeats_of(repairs: Sequence[Repair], steps: Sequence[AdvisedStep])
     return [step for step in steps if (step.remedy.node, step.remedy.command or step.remedy.text) not in taken]
 
 
-def _adds_to_repairs(step: AdvisedStep, answered: Collection[str]) -> bool:
+def _adds_to_repairs(step: AdvisedStep, answered: Collection[str], ranking: "_StepRanking") -> bool:
     """Return whether a step belongs on a first screen that has a repair. What protects data always does."""
-    if step.haste in ("overwritten", "doubtful"):
+    if step.haste == "overwritten":
         return True
+    if step.haste == "doubtful":
+        return ranking.scope(step) != _Scope.OTHER or step.remedy.step == "hold"
     if _is_caution(step):
         return step.purpose == Purpose.NOW
     return step.purpose != Purpose.NOW or _main_finding(step) not in answered
@@ -176,6 +189,7 @@ class _StepRanking:
         leading: Collection[str],
         at_end: AtEnd,
         status: Status,
+        chain: CausalChain,
     ) -> None:
         self._has_recovered = status is Status.RECOVERED
         self._findings = {finding.id: finding for finding in findings}
@@ -188,7 +202,7 @@ class _StepRanking:
         self._leading = {finding.id for finding in serious or incident}
         self._worst_rank = max((finding.criticality.rank for finding in serious or incident), default=0)
         self._incident = {finding.id for finding in incident}
-        self._first_failures = _first_failures(serious or incident)
+        self._roots = chain.roots or self._leading
         self._urgency_of_checks = self._rate_checks(steps)
 
     def _rate_checks(self, steps: Sequence[AdvisedStep]) -> dict[str, int]:
@@ -249,7 +263,7 @@ class _StepRanking:
     def _is_repair_of_past_consequence(self, step: AdvisedStep) -> bool:
         """Return whether a step was urgent only while a mere consequence lasted. It prevents nothing."""
         is_repair = step.remedy.step in ("press", "hold") and step.haste in ("off", "unprotected")
-        return is_repair and step.purpose != Purpose.NOW and _main_finding(step) not in self._first_failures
+        return is_repair and step.purpose != Purpose.NOW and _main_finding(step) not in self._roots
 
     def is_current(self, step: AdvisedStep, finding: Finding) -> bool:
         """Return whether the problem behind a step may persist, and matters enough to act on it now."""
@@ -303,7 +317,7 @@ class _StepRanking:
             age=minus_start if scope is _Scope.OTHER else 0,
             urgency=self._urgency_for(step, name),
             is_project=step.remedy.step == "later",
-            is_side_issue=name not in self._first_failures,
+            is_side_issue=name not in self._roots,
             minus_severity=-finding.criticality.rank if finding else 0,
             minus_start=minus_start,
             finding=name,
@@ -330,7 +344,7 @@ class _StepRanking:
         finding = self._findings.get(name)
         if finding is None or haste in ("overwritten", "doubtful") or not self._has_ended(finding, haste):
             return urgency
-        return max(urgency, _URGENCY["again"]) if name in self._first_failures else _AFTER_ROOT_CAUSE
+        return max(urgency, _URGENCY["again"]) if name in self._roots else _AFTER_ROOT_CAUSE
 
     def _has_ended(self, finding: Finding, haste: str) -> bool:
         """Return whether the logs show that the problem behind a step with this haste is over.
@@ -351,7 +365,7 @@ class _StepRanking:
         if finding.course is Course.FAULT:
             return finding.ending is Ending.RECOVERY
         # The last message of a root cause proves no end. A consequence waits for the root cause in any case.
-        return finding.ending is not Ending.LAST_MESSAGE or finding.id not in self._first_failures
+        return finding.ending is not Ending.LAST_MESSAGE or finding.id not in self._roots
 
 
 def _main_finding(step: AdvisedStep) -> str:
@@ -366,14 +380,6 @@ def _is_minor(finding: Finding) -> bool:
 def _start_us(finding: Finding) -> float:
     moment = finding.start or finding.end
     return moment.us if moment else -math.inf
-
-
-def _first_failures(incident: Sequence[Finding]) -> set[str]:
-    """Return the ids of the root cause's findings: those of the rule that found the incident's earliest failure."""
-    failures = [finding for finding in incident if finding.class_ not in _NOT_FAILURES] or incident
-    dated = [finding for finding in failures if finding.start] or failures
-    first = min(dated, key=_start_us, default=None)
-    return {finding.id for finding in failures if first and finding.rule == first.rule}
 
 
 def _is_caution(step: AdvisedStep) -> bool:
@@ -417,6 +423,9 @@ def _can_join_chosen(step: AdvisedStep, chosen: Sequence[AdvisedStep]) -> bool:
     chosen, and no step is chosen twice.
     """
     if step in chosen or (step.remedy.follows_check and not any(_is_check_for(step, other) for other in chosen)):
+        return False
+    is_repeat = bool(step.remedy.command) and any(other.remedy.command == step.remedy.command for other in chosen)
+    if is_repeat and step.purpose == Purpose.DIAGNOSE:
         return False
     return step.remedy.step != "later" or all(each.remedy.step != "later" for each in chosen)
 

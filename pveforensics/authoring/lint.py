@@ -7,6 +7,7 @@ from pathlib import Path
 
 from msgspec import Struct
 
+from pveforensics.authoring.procedure_lint import procedure_problems
 from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems, why_dangerous
 from pveforensics.authoring.verdict_lint import find_errors_without_rule, look_problems, verdict_problems
 from pveforensics.errors import RulePackError
@@ -20,6 +21,7 @@ from pveforensics.rulepack.load import (
     parse_file,
     rule_files,
 )
+from pveforensics.rulepack.procedure_files import load_procedures
 from pveforensics.rulepack.required_literals import texts_of_groups
 from pveforensics.rulepack.routine_files import read_routine_files
 from pveforensics.rulepack.signatures import Signature
@@ -107,9 +109,13 @@ def lint_pack(only: Sequence[str] = (), more: Sequence[str] = ()) -> list[LintPr
     entries, problems = read_entries(own)
     try:
         pack = _load_linted_pack(entries, own, every)
+        procedures = load_procedures(every[0]) if every[0] in own else ()
     except RulePackError as error:
         return [*problems, _problem_of_error(error)]
-    return sorted(_run_checks(pack, problems), key=lambda each: (each.path, each.line, each.message))
+    found = list(_run_checks(pack, problems))
+    for procedure in procedures:
+        found += (LintProblem(procedure.path, line, message) for line, message in procedure_problems(procedure))
+    return sorted(found, key=lambda each: (each.path, each.line, each.message))
 
 
 def _load_linted_pack(entries: Sequence[Entry], own: Sequence[Path], every: Sequence[Path]) -> LintedPack:

@@ -65,7 +65,7 @@ _STEPS = {"look": "Checks", "hold": "Actions to avoid", "press": "Fix", "later":
 
 
 def show_entry(name: str, extra: Sequence[str] = ()) -> str:
-    """Return the position and YAML source of a rule, question, benign message or signature.
+    """Return the position and YAML source of a rule, question, benign message, repair or signature.
 
     Rules and questions are also described in words. `name` is an id, or the `docs` value of a finding
     (`docs/rules/ID.md`). A rule takes precedence over a signature of the same name. Raises UsageError for an unknown
@@ -79,6 +79,9 @@ def show_entry(name: str, extra: Sequence[str] = ()) -> str:
             page = _entry_page(each, pack)
             heading = f"\n{page.rstrip()}\n\n## YAML source\n\n" if page else ""
             return f"# {each.path}:{each.line}\n{heading}{_source_text(Path(each.path), each.line)}"
+    for procedure in pack.procedures:
+        if procedure.id == identity:
+            return f"# {procedure.path}:{procedure.line}\n{_source_text(Path(procedure.path), procedure.line)}"
     for signature in pack.signatures:
         if signature.id == identity:
             return f"# {signature.path}:{signature.line}\n{_source_text(Path(signature.path), signature.line)}"

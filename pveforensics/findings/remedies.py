@@ -157,7 +157,7 @@ def _command_value(placeholder: re.Match[str], wording: SentenceWords, command: 
 
 def as_argument(value: str, command: str) -> str:
     """Return a value in a form that is safe to append to `command`, or an empty string if there is none."""
-    begins_word = not command or command[-1].isspace()
+    begins_word = not command.rstrip("'\"")[-1:].strip()
     looks_like_option = begins_word and value.startswith("-")
     if not value or not value.isprintable() or looks_like_option:
         return ""

@@ -13,6 +13,8 @@ class CausalChain(NamedTuple):
     causes: frozenset[str] = frozenset()
     main: frozenset[str] = frozenset()
     side_effects: frozenset[str] = frozenset()
+    roots: frozenset[str] = frozenset()
+    """The root cause, and the findings of the same rule on other nodes."""
 
     def position(self, ids: Sequence[str]) -> int:
         """Return a sort key that puts the steps for a cause first, then those for the main failure."""
@@ -28,7 +30,9 @@ class CausalChain(NamedTuple):
 NO_CHAIN = CausalChain()
 
 
-def trace_chain(findings: Sequence[Finding], links: Sequence[Link], main: Iterable[Finding]) -> CausalChain:
+def trace_chain(
+    findings: Sequence[Finding], links: Sequence[Link], main: Iterable[Finding], root: Finding
+) -> CausalChain:
     """Return the parts that the findings play, given the links between them and the findings of the main failure."""
     main_ids = frozenset(finding.id for finding in main)
     causes_of = group_by_key((link.effect, link.cause) for link in links)
@@ -40,4 +44,5 @@ def trace_chain(findings: Sequence[Finding], links: Sequence[Link], main: Iterab
         pending += found
     risks = {finding.id for finding in findings if finding.class_ == "misconfiguration"}
     effects = frozenset(link.effect for link in links)
-    return CausalChain(frozenset(upstream - main_ids - risks), main_ids, effects - upstream - main_ids - risks)
+    roots = frozenset(finding.id for finding in findings if finding.rule == root.rule)
+    return CausalChain(frozenset(upstream - main_ids - risks), main_ids, effects - upstream - main_ids - risks, roots)

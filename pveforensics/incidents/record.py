@@ -96,7 +96,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     @property
     def chain(self) -> CausalChain:
         """Its findings by their part in it: causes, the main failure and side effects."""
-        return trace_chain(self.view.findings, self.view.incident.links, self.view.group)
+        return trace_chain(self.view.findings, self.view.incident.links, self.view.group, self.cause.finding)
 
     @property
     def is_outage(self) -> bool:

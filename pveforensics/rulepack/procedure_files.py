@@ -69,6 +69,7 @@ _STEP: Table = {
     "role": Required(fields.parse_one_of(tuple(StepRole))),
     **dict.fromkeys(("on", "expect", "otherwise"), fields.parse_text),
     **dict.fromkeys(("command", "acts"), _TEXTS),
+    "allow": fields.parse_named_texts,
     "last": fields.parse_flag,
 }
 _EXPECT: Table = {"repair": fields.parse_flag, **dict.fromkeys(("commands", "never", "says"), _TEXTS)}

@@ -31,6 +31,7 @@ class StepTemplate(ConditionalText, frozen=True, kw_only=True):
     expect: str = ""
     otherwise: str = ""
     acts: tuple[str, ...] = ()
+    allow: Mapping[str, str] = NO_FIELDS
     last: bool = False
     include: str = ""
     line: int = 0

@@ -14,3 +14,34 @@ steps:
     expect: The guest should be running.
     otherwise: Leave it stopped, and skip its remaining steps.
   - include: start-guest-if-safe
+examples:
+  - name: a user stops a VM that starts at boot
+    lines:
+      alpha: |
+        Mar 14 02:00:01 alpha CRON[2302]: (root) CMD (true)
+        Mar 14 02:09:58 alpha pvedaemon[731]: <helpdesk@pve> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve:
+        Mar 14 02:10:02 alpha pvedaemon[731]: <helpdesk@pve> end task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve: OK
+        Mar 14 02:17:01 alpha CRON[2302]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/103.conf: |
+        cores: 2
+        memory: 2048
+        onboot: 1
+        ostype: l26
+    expect: {commands: [qm start 103], says: [Ask helpdesk@pve]}
+  - name: the VM is started again
+    lines:
+      alpha: |
+        Mar 14 02:00:01 alpha CRON[2302]: (root) CMD (true)
+        Mar 14 02:09:58 alpha pvedaemon[731]: <helpdesk@pve> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve:
+        Mar 14 02:10:02 alpha pvedaemon[731]: <helpdesk@pve> end task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve: OK
+        Mar 14 02:12:00 alpha pvedaemon[731]: <root@pam> starting task UPID:alpha:0000128F:000C15C0:69B4C3F0:qmstart:103:root@pam:
+        Mar 14 02:12:04 alpha pvedaemon[731]: <root@pam> end task UPID:alpha:0000128F:000C15C0:69B4C3F0:qmstart:103:root@pam: OK
+        Mar 14 02:17:01 alpha CRON[2302]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/103.conf: |
+        cores: 2
+        memory: 2048
+        onboot: 1
+        ostype: l26
+    expect: {repair: false}

@@ -11,3 +11,14 @@ steps:
     command: pvesh get /cluster/resources --type vm
     expect: The status is `running`.
     otherwise: Before you start a stopped guest, make sure that its storage works and that no other node runs it.
+examples:
+  - name: HA recovers a VM to a node without logs
+    lines:
+      alpha: |
+        Mar 14 02:10:00 alpha pve-ha-crm[1201]: node 'beta': state changed from 'online' => 'unknown'
+        Mar 14 02:11:00 alpha pve-ha-crm[1201]: service 'vm:103': state changed from 'started' to 'fence'
+        Mar 14 02:11:00 alpha pve-ha-crm[1201]: node 'beta': state changed from 'unknown' => 'fence'
+        Mar 14 02:12:00 alpha pve-ha-crm[1201]: fencing: acknowledged - got agent lock for node 'beta'
+        Mar 14 02:12:00 alpha pve-ha-crm[1201]: recover service 'vm:103' from fenced node 'beta' to node 'gamma'
+        Mar 14 02:20:00 alpha pve-ha-crm[1201]: node 'beta': state changed from 'unknown' => 'online'
+    expect: {commands: [pvesh get /cluster/resources], never: [qm start]}

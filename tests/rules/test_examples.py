@@ -12,13 +12,13 @@ from invariants import find_contradictions
 from msgspec.structs import replace
 from scrambled_pack import PACK, SCRAMBLED, decisions
 
-from pveforensics.authoring.run_examples import case_of_example, compare_with_example, run_examples
+from pveforensics.authoring.run_examples import case_of_example, compare_repairs, compare_with_example, run_examples
 from pveforensics.errors import InputError
 from pveforensics.model import Case
 from pveforensics.rulepack.clauses import Example, Rule
 
 UNFILLED = re.compile(r"\[\[|\{\w+[.}]|<[A-Za-z][^<>|]*>|\bunknown time\b")
-NOTHING = PACK._replace(signatures=(), rules=(), benign=())
+NOTHING = PACK._replace(signatures=(), rules=(), benign=(), procedures=())
 
 
 class Analyzed(NamedTuple):
@@ -83,6 +83,14 @@ def test_a_printed_remedy_can_be_run_unchanged(analyzed):
         texts = (remedy.text, remedy.command, remedy.caution, remedy.expect)
         assert [text for text in texts if UNFILLED.search(text)] == []
         assert shlex.split(remedy.command) or not remedy.command, remedy.command
+
+
+@pytest.mark.parametrize("procedure", [entry for entry in PACK.procedures if entry.goal], ids=lambda entry: entry.id)
+def test_each_example_of_a_procedure_gives_the_expected_repair_in_a_sound_report(procedure):
+    for example in procedure.examples:
+        case = case_of_example(example, PACK)
+        assert compare_repairs(procedure.id, example, case.repairs) == "", example.name
+        assert find_contradictions(case) == [], example.name
 
 
 @pytest.mark.parametrize("benign", PACK.benign, ids=lambda benign: benign.id)

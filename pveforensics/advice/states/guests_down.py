@@ -14,6 +14,8 @@ GUEST_IN_DOUBT = "guest-state-unknown"
 GUEST_STOPPED = "guest-left-stopped"
 GUEST_PROCEDURES = (GUEST_DOWN, GUEST_IN_DOUBT, GUEST_STOPPED)
 
+_BLOCKING_CLASSES = frozenset({"storage_failure", "ha_failure", "ha_replication_mismatch", "hardware_error"})
+
 
 def find_guests_down(context: StateContext) -> Iterator[Need]:
     """Yield one need for each such guest. Its findings explain the downtime, but a start does not answer them."""
@@ -39,10 +41,9 @@ def find_start_obstacles(context: StateContext, guest: str) -> list[Finding]:
     outages = context.index.outages_of(guest)[-1:]
     delaying = context.index.look_up(key for outage in outages for key in outage.prolonged_by)
     candidates = (*context.index.failures_naming(guest), *delaying)
-    is_blocked_by_fault = {"storage_failure", "ha_failure", "ha_replication_mismatch", "hardware_error"}
     obstacles = []
     for failure in filter(context.may_persist, candidates):
-        is_lasting_fault = failure.class_ in is_blocked_by_fault and failure.course is not Course.EVENT
+        is_lasting_fault = failure.class_ in _BLOCKING_CLASSES and failure.course is not Course.EVENT
         has_start_failed = is_failed_start(failure) and failure.class_ in ("task_failure", "ha_failure")
         if is_lasting_fault or has_start_failed:
             obstacles.append(failure)
@@ -73,6 +74,7 @@ def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
         is_outside_cluster = node.state in (NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
         facts["waits_for_node"] = node.is_unavailable or is_outside_cluster
     for outage in context.index.outages_of(guest)[-1:]:
+        facts["ended_as"] = outage.state
         facts["stays_down"] = outage.stays_down
         facts["actor"] = (outage.actor or "") if outage.stays_down == "stopped_on_request" else ""
     return facts

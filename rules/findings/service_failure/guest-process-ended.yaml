@@ -28,13 +28,9 @@ look:
   - text: "Check the journal of {node} for logins and errors just before {guests} went down"
     on: "{node}"
     command: "journalctl --until {exit.start} -n 100 --no-pager"
+    haste: cause
   - text: "Check the system log inside {guests} for a shutdown or a crash at that time"
-press:
-  - text: "Start {guests} unless it was powered off intentionally"
-    on: "{node}"
-    command: "{tool} start {vmid}"
-    where: {managed: "no"}
-    while: down
+    haste: cause
 why: |
   Proxmox VE logs a task for every stop that it performs. A power-off from inside the guest and a signal from another
   process leave no task. Only HA restarts such a guest automatically.

@@ -5,7 +5,7 @@ from facts import at
 from pve import case, excerpt
 
 from pveforensics.advice.actions import order_actions
-from pveforensics.incidents.causal_chain import trace_chain
+from pveforensics.incidents.causal_chain import CausalChain, trace_chain
 from pveforensics.model import (
     AdvisedStep,
     AtEnd,
@@ -30,7 +30,8 @@ def finding(rule, *remedies, node="alpha", start=0, end=5, **more):
 def order(*findings, leading=None, ongoing=(), status=Status.UNKNOWN):
     steps = [AdvisedStep(remedy, remedy.haste or "cause", (each.id,)) for each in findings for remedy in each.remedies]
     ids = [each.id for each in (findings if leading is None else leading)]
-    return order_actions(steps, findings, ids, AtEnd(ongoing=tuple(each.id for each in ongoing)), status)
+    chain = CausalChain(roots=frozenset(ids[:1]))
+    return order_actions(steps, findings, ids, AtEnd(ongoing=tuple(each.id for each in ongoing)), status, chain=chain)
 
 
 def texts(steps, *, immediate=None):
@@ -240,7 +241,7 @@ def test_the_repair_of_a_consequence_that_is_over_is_not_offered_as_prevention()
 def first_screen(root, main, side_effect, *, ongoing):
     findings = (root, main, side_effect)
     steps = [AdvisedStep(remedy, remedy.haste or "cause", (one.id,)) for one in findings for remedy in one.remedies]
-    chain = trace_chain(findings, [Link(root.id, main.id), Link(root.id, side_effect.id)], [main])
+    chain = trace_chain(findings, [Link(root.id, main.id), Link(root.id, side_effect.id)], [main], root)
     ids = [one.id for one in findings]
     at_end = AtEnd(ongoing=tuple(ids) if ongoing else ())
     status = Status.ONGOING if ongoing else Status.RECOVERED

@@ -4,12 +4,10 @@ The most urgent comes first, and actions that are held back or premature are omi
 """
 
 import pytest
-from facts import at, line, span
+from facts import at, span
 from msgspec.structs import replace
 from pve import case
-from pveforensics.advice.state_checks import write_state_checks
 
-from pveforensics.advice.actions import order_actions
 from pveforensics.advice.adapt import give_advice
 from pveforensics.model import (
     AtEnd,
@@ -24,7 +22,6 @@ from pveforensics.model import (
     GuestState,
     History,
     Interval,
-    Member,
     NodeAtEnd,
     NodeState,
     Precondition,
@@ -92,40 +89,11 @@ def test_no_step_is_typed_on_or_connects_to_a_node_that_is_down():
         Remedy("Power it on", acts=("power on beta",)),
     )
     fence = finding("fence", "fencing", *remedies, node="beta")
-    (told,), (power, compare) = advise(fence, alpha=NodeState.ONLINE, beta=NodeState.DOWN)
+    (told,), (compare,) = advise(fence, alpha=NodeState.ONLINE, beta=NodeState.DOWN)
     assert all("beta is not available" in remedy.caution for remedy in told.remedies[:3])
-    assert (power.remedy.restores, power.findings) == ("node", (fence.id,))
     assert (compare.remedy.node, compare.remedy.caution) == ("alpha", "")
     (told,), steps = advise(fence, alpha=NodeState.ONLINE, beta=NodeState.ONLINE)
     assert told.remedies == tuple(step.remedy for step in steps) == remedies
-
-
-def test_a_node_that_was_shut_down_is_powered_on_only_if_something_depends_on_it():
-    look = Remedy("Read", "look", "uptime", node="beta")
-    planned = finding("stop", "planned_shutdown", look, node="beta", criticality=Criticality.INFO)
-    assert advise(planned, beta=NodeState.SHUT_DOWN)[1] == ()
-    _, (step,) = advise(planned, alpha=NodeState.NO_QUORUM, beta=NodeState.SHUT_DOWN)
-    assert (step.remedy.restores, step.haste) == ("node", "off")
-    crash = replace(finding("crash", "kernel_crash", look, node="beta"), end=at(5))
-    _, (step,) = advise(crash, planned, beta=NodeState.SHUT_DOWN)
-    assert (step.remedy.restores, step.haste, step.findings) == ("node", "cause", (crash.id,))
-
-
-def test_a_node_that_was_removed_from_the_cluster_is_not_powered_on():
-    cluster = Cluster(members=(Member("alpha"),), evidence=(line("alpha", 1),))
-    assert advise(finding("lost", "node_lost", node="beta"), cluster=cluster, beta=NodeState.DOWN)[1] == ()
-
-
-def test_a_guest_that_is_still_down_gets_a_step_unless_one_starts_it_or_forbids_that():
-    down = [GuestAtEnd("vm:107", GuestState.DOWN, "beta")]
-    _, (node, guest) = advise(finding("lost", "node_lost", node="beta"), guests=down, beta=NodeState.DOWN)
-    assert (node.haste, guest.remedy.text) == ("off", "Start VM 107, which is still down, once beta is online again")
-    for remedy in (
-        Remedy("Start", command="qm start 107", node="beta"),
-        Remedy("Wait", "hold", forbids=("qm start 107",)),
-    ):
-        _, steps = advise(finding("lost", "node_lost", remedy, node="beta"), guests=down, beta=NodeState.ONLINE)
-        assert [step.remedy for step in steps] == [remedy]
 
 
 def test_a_command_uses_the_syntax_of_the_installed_version():
@@ -188,14 +156,6 @@ def test_a_precaution_for_a_lost_node_ends_once_it_is_online_and_no_guest_is_dow
     assert advise(fence, guests=down, alpha=NodeState.ONLINE)[0][0].remedies == fence.remedies
 
 
-def test_a_node_comes_back_after_its_data_is_protected_and_before_a_change_on_it():
-    remedies = (Remedy("Rename the disks on alpha", haste="overwritten"), replace(HOLD, haste="overwritten"))
-    lost, stale = finding("lost", "node_lost"), finding("stale", "replication_divergence", *remedies)
-    findings, steps = advise(lost, stale, alpha=NodeState.DOWN)
-    ordered = order_actions(steps, findings, [stale.id], AtEnd())
-    assert [step.remedy.text.split()[0] for step in ordered] == ["Keep", "Check", "Rename"]
-
-
 def test_a_proven_precondition_is_checked_again_before_the_change():
     check = Remedy("Check the status", "look", "qm list", expect="the guest is stopped.")
     disable = Remedy("Disable it", command="disable", requires=Precondition(check, id="guest-stopped"))
@@ -221,13 +181,6 @@ def test_the_journal_is_read_until_the_node_was_last_seen():
     seen = Interval("node:alpha", "outlived_log", at(0), at(600))
     crash = finding("crash", "unclean_boot", Remedy("Read", "look", until(at(1)), node="alpha"))
     assert commands(advise(crash, intervals=[seen])[0]) == [until(at(601))]
-
-
-@pytest.mark.parametrize(("state", "count"), [(GuestState.UNKNOWN, 1), (GuestState.RUNNING, 0)])
-def test_a_guest_without_a_logged_restart_gets_a_check(state, count):
-    at_end = AtEnd(guests=(GuestAtEnd("vm:7", state),))
-    checks = write_state_checks((), [finding("fence", "fencing")], at_end, {"vm:7"}, {})
-    assert sum("VM 7" in step.remedy.text for step in checks) == count
 
 
 @pytest.mark.parametrize("has_qdevice", [True, False])

@@ -1,0 +1,121 @@
+"""Procedures are filled safely, merged, ordered, and followed by the start of the guests."""
+
+import shlex
+from functools import cache
+
+import pytest
+from lived_in import ARCHIVES, lived_in_case
+from msgspec.structs import replace
+
+from pveforensics.advice import repairs
+from pveforensics.advice.placeholders import fill_shell, fill_text
+from pveforensics.advice.repair_selection import select_repairs
+from pveforensics.advice.states.context import Need
+from pveforensics.authoring.procedure_lint import procedure_problems
+from pveforensics.authoring.run_examples import case_of_example
+from pveforensics.errors import RulePackError
+from pveforensics.model import Repair, RepairStage, StepRole
+from pveforensics.rulepack import load_pack
+from pveforensics.rulepack.procedure_files import load_procedures
+from pveforensics.rulepack.procedures import ConditionalText, Procedure, StepTemplate
+
+CHECK = StepTemplate(text="Check.", on="alpha", commands=("ls {name}",))
+CHANGE = StepTemplate(role=StepRole.CHANGE, text="Change.", on="alpha", commands=("touch {name}",))
+FIX = Procedure(id="fix", stage=RepairStage.STORAGE, goal="Fix.", goal_many="Fix {subjects}.", steps=(CHECK, CHANGE))
+shipped_pack = cache(load_pack)
+
+
+@pytest.fixture
+def plan(monkeypatch):
+    """Return a function that plans needs in a bundle in which VM 103 is down on alpha."""
+
+    def plan_needs(procedures, *needs):
+        pack = shipped_pack()
+        example = next(procedure for procedure in pack.procedures if procedure.id == "guest-down").examples[0]
+        monkeypatch.setattr(repairs, "FINDERS", (lambda _: needs,))
+        return case_of_example(example, pack._replace(procedures=(*pack.procedures, *procedures))).repairs
+
+    return plan_needs
+
+
+def need(name, **keys):
+    return Need("fix", name, {"name": name}, **keys)
+
+
+def commands(repair):
+    return [step.command for step in repair.steps]
+
+
+@pytest.mark.parametrize("name", ["a b", "a;b", "$(b)", "`b`", "a'b", 'a"b', "a|b", "a&&b", ">b", "*", "~", "#", "{x}"])
+def test_a_hostile_name_stays_one_quoted_argument(name):
+    quoted = shlex.quote(name)
+    assert fill_shell("ls {name} {names}", {"name": name, "names": ["a", name]}) == f"ls {quoted} a {quoted}"
+    assert fill_shell('ls "a {name}"', {"name": name}) is None
+    assert fill_text("Run `ls {name}`.", {"name": name}) in (f"Run `ls {quoted}`.", None)
+
+
+@pytest.mark.parametrize("name", ["-r", "--force", "a\nb", "a\x1b[2J", "", ["a", "-r"]])
+@pytest.mark.parametrize("template", ["ls {name}", "ls '{name}'", 'ls "{name}/a"'])
+def test_an_option_or_control_character_gives_no_command(template, name):
+    assert fill_shell(template, {"name": name}) is None
+
+
+def test_an_unsafe_name_ends_the_repair_of_only_its_subject(plan):
+    repair, _ = plan([FIX], need("-r"), need("b"))
+    assert commands(repair) == ["ls b", None, "touch b"]
+    assert repair.steps[1].text.startswith("Stop here for -r.")
+
+
+def test_subjects_share_a_repair_that_ends_with_the_guests_that_depend_on_it(plan):
+    (repair,) = plan([FIX], need("b", nodes=("alpha",)), need("a"))
+    assert commands(repair) == ["ls a", "ls b", "touch a", "touch b", "qm start 103", "qm status 103"]
+    assert [step.continues for step in repair.steps[:4]] == [False, True, False, True]
+
+
+@pytest.mark.parametrize(
+    "changed", [{"steps": (replace(CHECK, last=True), CHANGE)}, {"forbids": (ConditionalText(text="qm start 103"),)}]
+)
+def test_a_guest_is_not_started_after_an_unfinished_repair_or_against_a_prohibition(plan, changed):
+    (repair,) = plan([replace(FIX, **changed)], need("a", guests=("vm:103",)))
+    assert "qm start 103" not in commands(repair)
+    assert repair.steps[-1].text.startswith("Do not start VM 103")
+
+
+def test_a_prohibition_stops_other_repairs_but_not_its_own(plan):
+    save = replace(FIX, id="save", stage=RepairStage.DATA, forbids=(ConditionalText(text="touch"),))
+    first, second, _ = plan([FIX, save], need("a"), replace(need("b"), procedure="save"))
+    assert (commands(first), commands(second)) == (["ls b", "touch b"], ["ls a", None])
+
+
+def test_many_subjects_give_one_procedure_and_a_sorted_table(plan):
+    names = [f"disk{number}" for number in range(200)]
+    repair, _ = plan([replace(FIX, table={"Disk": "name"})], *map(need, reversed(names)))
+    assert commands(repair) == ["ls disk0", "touch disk0"]
+    assert [name for (name,) in repair.table] == ["Disk", *names]
+
+
+def test_the_leading_incident_selects_its_repair_and_all_that_protect_data():
+    planned = [Repair(id=stage, goal="", stage=stage, findings=(stage,)) for stage in RepairStage]
+    assert [repair.id for repair in select_repairs(planned, {"guests"}) if repair.immediate] == ["data", "guests"]
+
+
+def test_after_the_nodes_have_returned_only_the_start_of_the_guest_is_left_to_do_now():
+    case = lived_in_case(next(name for name in ARCHIVES if "switch" in name))
+    shown = [step for step in case.steps if step.immediate]
+    assert [step.remedy.command for step in shown if step.purpose == "now"] == ["qm start 104", "qm status 104"]
+    assert [step.purpose for step in shown if not step.repair] == ["diagnose", "prevent"]
+    assert "onboot" in case.repairs[0].afterward[0]
+
+
+@pytest.mark.parametrize(("included", "error"), [("a", "includes itself"), ("b", "unknown procedure")])
+def test_a_wrong_include_is_reported_with_its_line(tmp_path, included, error):
+    (tmp_path / "repairs").mkdir()
+    (tmp_path / "repairs/a.yaml").write_text(f"id: a\nsteps:\n  - include: {included}\n")
+    with pytest.raises(RulePackError, match=f"a.yaml:3: .*{error}"):
+        load_procedures(tmp_path)
+
+
+def test_a_check_must_be_read_only_and_have_two_outcomes():
+    procedure = replace(FIX, steps=(replace(CHECK, commands=("{tool} unlock {vmid}",)),))
+    messages = " ".join(message for _, message in procedure_problems(procedure))
+    assert all(phrase in messages for phrase in ("examples", "`expect`", "`otherwise`", "not read-only"))
