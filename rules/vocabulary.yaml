@@ -192,8 +192,8 @@ states:
     unmounted: {fields: storage path mount mount_known, shown_by: df}
 
   memory:
-    exhausted: {fields: comm pid scope guest place unit asked victim limit limit_unit dated}
-    short: {fields: killed count closed_by}
+    exhausted: {fields: comm pid scope guest place unit asked victim limit limit_unit dated has_zfs}
+    short: {fields: killed count closed_by has_zfs}
 
   card:
     hung: {fields: card driver pci interface how condition count closed_by has_gap intermittent}

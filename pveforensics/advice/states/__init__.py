@@ -2,13 +2,21 @@
 
 from collections.abc import Callable, Iterable
 
+from pveforensics.advice.states.ceph import find_ceph_faults
 from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.advice.states.file_systems import find_read_only_file_systems
+from pveforensics.advice.states.full_storages import find_full_storages
 from pveforensics.advice.states.nodes import find_lost_quorum, find_missing_nodes, find_stopped_corosync
 from pveforensics.advice.states.replicas import find_replica_needs
 from pveforensics.advice.states.services import find_failed_services
+from pveforensics.advice.states.shares import find_unavailable_shares
 
 FINDERS: tuple[Callable[[StateContext], Iterable[Need]], ...] = (
     # Within one stage and incident, repairs are carried out in this order.
+    find_full_storages,
+    find_ceph_faults,
+    find_unavailable_shares,
+    find_read_only_file_systems,
     find_stopped_corosync,
     find_missing_nodes,
     find_lost_quorum,

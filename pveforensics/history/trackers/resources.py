@@ -9,6 +9,7 @@ from pveforensics.history.by_node import for_every_node
 from pveforensics.history.sorted_times import line_times_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes, events_of_kinds
+from pveforensics.history.trackers.storage import configured_storages
 from pveforensics.history.trackers.tasks import PURPOSES, tasks_of_node
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import ClosedBy, Event, Interval
@@ -53,7 +54,15 @@ def track(view: TimelineIndex, node: str) -> Iterable[Interval]:
         each.fields["comm"]: each for each in exhausted if each.fields["scope"] == "group" and each.fields["guest"]
     }
     named = (_add_victim(_name_group(each, limited)) for each in exhausted)
-    return (*named, *_slowdowns_from_low_memory(view, node), *_full_file_systems(view, node))
+    zfs = {"has_zfs": "yes" if _has_zfs(view, node) else ""}
+    memory = (*named, *_slowdowns_from_low_memory(view, node))
+    return (*(replace(period, fields={**period.fields, **zfs}) for period in memory), *_full_file_systems(view, node))
+
+
+def _has_zfs(view: TimelineIndex, node: str) -> bool:
+    """Return whether the bundle shows a ZFS pool, whose ARC competes with the guests for memory."""
+    is_configured = any(options["type"] == "zfspool" for options in configured_storages(view).values())
+    return is_configured or any(dump.fields.get("pool") for dump in view.snapshots_of(node, "zpool_status"))
 
 
 def _add_victim(shortage: Interval) -> Interval:

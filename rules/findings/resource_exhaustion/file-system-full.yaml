@@ -23,22 +23,12 @@ find:
   - {as: full, state: filesystem.full, on: same}
   - {as: backup, state: task.failed, where: {how: backup, target: local}, on: same, between: [full.start - 2m, full.start + 2m], optional: true}
 look:
-  - text: "Find the largest directories on the root file system, including those hidden below mount points"
-    on: "{node}"
-    command: "mkdir -p /run/root && mount --bind / /run/root && du -xh --max-depth=3 /run/root | sort -h | tail -n 20; umount /run/root"
-    expect: "no unusually large directory. Backups written to an unmounted storage appear below /run/root/mnt/pve."
   - text: "Check the free space and inodes"
     on: "{node}"
     command: "df -h / /var/lib/pve-cluster; df -i /"
     expect: "`Use%` and `IUse%` are below 95%."
-hold:
-  - text: "Do not delete anything in /var/lib/pve-cluster"
-press:
-  - text: "Free up space on the root file system, then restart pve-cluster if it has failed"
-    on: "{node}"
-    caution: "Free up space first. Otherwise, pmxcfs does not start, and a node with an armed HA watchdog is reset after 60 s."
-    command: "systemctl restart pve-cluster"
-    while: lasting
+hold: []
+press: []
 why: |
   pmxcfs, logs and locks need free space on the root file system. If it is full, the node cannot change its
   configuration, and an armed HA watchdog can reset the node.

@@ -25,9 +25,13 @@ look:
     on: "{node}"
     command: "grep -E 'MemAvailable|SwapFree' /proc/meminfo; cat /proc/pressure/memory"
     expect: "`MemAvailable` is above 2 GB, and `full avg60` is near 0."
-  - text: "List the running guests and check the size of the ZFS ARC"
+  - text: "Check the size of the ZFS ARC and its limit"
     on: "{node}"
-    command: "qm list; pct list; head -n 20 /proc/spl/kstat/zfs/arcstats"
+    command: "grep -w -e size -e c_max /proc/spl/kstat/zfs/arcstats"
+    where: {has_zfs: "yes"}
+  - text: "List the running guests"
+    on: "{node}"
+    command: "qm list; pct list"
 hold:
   - text: "Do not remove locks or storages because of timeouts during the memory shortage"
 press:

@@ -27,23 +27,23 @@ guests: "{kill.fields.guest}"
 look:
   - text: "Check which processes were using the memory at that time"
     on: "{node}"
-    command: "journalctl _TRANSPORT=kernel[[ --since {kill.start}]] --no-pager | head -n 80"
+    command: "journalctl _TRANSPORT=kernel[[ --since {kill.start}]] --no-pager | sed '/Killed process/q'"
     where: {dated: "yes"}
     expect: "the log contains a process table, in which `rss` is given in pages of 4 KiB."
-  - text: "Check which processes were using the memory when the OOM killer last ran"
+  - text: "Check which processes were using the memory when the OOM killer ran"
     on: "{node}"
-    command: "journalctl _TRANSPORT=kernel --no-pager | grep -A200 'invoked oom-killer' | tail -n 201"
+    command: "journalctl _TRANSPORT=kernel --no-pager | sed -n '/invoked oom-killer/,/Killed process/p'"
     where: {dated: "no"}
     expect: "the log contains a process table, in which `rss` is given in pages of 4 KiB."
-  - text: "List the running guests and check the size of the ZFS ARC"
+  - text: "Check the size of the ZFS ARC and its limit"
     on: "{node}"
-    command: "qm list; pct list; head -n 20 /proc/spl/kstat/zfs/arcstats"
+    command: "grep -w -e size -e c_max /proc/spl/kstat/zfs/arcstats"
+    where: {has_zfs: "yes"}
+  - text: "List the running guests"
+    on: "{node}"
+    command: "qm list; pct list"
 hold: []
 press:
-  - text: "[[Start {guests} on a node that has enough free memory]]"
-    where: {victim: guest}
-    while: down
-    haste: off
   - text: "Check that the service to which {kill.fields.comm}[[ in {kill.fields.guest}]] belonged is running again"
     where: {victim: process}
 later:

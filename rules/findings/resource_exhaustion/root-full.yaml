@@ -16,19 +16,9 @@ confidence: 0.95
 per: node
 find:
   - {as: full, snapshot: df, rows: {mount: "/", percent: {above: 99}}, on: same}
-look:
-  - text: "Find the largest directories on the root file system, including those hidden below mount points"
-    on: "{node}"
-    command: "mkdir -p /run/root && mount --bind / /run/root && du -xh --max-depth=3 /run/root | sort -h | tail -n 20; umount /run/root"
-    expect: "no unusually large directory. Backups written to an unmounted storage appear below /run/root/mnt/pve."
-hold:
-  - text: "Do not delete anything in /var/lib/pve-cluster, and do not delete journals until you have copied those of the incident"
-press:
-  - text: "Free up space on the root file system, then restart pve-cluster if it has failed"
-    on: "{node}"
-    caution: "Free up space first. Otherwise, pmxcfs does not start, and a node with an armed HA watchdog is reset after 60 s."
-    command: "systemctl restart pve-cluster"
-    while: lasting
+look: []
+hold: []
+press: []
 why: |
   pmxcfs cannot write its database when the root file system is full. /etc/pve then becomes read-only, guests cannot be
   changed or started, and an armed HA watchdog can reset the node.

@@ -75,24 +75,8 @@ look:
 hold:
   - text: "Do not stop any other node or OSD until all placement groups are `active+clean`"
 press:
-  - text: "Unset the `noup` flag, which prevents starting OSDs from being marked as up"
-    on: "any node"
-    command: "timeout -k 5 20 ceph osd unset noup"
-    where: {flags: {contains: noup}}
-    while: lasting
-  - text: "Raise the quota of the pool if `ceph df detail` shows enough free space"
-    where: {cause: quota}
-    while: lasting
   - text: "Add OSDs, or delete unused disks and snapshots on Ceph"
-    where: {how: [full, filling], cause: {not: quota}}
-    while: lasting
-  - text: "Restart the OSDs, monitors and other Ceph daemons that are down"
-    where: {how: {not: [full, filling, damaged, slow]}}
-    follows_check: true
-    while: lasting
-  - text: "Restart the OSDs, monitors and other Ceph daemons that are down"
-    where: {how: slow, detail: {contains: down}}
-    follows_check: true
+    where: {how: filling}
     while: lasting
   - text: "Check the disks and the network of the daemons that report slow operations"
     where: {how: slow}

@@ -46,11 +46,13 @@ look:
   - text: "Identify the mount point of the device and the guest that it belongs to"
     on: "{node}"
     command: "lsblk -o NAME,KNAME,FSTYPE,MOUNTPOINT; dmesg --level=emerg,alert,crit,err | tail -n 50"
+    where: {how: [errors, unrepaired]}
     expect: "the device is listed. A name such as `vm-105-disk-0` is a guest disk, and the mount point `/` is the root file system of the node."
 hold:
   - text: "Do not repair the file system while it is mounted or before you have copied important data"
 press:
   - text: "Unmount the file system, check it with `fsck` or `xfs_repair`, and mount it again (use a rescue system for the root file system)"
+    where: {how: [errors, unrepaired]}
     requires:
       text: "Check that the disk or storage below the file system works, and save an image or the important data"
       expect: "the kernel logs no new I/O errors, and the data is saved elsewhere."

@@ -70,10 +70,7 @@ look:
     expect: "every share shows `ok`. `hangs` means that the server, its export or the network path is still unavailable."
 hold:
   - text: "Do not reset {node} because of processes that hang on the share, as they resume when the server responds again"
-press:
-  - text: "Check that the file server is running and reachable from {node} (the mount then resumes automatically)"
-    while: lasting
-    haste: off
+press: []
 later:
   - text: "Before you power off {store.fields.host} again, shut down the guests that have disks on {store.fields.server}"
     where: {host: {not: ""}}

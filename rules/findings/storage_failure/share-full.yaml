@@ -28,19 +28,8 @@ look:
     on: "{node}"
     command: "timeout -k 5 20 pvesm status; timeout -k 5 20 df -i"
     where: {kind: {not: [zfs, zfspool]}}
-  - text: "Check which datasets and snapshots use the space of storage {store.fields.storage}"
-    on: "{node}"
-    command: "zfs list -o space,quota,refquota -S used"
-    where: {kind: [zfs, zfspool]}
-    while: lasting
 hold: []
-press:
-  - text: "Free up space on the storage or raise its quota, and prune old backups through the retention settings instead of deleting them manually"
-    where: {kind: {not: [zfs, zfspool]}}
-  - text: "Free up space in the ZFS pool of storage {store.fields.storage} on {node} by deleting data that is no longer needed, or expand the pool or its quota"
-    caution: "Do not delete `__replicate_` snapshots, or volumes of guests that run on other nodes. They can be replicas or the only copy of newer data."
-    where: {kind: [zfs, zfspool]}
-    while: lasting
+press: []
 why: |
   Backups to a full storage fail, and pvestatd cannot create the directories of the storage.
 not_to_confuse:

@@ -27,20 +27,10 @@ find:
   - {as: store, state: storage.offline, where: {how: stale}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
-  - text: "Check that the storage is active"
-    on: "{node}"
-    command: "timeout -k 5 20 pvesm status"
-    expect: "the status of {store.fields.storage} is `active`."
+look: []
 hold:
   - text: "Do not reboot {node} for this error, because remounting the share is enough"
-press:
-  - text: "Unmount the stale share so that Proxmox VE mounts it again, which takes up to a minute"
-    on: "{node}"
-    caution: "Shut down all guests with disks on this storage first."
-    command: "umount -f -l /mnt/pve/{store.fields.ids}"
-    while: lasting
-    haste: off
+press: []
 why: |
   An NFS client identifies files by handles that the server issues. These handles become invalid when the exported file
   system is recreated, restored or moved, and the share must then be remounted. Other nodes can be unaffected.

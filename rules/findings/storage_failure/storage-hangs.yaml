@@ -46,7 +46,7 @@ look:
     on: "{node}"
     command: "awk '$3 ~ /^(nfs4?|cifs|smb3|ceph|fuse(\\..*)?)$/ {print $2}' /proc/mounts | while read -r m; do timeout -s KILL 5 stat -f \"$m\" >/dev/null || echo \"$m\"; done"
     expect: "no output. Each mount that is printed did not respond within 5 seconds."
-    where: {layer: [fuse, nfs, cifs, cephfs, ""]}
+    where: {layer: [fuse, nfs, cifs, cephfs, ""], storage: ""}
   - text: "Check the kernel log for disk errors and a suspended pool"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --until {hang.start}]] -n 100 --no-pager"
@@ -54,12 +54,6 @@ look:
 hold:
   - text: "Do not unlock a guest whose backup is hanging, because the task continues when the storage responds again"
 press:
-  - text: "Restore the server of the mount or the network path to it. The waiting processes then continue"
-    where: {layer: [nfs, cifs, cephfs]}
-    follows_check: true
-  - text: "If the FUSE process of the mount is stopped (state T), find out why and resume it with `kill -CONT`. Otherwise, restore its server or the network path to it"
-    where: {layer: fuse}
-    follows_check: true
   - text: "Reconnect the disks or the storage that the processes are waiting for"
     where: {layer: [zfs, disk, ""]}
     follows_check: true

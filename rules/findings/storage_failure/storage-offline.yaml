@@ -62,10 +62,7 @@ look:
     expect: "the status of the storage is `active`."
 hold:
   - text: "Do not write to the mount point while the storage is unmounted, because the data would fill the root file system of {node}"
-press:
-  - text: "Check that the server or disk of storage[[ {store.fields.named_by}]] {store.fields.storage} is online and reachable from {node} (Proxmox VE then reactivates the storage automatically)"
-    while: lasting
-    haste: off
+press: []
 later:
   - text: "Before you power off {store.fields.host} again, shut down the guests that have disks on {store.fields.server}"
     where: {host: {not: ""}}

@@ -27,9 +27,7 @@ look:
     on: "{node}"
     command: "timeout -k 5 20 pvesm status --storage {failed.fields.storage}"
 hold: []
-press:
-  - text: "Fix the error of the storage command, then retry the operation"
-    explained: false
+press: []
 why: |
   Proxmox VE locks a shared storage while it creates or removes a volume. An error of the storage's own command is then
   reported with the name of that lock, although the lock did not cause it.

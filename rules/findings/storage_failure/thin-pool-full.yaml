@@ -34,9 +34,7 @@ look:
     expect: "`Data%` and `Meta%` are well below 100. `VFree` shows the space that is available to extend the pool."
 hold:
   - text: "Do not start or restore guests on this pool until it has free space"
-press:
-  - text: "Extend the pool with `lvextend` or remove snapshots and unused disks, then resume paused VMs with `qm resume` and check any guest file systems that became read-only"
-    haste: off
+press: []
 why: |
   A thin pool can be overprovisioned. When it fills up, writes that need new blocks hang and, by default, fail after 60
   s. Running out of metadata space can also damage the pool.

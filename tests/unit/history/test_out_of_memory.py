@@ -54,7 +54,7 @@ def test_a_vm_that_is_killed_while_it_starts_is_one_incident_and_down():
 
 def test_an_undated_oom_kill_is_looked_up_at_the_end_of_the_journal():
     (found,) = [each for each in case({"alpha/dmesg": f"[   70.000001] {INVOKED[8:]}\n"}).findings if each.remedies]
-    assert commands_of(found)[0].endswith("| tail -n 201")
+    assert commands_of(found)[0].endswith("'/invoked oom-killer/,/Killed process/p'")
 
 
 @pytest.mark.parametrize(("status", "state"), [("stopped", GuestState.DOWN), ("running", GuestState.UNKNOWN)])

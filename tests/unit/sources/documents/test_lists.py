@@ -121,6 +121,7 @@ EVERY = {
     "pveversion": VERSIONS,
     "zfs_list": ZFS,
     "lvs": LVS,
+    "pvs": "  PV         VG  Fmt  Attr PSize    PFree\n  /dev/sda3  pve lvm2 a--  <446.13g <16.00g\n",
     "df": DF,
     "mounts": FSTAB,
     "apt_history": APT,

@@ -1,0 +1,76 @@
+"""Finds Ceph daemons that are down and pools that block I/O at the end of the logs."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from pveforensics.advice.placeholders import RepairFacts
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.history.ceph_daemons import daemon_of_unit, find_down_daemons
+from pveforensics.model import Finding, Interval, RepairStage
+from pveforensics.wording import sort_names
+
+_LACKS_DAEMONS = frozenset({"silent", "inactive", "files", "osd", "manager", "monitor"})
+
+
+def find_ceph_faults(context: StateContext) -> Iterator[Need]:
+    """Yield at most one need for the daemons and one for space, because all nodes report the same Ceph cluster."""
+    ongoing = [period for period in context.case.history.intervals if period.end is None]
+    findings = tuple(context.open_findings("ceph-unhealthy"))
+    problems = [period for period in ongoing if period.state == "unhealthy" and period.subject.startswith("ceph:")]
+    failed = [period for period in ongoing if period.state == "down" and daemon_of_unit(period.fields.get("unit", ""))]
+    yield from _down_daemons(context, findings, problems, failed)
+    full = next((problem for problem in problems if problem.fields["how"] == "full"), None)
+    if findings and full is not None:
+        facts: RepairFacts = {"node": _working_node(context, findings), "pool": full.fields["quota_pool"]}
+        yield Need("ceph-without-space", subject="Ceph", facts=facts, findings=findings)
+
+
+def _down_daemons(
+    context: StateContext, health: tuple[Finding, ...], problems: Sequence[Interval], failed: Sequence[Interval]
+) -> Iterator[Need]:
+    findings = (*health, *_findings_of_units(context, failed))
+    lacking = [problem for problem in problems if _lacks_daemons(problem)]
+    if not findings or not (failed or lacking):
+        return
+    crashed = {daemon_of_unit(unit.fields["unit"]): unit.node for unit in failed}
+    hosts = find_down_daemons(context.view, problems) | crashed
+    unavailable = {name for name, node in context.nodes.items() if node.is_unavailable}
+    startable = sort_names(daemon for daemon, host in hosts.items() if host and host not in unavailable)
+    facts: RepairFacts = {
+        "node": _working_node(context, findings),
+        "names": [f"{daemon} on {hosts[daemon]}" for daemon in startable],
+        "daemons": [_describe_daemon(daemon, hosts[daemon], crashed) for daemon in startable],
+        "lost_hosts": sort_names(unavailable.intersection(hosts.values())),
+        **_describe_health(lacking),
+    }
+    stage = RepairStage.STORAGE if facts["is_blocked"] else RepairStage.REDUNDANCY
+    yield Need("ceph-daemon-down", subject="Ceph", facts=facts, findings=findings, stage=stage)
+
+
+def _findings_of_units(context: StateContext, units: Sequence[Interval]) -> list[Finding]:
+    # The subject of a finding omits the instance of a unit.
+    subjects = {f"service:{unit.fields['unit'].partition('@')[0]}@{unit.node}" for unit in units}
+    named = (finding for finding in context.case.findings if finding.subject in subjects)
+    return list(filter(context.may_persist, named))
+
+
+def _lacks_daemons(problem: Interval) -> bool:
+    fields = problem.fields
+    return fields["how"] in _LACKS_DAEMONS or bool(fields["osds_down"] or fields["mons_down"])
+
+
+def _describe_health(problems: Sequence[Interval]) -> dict[str, bool]:
+    return {
+        "is_blocked": any(problem.fields["io"] == "blocked" for problem in problems),
+        "is_silent": any(problem.fields["how"] == "silent" for problem in problems),
+        "has_noup": any("noup" in problem.fields["flags"].split(",") for problem in problems),
+    }
+
+
+def _describe_daemon(daemon: str, host: str, crashed: Mapping[str, str]) -> RepairFacts:
+    return {"daemon": daemon, "unit": f"ceph-{daemon.replace('.', '@')}", "host": host, "has_failed": daemon in crashed}
+
+
+def _working_node(context: StateContext, findings: Sequence[Finding]) -> str:
+    """Return an available node that reported on Ceph, because other nodes may not have it installed."""
+    nodes = sort_names(node for finding in findings for node in finding.nodes if node in context.nodes)
+    return next((node for node in nodes if not context.nodes[node].is_unavailable), context.any_node)

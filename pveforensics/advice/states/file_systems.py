@@ -1,0 +1,37 @@
+"""Finds the file systems that the kernel has made read-only or shut down."""
+
+from collections.abc import Iterator, Mapping
+
+from pveforensics.advice.placeholders import RepairFacts
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.advice.states.storage_facts import guest_records, name_on_node, open_faults, running_guests
+
+_SYSTEM_MOUNTS = frozenset({"/", "/usr", "/var", "/var/log"})
+
+
+def find_read_only_file_systems(context: StateContext) -> Iterator[Need]:
+    """Yield a need for each file system that no longer accepts writes."""
+    running = running_guests(context)
+    for fault, findings in open_faults(context, "damaged", "filesystem-damaged"):
+        if fault.fields["how"] not in ("readonly", "stopped"):
+            continue
+        device = f"/dev/{fault.fields['dev']}"
+        mount = _mount_of(context, fault.node, device)
+        users = fault.fields.get("guests", "").split()
+        facts: RepairFacts = {
+            "node": fault.node,
+            "device": device,
+            "mount": mount.get("mount", ""),
+            "type": mount.get("type", ""),
+            "is_system": mount.get("mount") in _SYSTEM_MOUNTS,
+            "users": users,
+            "running": guest_records(context, running.intersection(users)),
+        }
+        yield Need("file-system-read-only", subject=name_on_node(device, fault.node), facts=facts, findings=findings)
+
+
+def _mount_of(context: StateContext, node: str, device: str) -> Mapping[str, str]:
+    """Return the row with the mount point and type of a device. It is empty unless the device has exactly one."""
+    rows = (row for dump in context.view.snapshots_of(node, "df", "mounts") for row in dump.rows)
+    mounts = {row["mount"]: row for row in rows if row["device"] == device and row.get("type")}
+    return next(iter(mounts.values())) if len(mounts) == 1 else {}

@@ -1,0 +1,172 @@
+"""Finds the root file systems, thin pools, ZFS pools and backup storages that are full at the end of the logs."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from pveforensics.advice.placeholders import RepairFacts
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.advice.states.storage_facts import guest_records, last_rows, name_on_node, open_faults
+from pveforensics.grouping import group_by_key
+from pveforensics.model import Finding, Interval
+
+_SIZE = re.compile(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
+_MIB_PER_UNIT = {"": 0, "m": 1, "g": 1024, "t": 1024**2}
+_LEAST_GROWTH_MIB = 64
+_USUAL_GROWTH_MIB = 10 * 1024
+_NEARLY_FULL = re.compile(r"(?:9\d|100)\b")
+"""A failed backup removes its partial archive, so its storage no longer shows 100%."""
+
+_Location = tuple[str, str]
+"""The name of a storage and its node. The node is empty for a shared storage."""
+
+
+def find_full_storages(context: StateContext) -> Iterator[Need]:
+    """Yield one need for each thing that is full, however many findings and nodes report it."""
+    root_findings = context.open_findings("root-full", "file-system-full")
+    roots = group_by_key((node, finding) for finding in root_findings for node in finding.nodes)
+    thin_pools = {fault.subject: (fault, found) for fault, found in open_faults(context, "offline", "thin-pool-full")}
+    backups = _backups_to_repeat(context)
+    others = {location: list(failed) for location, failed in backups.items()}
+    faults = {}
+    for fault, findings in open_faults(context, "full", "share-full"):
+        if fault.fields["kind"] == "lvmthin":
+            outage, earlier = thin_pools.get(fault.subject, (fault, ()))
+            thin_pools[fault.subject] = (outage, (*earlier, *findings))
+        elif fault.node in roots and _is_on_root(context, fault):
+            roots[fault.node].extend(findings)
+        else:
+            location = _locate(context, fault.fields["storage"], fault.node)
+            others.setdefault(location, []).extend(findings)
+            faults[location] = fault
+    for node, found in roots.items():
+        yield _full_root(context, node, found)
+    for fault, findings in thin_pools.values():
+        yield _full_thin_pool(context, fault, findings)
+    for location, found in others.items():
+        yield _full_storage(context, location, faults.get(location), found, backups.get(location, ()))
+
+
+def _locate(context: StateContext, name: str, node: str) -> _Location:
+    storage = context.configuration.storage(name)
+    return name, "" if storage and storage.shared else node
+
+
+def _is_on_root(context: StateContext, fault: Interval) -> bool:
+    """Return whether a storage is a directory of the root file system, or a mount that shows the same space."""
+    usage = {row["mount"]: (row["size"], row["used"]) for row in last_rows(context, fault.node, "df")}
+    name = fault.fields["storage"]
+    if name == "local":
+        return "/var/lib/vz" not in usage
+    return name in usage and usage[name] == usage.get("/")
+
+
+def _full_root(context: StateContext, node: str, findings: Sequence[Finding]) -> Need:
+    root = next((row for row in last_rows(context, node, "df") if row["mount"] == "/"), {})
+    facts: RepairFacts = {
+        "node": node,
+        "is_measured": any(finding.rule == "root-full" for finding in findings),
+        "is_zfs": root.get("type") == "zfs" or "/ROOT/" in root.get("device", ""),
+        "is_backup_server": node in context.case.history.backup_servers,
+    }
+    return Need("root-without-space", subject=node, facts=facts, findings=findings, nodes=(node,))
+
+
+def _full_thin_pool(context: StateContext, fault: Interval, findings: tuple[Finding, ...]) -> Need:
+    pool = _name_thin_pool(context, fault)
+    group = pool.partition("/")[0]
+    growth = _growth_mib(context, fault.node, pool)
+    facts: RepairFacts = {
+        "node": fault.node,
+        "pool": pool,
+        "group": group,
+        "growth": f"{growth}M" if growth else "",
+        "is_group_full": growth == 0,
+        "paused": guest_records(context, fault.fields.get("paused", "").split()),
+        "users": fault.fields.get("guests", "").split(),
+    }
+    subject = name_on_node(pool or fault.fields["storage"], fault.node)
+    return Need("thin-pool-without-space", subject=subject, facts=facts, findings=findings)
+
+
+def _name_thin_pool(context: StateContext, fault: Interval) -> str:
+    """Return a name such as `pve/data`, or the empty text. The kernel logs only a device number."""
+    if "/" in fault.fields["pool"]:
+        return fault.fields["pool"]
+    storage = context.configuration.storage(fault.fields["storage"])
+    if storage is not None and storage.options.keys() >= {"vgname", "thinpool"}:
+        return f"{storage.options['vgname']}/{storage.options['thinpool']}"
+    pools = [row for row in last_rows(context, fault.node, "lvs") if row["attr"].startswith("t")]
+    return f"{pools[0]['vg']}/{pools[0]['lv']}" if len(pools) == 1 else ""
+
+
+def _growth_mib(context: StateContext, node: str, pool: str) -> int | None:
+    """Return by how much to extend a thin pool, or None if the free space of its volume group is unknown.
+
+    A pool cannot shrink, and its metadata may have to grow too, so half of the free space is always left.
+    """
+    group, _, volume = pool.partition("/")
+    free = [_mib(row["free"]) for row in last_rows(context, node, "pvs") if row["vg"] == group]
+    if not free:
+        return None
+    rows = last_rows(context, node, "lvs")
+    size = sum(_mib(row["size"]) for row in rows if (row["vg"], row["lv"]) == (group, volume))
+    growth = min(sum(free) // 2, max(size // 5, _USUAL_GROWTH_MIB))
+    return growth if growth >= _LEAST_GROWTH_MIB else 0
+
+
+def _mib(size: str) -> int:
+    found = _SIZE.fullmatch(size)
+    return int(float(found["number"].replace(",", ".")) * _MIB_PER_UNIT[found["unit"]]) if found else 0
+
+
+def _backups_to_repeat(context: StateContext) -> dict[_Location, list[Finding]]:
+    """Return the backups that did not fit on a storage that may still be full, unless a later one succeeded."""
+    history = context.case.history
+    last_good = {backup.vmid: backup.at.us for backup in sorted(history.backups, key=lambda backup: backup.at.us)}
+    tasks = {}
+    for task in history.intervals:
+        if not task.fields.get("full_storage"):
+            continue
+        good_us = last_good.get(task.fields["guest"].partition(":")[2], 0)
+        is_repeated = task.start is not None and good_us > task.start.us
+        if not is_repeated and _may_be_full(context, task.node, task.fields["full_storage"]):
+            tasks.update({(line.path, line.line): task for line in task.evidence})
+    backups: dict[_Location, list[Finding]] = {}
+    for finding in context.case.findings:
+        cited = (tasks.get((line.path, line.line)) for line in finding.evidence)
+        if finding.class_ == "task_failure" and (failed := next(filter(None, cited), None)):
+            backups.setdefault(_locate(context, failed.fields["full_storage"], failed.node), []).append(finding)
+    return backups
+
+
+def _may_be_full(context: StateContext, node: str, name: str) -> bool:
+    usage = (row.get("percent") for row in last_rows(context, node, "pvesm_status") if row["storage"] == name)
+    return all(_NEARLY_FULL.match(percent) for percent in usage if percent)
+
+
+def _full_storage(
+    context: StateContext,
+    location: _Location,
+    fault: Interval | None,
+    findings: Sequence[Finding],
+    backups: Sequence[Finding],
+) -> Need:
+    name = location[0]
+    node = location[1] or findings[0].nodes[0]
+    storage = context.configuration.storage(name)
+    options = storage.options if storage else {}
+    fields = fault.fields if fault else {}
+    kind = storage.type if storage else fields.get("kind", "")
+    is_path = name.startswith("/")
+    facts: RepairFacts = {
+        "node": node,
+        "storage": name,
+        "kind": kind,
+        "is_id": not is_path and fields.get("ids", name) == name,
+        "path": name if is_path else options.get("path", ""),
+        "pool": name if kind == "zfs" else options.get("pool", "").partition("/")[0],
+        "backups": guest_records(context, {guest for backup in backups for guest in backup.guests}),
+        "users": fields.get("guests", "").split(),
+    }
+    procedure = "zfs-pool-without-space" if kind in ("zfs", "zfspool") else "storage-without-space"
+    return Need(procedure, subject=name_on_node(name, node), facts=facts, findings=tuple(findings))

@@ -1,0 +1,91 @@
+"""Finds the shares that are offline, hung or stale at the end of the logs."""
+
+from collections.abc import Iterator
+
+from pveforensics.advice.placeholders import RepairFacts
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.advice.states.storage_facts import guest_records, name_on_node, open_faults, running_guests
+from pveforensics.history.configuration import Storage, is_set, split_words
+from pveforensics.model import Finding, Interval
+
+_PROTOCOLS = {"nfs": "NFS", "cifs": "SMB", "glusterfs": "GlusterFS"}
+_SHARE_LAYERS = frozenset({"nfs", "cifs", "cephfs", "fuse"})
+_MOUNTED_BY_PVE = frozenset({"nfs", "cifs", "cephfs", "glusterfs"})
+
+
+def find_unavailable_shares(context: StateContext) -> Iterator[Need]:
+    """Yield a need for each share that a node cannot use."""
+    running = running_guests(context)
+    rules = ("nas-not-responding", "storage-offline", "share-mount-stale")
+    offline = set()
+    for outage, findings in open_faults(context, "offline", *rules):
+        offline.add((outage.node, outage.fields["storage"]))
+        if outage.fields["how"] == "stale":
+            yield _stale_mount(context, outage, findings, running)
+        else:
+            yield _unavailable_share(context, outage, findings)
+    hangs = {period.node: period for period in context.case.history.intervals if period.subject.startswith("mount:")}
+    for finding in context.open_findings("storage-hangs"):
+        for hang in filter(None, map(hangs.get, finding.nodes)):
+            if hang.fields["layer"] in _SHARE_LAYERS and (hang.node, hang.fields["storage"]) not in offline:
+                yield _unavailable_share(context, hang, (finding,))
+
+
+def _unavailable_share(context: StateContext, outage: Interval, findings: tuple[Finding, ...]) -> Need:
+    fields = outage.fields
+    ids = fields.get("ids", fields["storage"]).split()
+    storage = context.configuration.storage(ids[0]) if ids else None
+    kind = fields.get("layer") or fields["kind"]
+    name = ", ".join(ids) or fields.get("name", "")
+    facts: RepairFacts = {
+        "node": outage.node,
+        "storage": name,
+        "ids": ids,
+        "kind": kind,
+        "protocol": _PROTOCOLS.get(kind, ""),
+        "server": _server_of(outage, storage),
+        "mount": _own_mount_point(storage) if outage.state == "offline" else "",
+        "paused": guest_records(context, fields.get("paused", "").split()),
+        "users": fields.get("guests", "").split(),
+    }
+    return Need(
+        "share-unavailable", subject=name_on_node(name or "a share", outage.node), facts=facts, findings=findings
+    )
+
+
+def _server_of(outage: Interval, storage: Storage | None) -> str:
+    """Return the server from storage.cfg, or else from the kernel, which names a share by its server."""
+    if storage is not None:
+        return storage.options.get("server", "")
+    name = outage.fields.get("name", "")
+    is_named_by_server = outage.fields.get("source") == "kernel" and not outage.fields["ids"]
+    return name if is_named_by_server and " " not in name else ""
+
+
+def _own_mount_point(storage: Storage | None) -> str:
+    """Return the mount point of a directory storage, which Proxmox VE does not mount."""
+    if storage is None or not is_set(storage.options, "is_mountpoint"):
+        return ""
+    value = storage.options["is_mountpoint"]
+    return value if value.startswith("/") else storage.options.get("path", "")
+
+
+def _stale_mount(context: StateContext, outage: Interval, findings: tuple[Finding, ...], running: set[str]) -> Need:
+    ids = outage.fields["ids"].split()
+    name = outage.fields["storage"]
+    storage = context.configuration.storage(name)
+    options = storage.options if storage else {}
+    is_managed = storage is None or storage.type in _MOUNTED_BY_PVE
+    mount = options.get("path", f"/mnt/pve/{name}") if is_managed else _own_mount_point(storage)
+    users = outage.fields.get("guests", "").split()
+    content = set(split_words(options.get("content", "images")))
+    facts: RepairFacts = {
+        "node": outage.node,
+        "storage": name,
+        "mount": mount if len(ids) == 1 else "",
+        "is_managed": is_managed,
+        "has_no_disks": not users and content.isdisjoint({"images", "rootdir"}),
+        "users": users,
+        "running": guest_records(context, running.intersection(users)),
+    }
+    return Need("share-stale", subject=name_on_node(name, outage.node), facts=facts, findings=findings)

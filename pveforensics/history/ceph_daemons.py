@@ -1,0 +1,45 @@
+"""Names the Ceph daemons that are down at the end of the logs, and their hosts."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import Interval
+
+_DOWN = re.compile(r"(?P<daemon>osd\.\d+|mon\.[\w-]+) (?:\((?:[^)]*\bhost=(?P<host>[\w.-]+))?)?.*\bis down")
+_LOST_OSD = re.compile(r"(osd\.\d+)(?: on ([\w.-]+))?")
+_UNIT = re.compile(r"ceph-(?P<type>osd|mon|mgr|mds)@(?P<id>[\w-]+)(?:\.service)?")
+
+
+def daemon_of_unit(unit: str) -> str:
+    """Return `osd.1` for `ceph-osd@1.service`, or the empty text for a unit that is no Ceph daemon."""
+    found = _UNIT.fullmatch(unit)
+    return f"{found['type']}.{found['id']}" if found else ""
+
+
+def find_down_daemons(view: TimelineIndex, problems: Sequence[Interval]) -> dict[str, str]:
+    """Return the host of each daemon that is down, which is empty if unknown. `problems` are the open health periods.
+
+    Ceph's own list counts if there is one, because the logs also name daemons that have returned or were removed.
+    """
+    stopped = dict(_stopped_units(view))
+    listed = dict(sorted(_listed_as_down(view)))  # An entry with a host replaces one without.
+    if listed:
+        return {daemon: host or stopped.get(daemon, "") for daemon, host in listed.items()}
+    logged = dict(sorted(pair for problem in problems for pair in _LOST_OSD.findall(problem.fields["lost"])))
+    return logged | stopped
+
+
+def _listed_as_down(view: TimelineIndex) -> Iterator[tuple[str, str]]:
+    for dump in view.dumps("ceph_status"):
+        for found in filter(None, (_DOWN.match(row["what"]) for row in dump.rows)):
+            kind, _, name = found["daemon"].partition(".")
+            is_named_after_host = kind == "mon" and name in view.nodes
+            yield found["daemon"], name if is_named_after_host else found["host"] or ""
+
+
+def _stopped_units(view: TimelineIndex) -> Iterator[tuple[str, str]]:
+    for node in view.nodes:
+        events = view.dated_events(node, "service.started", "service.stopped")
+        last_kinds = {daemon_of_unit(event.fields.get("unit", "")): event.kind for _, event in events}
+        yield from ((daemon, node) for daemon, kind in last_kinds.items() if daemon and kind == "service.stopped")

@@ -1,0 +1,85 @@
+id: ceph-daemon-down
+stage: storage
+goal: Start the Ceph daemons that are down[[ ({names})]].
+cautions:
+  - Do not lower `min_size`, destroy an OSD, or stop another node or OSD until all placement groups are `active+clean`.
+steps:
+  - role: change
+    text: Unset the `noup` flag, which prevents starting OSDs from being marked as up.
+    on: "{node}"
+    command: "timeout -k 5 20 ceph osd unset noup"
+    when: has_noup
+  - role: check
+    text: Identify the monitors that are down, which the bundle does not show.
+    on: each monitor node
+    command: "systemctl list-units --all --no-pager 'ceph-mon@*'"
+    expect: "The monitor is `running`. If most monitors are, check the network between them on ports 3300 and 6789."
+    otherwise: Make sure that /var/lib/ceph has free space, and start that unit with `systemctl start`.
+    when: is_silent
+    unless: [daemons, lost_hosts]
+    last: true
+  - role: check
+    text: Identify the daemons that are down and their hosts.
+    on: "{node}"
+    command: "timeout -k 5 20 ceph health detail; timeout -k 5 20 ceph osd tree down"
+    expect: No daemon is down, and no placement group is inactive.
+    otherwise: Start each listed daemon on its host with `pveceph start --service` and its name. If none is listed, check the Ceph network.
+    unless: [daemons, lost_hosts]
+    last: true
+  - role: check
+    text: Check that the daemon did not fail because of its disk.
+    on: "{host}"
+    command: "journalctl -u {unit} -n 200 --no-pager | grep -iE 'input/output error|corrupt|space'"
+    expect: No I/O error, corruption or lack of space is reported.
+    otherwise: Leave this daemon stopped until its disk works and has space, and start only the others.
+    each: daemons
+    when: has_failed
+  - role: change
+    text: Reset the start limit of the failed unit.
+    on: "{host}"
+    command: "systemctl reset-failed {unit}"
+    each: daemons
+    when: has_failed
+  - role: change
+    text: Start {every_daemon}.
+    on: "{host}"
+    command: "systemctl start {unit}"
+    each: daemons
+  - role: change
+    text: Wait for the return of {lost_hosts}. The Ceph daemons of a node start when it boots.
+    when: lost_hosts
+    unless: daemons
+  - role: verify
+    text: Verify after a minute that Ceph serves I/O.
+    on: "{node}"
+    command: "timeout -k 5 20 ceph -s"
+    expect: "The monitors have quorum, the started OSDs are `up`, and all placement groups are `active`."
+    otherwise: If a running daemon is still reported as down, check the Ceph network of its host.
+afterward:
+  - {text: "Ceph lacks redundancy until the return of {lost_hosts}.", when: [lost_hosts, daemons]}
+examples:
+  - name: Ceph names the OSD and its host
+    files:
+      alpha/ceph.txt: |
+        root@alpha:~# ceph health detail
+        HEALTH_WARN 1 osds down
+        [WRN] OSD_DOWN: 1 osds down
+            osd.4 (root=default,host=beta) is down
+    expect: {commands: [systemctl start ceph-osd@4, ceph -s], says: [osd.4 on beta]}
+  - name: only the journal names the monitor
+    lines:
+      beta: |
+        Mar 14 02:10:00 beta systemd[1]: Stopped ceph-osd@3.service - Ceph object storage daemon osd.3.
+        Mar 14 02:10:05 beta systemd[1]: Started ceph-osd@3.service - Ceph object storage daemon osd.3.
+        Mar 14 02:13:07 beta systemd[1]: Stopped ceph-mon@beta.service - Ceph cluster monitor daemon.
+    files:
+      alpha/ceph.txt: |
+        root@alpha:~# ceph -s
+        [errno 110] RADOS timed out (error connecting to the cluster)
+    expect: {commands: [systemctl start ceph-mon@beta], never: [ceph-osd@3]}
+  - name: nothing names the monitor
+    files:
+      alpha/ceph.txt: |
+        root@alpha:~# ceph -s
+        [errno 110] RADOS timed out (error connecting to the cluster)
+    expect: {commands: [systemctl list-units], never: [systemctl start ceph]}

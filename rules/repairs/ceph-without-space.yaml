@@ -1,0 +1,40 @@
+id: ceph-without-space
+stage: storage
+goal: Make room in Ceph[[ pool {pool}]] so that it accepts writes again.
+cautions:
+  - {text: "Do not stop a full OSD or mark it as out, because its data would fill the others.", unless: pool}
+steps:
+  - role: check
+    text: Check that Ceph has room for a higher quota.
+    on: "{node}"
+    command: "timeout -k 5 20 ceph df detail"
+    expect: "`%RAW USED` is below 80."
+    otherwise: Add OSDs first.
+    when: pool
+  - role: change
+    text: Raise the quota of the pool {pool} with `ceph osd pool set-quota`, by less than its `MAX AVAIL`.
+    when: pool
+  - role: check
+    text: Compare the usage of the OSDs with the limit.
+    on: "{node}"
+    command: "timeout -k 5 20 ceph osd df; timeout -k 5 20 ceph osd dump | grep full_ratio"
+    expect: "`full_ratio` is at least the default of 0.95, and `%USE` of an OSD has reached it."
+    otherwise: If the limit was lowered, restore it with `ceph osd set-full-ratio 0.95` instead of the next step.
+    unless: pool
+  - role: change
+    text: Add OSDs, or delete disks and snapshots that you know to be unneeded. If deleting hangs, run `ceph osd set-full-ratio 0.96`, and return to 0.95 afterward.
+    unless: pool
+  - role: verify
+    text: Verify that Ceph accepts writes.
+    on: "{node}"
+    command: "timeout -k 5 20 ceph health detail"
+    expect: "Neither `OSD_FULL` nor `POOL_FULL` is listed."
+examples:
+  - name: an OSD is full
+    files:
+      alpha/ceph.txt: |
+        root@alpha:~# ceph health detail
+        HEALTH_ERR 1 full osd(s)
+        [ERR] OSD_FULL: 1 full osd(s)
+            osd.2 is full
+    expect: {commands: [ceph osd df, ceph health detail], never: [ceph df detail]}

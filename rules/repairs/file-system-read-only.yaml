@@ -1,0 +1,80 @@
+id: file-system-read-only
+stage: storage
+goal: Make the file system[[ {mount}]] on {device}[[ of {node}]] writable again.
+goal_many: Make the file systems on {subjects} writable again.
+table: {Device: device, Node: node, Mount point: mount}
+cautions:
+  - Do not repair a file system while it is mounted or its disk still fails, because that can destroy data.
+steps:
+  - role: check
+    text: Identify the file system, because the bundle does not show where {device} is mounted.
+    on: "{node}"
+    command: "lsblk -o NAME,KNAME,FSTYPE,MOUNTPOINT {device}"
+    expect: The mount point or guest disk is listed. Save its data and make sure that the disk works. Only then unmount and check it, from a rescue system if it is `/`.
+    otherwise: Reconnect the disk, and collect again.
+    unless: mount
+    last: true
+  - role: check
+    text: Check that the device still has the same name.
+    on: "{node}"
+    command: "findmnt {mount}"
+    expect: "`SOURCE` is {device}."
+    otherwise: Stop, and collect again.
+  - role: protect
+    text: Copy the data of {mount} to another disk. If it is unreadable, save an image of {device}.
+  - role: check
+    text: Check that the disk works again.
+    on: "{node}"
+    command: "dmesg -T --level=emerg,alert,crit,err | tail -n 30"
+    expect: The copy caused no new I/O errors, and the cause of any earlier ones has been repaired.
+    otherwise: Stop. Replace the disk or its cable, and restore the data from the copy or a backup.
+  - role: change
+    text: Shut down {node}, check {device} from a rescue system, and boot again. A running node cannot unmount {mount}.
+    when: is_system
+  - {include: release-mount, unless: is_system}
+  - role: change
+    text: Repair what is safe to repair automatically. If the command asks for a manual run, save an image of the device first.
+    on: "{node}"
+    command: "e2fsck -f -p {device}"
+    when: type=ext2|ext3|ext4
+    unless: is_system
+  - role: change
+    text: Mount the file system. If that fails, stop, and save an image of the device before any further repair.
+    on: "{node}"
+    command: "mount {mount} || mount {device} {mount}"
+    unless: is_system
+  - role: verify
+    text: Verify that the file system accepts writes.
+    on: "{node}"
+    command: "touch -c {mount} && sync -f {mount}"
+    expect: No error is printed.
+    otherwise: Stop, and restore the data to a new file system.
+  - {include: start-guest, each: running, unless: is_system}
+afterward:
+  - {text: "Check {device} with `xfs_repair -n` when it is next unmounted, because mounting only replays the log.", when: type=xfs}
+examples:
+  - name: a data disk
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha kernel: EXT4-fs (sdb1): Remounting filesystem read-only
+    files:
+      alpha/df.txt: |
+        root@alpha:~# df -hT
+        Filesystem Type  Size  Used Avail Use% Mounted on
+        /dev/sdb1  ext4  900G  100G  800G  12% /srv/vms
+    expect: {commands: [findmnt /srv/vms, umount /srv/vms, e2fsck -f -p /dev/sdb1, touch -c /srv/vms]}
+  - name: the root file system
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha kernel: EXT4-fs (sdb1): Remounting filesystem read-only
+    files:
+      alpha/df.txt: |
+        root@alpha:~# df -hT
+        Filesystem Type  Size  Used Avail Use% Mounted on
+        /dev/sdb1  ext4  900G  100G  800G  12% /
+    expect: {says: [rescue system], never: [umount, e2fsck]}
+  - name: the mount point is unknown
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha kernel: EXT4-fs (sdb1): Remounting filesystem read-only
+    expect: {commands: [lsblk], never: [umount, e2fsck]}

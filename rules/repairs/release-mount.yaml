@@ -1,0 +1,17 @@
+id: release-mount
+steps:
+  - role: protect
+    text: Shut down the guests that have disks on {mount}.
+    on: "{node}"
+    command: "{tool} shutdown {vmid}"
+    each: running
+  - role: check
+    text: Check that no guest with a disk on {mount} is running[[ ({users})]].
+    on: "{node}"
+    command: "timeout -k 5 20 qm list; timeout -k 5 20 pct list"
+    expect: "Each of these guests is `stopped`."
+    otherwise: Shut it down now, and start it again after the last step.
+  - role: change
+    text: Unmount {mount}. If it is busy, end what still uses it, and do not force the unmount.
+    on: "{node}"
+    command: "umount {mount}"

@@ -1,0 +1,47 @@
+id: root-without-space
+stage: data  # No other repair works on a node that cannot write its configuration.
+goal: Free up space on the root file system[[ of {node}]].
+goal_many: Free up space on the root file systems of {subjects}.
+table: {Node: node}
+cautions:
+  - {text: "Do not delete guest disks, the journals of this incident, or anything in /var/lib/pve-cluster.", unless: is_backup_server}
+steps:
+  - role: check
+    text: Check which file system is out of space or inodes.
+    on: "{node}"
+    command: "df -h / /var/log /var/tmp /tmp /run; df -i /"
+    expect: "`Use%` or `IUse%` of `/` is 95% or more."
+    otherwise: If another file system is full, free up space there instead. If none is, skip this repair.
+    unless: is_measured
+  - role: check
+    text: Find the largest files and directories, including those hidden below mount points.
+    on: "{node}"
+    command: "mkdir -p /run/root && mount --bind / /run/root && du -axh --max-depth=4 /run/root | sort -h | tail -n 20; umount /run/root"
+    expect: The last lines show what uses the space. Read /run/root as /.
+    otherwise: Look for deleted files that are still open, with `lsof +L1`.
+  - role: check
+    text: Check the other datasets, which share the free space of the pool.
+    on: "{node}"
+    command: "zfs list -o space -S used"
+    expect: The root dataset uses most of the space.
+    otherwise: Move a guest disk to another storage, or expand the pool.
+    when: is_zfs
+  - role: change
+    text: Empty the cache of downloaded packages.
+    on: "{node}"
+    command: "apt-get clean"
+  - role: change
+    text: Move the large files, such as backups and ISO images, to another disk. Delete only what you know to be unneeded.
+  - role: verify
+    text: Verify the free space.
+    on: "{node}"
+    command: "df -h /; df -i /"
+    expect: "`Use%` and `IUse%` are below 95%."
+examples:
+  - name: df shows a full root file system
+    files:
+      alpha/df.txt: |
+        root@alpha:~# df -h
+        Filesystem            Size  Used Avail Use% Mounted on
+        /dev/mapper/pve-root   94G   94G     0 100% /
+    expect: {commands: [du -axh, apt-get clean, df -h /], never: [zfs list, /var/tmp]}

@@ -1,0 +1,50 @@
+id: share-stale
+stage: storage
+goal: Mount the stale share {storage}[[ on {node}]] again.
+goal_many: Mount the stale shares {subjects} again.
+table: {Storage: storage, Node: node, Mount point: mount}
+steps:
+  - role: check
+    text: Identify the mount that is stale.
+    on: "{node}"
+    command: "timeout -k 5 20 df -t nfs -t nfs4 -t cifs"
+    expect: "No mount reports `Stale file handle`."
+    otherwise: Shut down the guests that have disks on that mount, and then unmount and mount it without force.
+    unless: mount
+    last: true
+  - role: check
+    text: Check that the mount is still stale.
+    on: "{node}"
+    command: "timeout -k 5 20 stat -f {mount}"
+    expect: "`Stale file handle`."
+    otherwise: Do not unmount it. If the command times out, restore the file server first.
+  - {include: release-mount, unless: has_no_disks}
+  - role: change
+    text: Unmount the share, which holds no guest disks.
+    on: "{node}"
+    command: "umount -f -l {mount}"
+    when: has_no_disks
+  - role: change
+    text: Mount the share.
+    on: "{node}"
+    command: "mount {mount}"
+    unless: is_managed
+  - role: verify
+    text: Verify that Proxmox VE activates the storage.
+    on: "{node}"
+    command: "timeout -k 5 20 pvesm status --storage {storage}"
+    expect: "The status is `active`."
+  - {include: start-guest, each: running}
+examples:
+  - name: a share that may hold guest disks is never forced
+    lines:
+      alpha: |
+        Mar 14 02:14:07 alpha pvestatd[1820]: unable to open file '/mnt/pve/nas/.tmp' - Stale file handle
+    expect: {commands: [qm list, umount /mnt/pve/nas, pvesm status], never: [umount -f]}
+  - name: a share for backups only
+    lines:
+      alpha: |
+        Mar 14 02:14:07 alpha pvestatd[1820]: unable to open file '/mnt/pve/nas/.tmp' - Stale file handle
+    files:
+      alpha/etc/pve/storage.cfg: "nfs: nas\n\tserver 10.0.0.5\n\texport /dump\n\tpath /mnt/pve/nas\n\tcontent backup\n"
+    expect: {commands: [umount -f -l /mnt/pve/nas], never: [qm list]}

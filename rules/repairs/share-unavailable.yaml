@@ -1,0 +1,65 @@
+id: share-unavailable
+stage: storage
+goal: Restore access to the storage[[ {storage}]][[ on {node}]].
+goal_many: Restore access to the storages {subjects}.
+table: {Storage: storage, Node: node, Server: server}
+cautions:
+  - Do not force an unmount while guests with disks on the storage are running, because their pending writes would be lost.
+steps:
+  - role: check
+    text: Check that the server {server} is reachable.
+    on: "{node}"
+    command: "ping -c 3 {server}"
+    expect: The server replies.
+    otherwise: Power on the server, or restore the network path to it.
+    when: server
+  - role: change
+    text: Start the {protocol} service on the file server[[ {server}]], and make sure that it still exports the share. The mount then resumes automatically.
+    when: protocol
+  - role: check
+    text: Check whether the FUSE process of the mount is stopped.
+    on: "{node}"
+    command: "ps -eo pid,stat,args | awk '$2 ~ /^T/'"
+    expect: The process that serves the mount is listed with its PID.
+    otherwise: Restore its server or the network path to it instead of the next step.
+    when: kind=fuse
+  - role: change
+    text: Resume that process with `kill -CONT` and its PID. The waiting processes then continue.
+    when: kind=fuse
+  - role: change
+    text: Bring the server or disk of the storage[[ {storage}]] back online, or restore the connection to it.
+    unless: [protocol, kind=fuse]
+  - role: change
+    text: Mount {mount}, because Proxmox VE does not mount a directory storage.
+    on: "{node}"
+    command: "findmnt {mount} || mount {mount}"
+    when: mount
+  - role: verify
+    text: Verify that the storage responds.
+    on: "{node}"
+    command: "timeout -k 5 20 pvesm status --storage {item}"
+    expect: "The status is `active`."
+    each: ids
+  - role: verify
+    text: Verify that the storages respond.
+    on: "{node}"
+    command: "timeout -k 5 20 pvesm status"
+    expect: "Every enabled storage is `active`."
+    unless: ids
+  - {include: resume-paused-guests}
+afterward:
+  - {text: "Check for read-only file systems inside {users}.", when: users}
+examples:
+  - name: an NFS server does not respond
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha kernel: nfs: server 10.0.0.5 not responding, still trying
+    files:
+      alpha/etc/pve/storage.cfg: "nfs: nas\n\tserver 10.0.0.5\n\texport /vms\n\tpath /mnt/pve/nas\n\tcontent images\n"
+    expect: {commands: [ping -c 3 10.0.0.5, pvesm status --storage nas], never: [umount]}
+  - name: the server is back
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha kernel: nfs: server 10.0.0.5 not responding, still trying
+        Mar 14 02:15:07 alpha kernel: nfs: server 10.0.0.5 OK
+    expect: {repair: false}

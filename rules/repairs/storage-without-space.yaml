@@ -1,0 +1,62 @@
+id: storage-without-space
+stage: storage
+goal: Free up space on storage {storage}.
+goal_many: Free up space on the storages {subjects}.
+table: {Storage: storage, Node: node}
+cautions:
+  - Do not delete the last good backup of a guest.
+steps:
+  - role: check
+    text: Find what uses the space.
+    on: "{node}"
+    command: "timeout -k 5 120 du -axh --max-depth=2 {path} | sort -h | tail -n 20"
+    expect: The last lines show the largest files and directories.
+    otherwise: If they do not explain the usage, check the quota, snapshots and other data on the same volume.
+    when: path
+  - role: check
+    text: List the content of the storage.
+    on: "{node}"
+    command: "timeout -k 5 60 pvesm list {storage}"
+    expect: The sizes show what uses the space.
+    otherwise: Check the quota, snapshots and other data on the same volume.
+    when: is_id
+    unless: path
+  - role: change
+    text: Enlarge {storage} or move data off it. Delete only what you know to be unneeded, and prune old backups through the retention settings.
+  - role: change
+    text: Run garbage collection on the backup server. By default, it frees pruned data only after 24 hours and 5 minutes.
+    when: kind=pbs
+  - role: verify
+    text: Verify the free space.
+    on: "{node}"
+    command: "timeout -k 5 20 pvesm status --storage {storage}"
+    expect: The usage is below 90%, with room for the next backup or disk.
+    when: is_id
+  - role: verify
+    text: Verify the free space.
+    on: "{node}"
+    command: "timeout -k 5 20 df -h[[ {path}]]"
+    expect: "`Use%` is below 90%."
+    unless: is_id
+  - role: change
+    text: Repeat the failed backup. This run prunes no older backups.
+    on: "{node}"
+    command: "vzdump {vmid} --storage {storage} --compress zstd --remove 0"
+    each: backups
+  - role: verify
+    text: Verify that the backup exists.
+    on: "{node}"
+    command: "timeout -k 5 60 pvesm list {storage} --content backup --vmid {vmid}"
+    expect: The new backup is listed.
+    each: backups
+afterward:
+  - {text: "Resume any VM that shows `io-error` with `qm resume`.", when: users}
+examples:
+  - name: a full mount that is no storage
+    files:
+      alpha/df.txt: |
+        root@alpha:~# df -h
+        Filesystem            Size  Used Avail Use% Mounted on
+        /dev/mapper/pve-root   94G   10G   80G  12% /
+        /dev/sdb1             900G  900G     0 100% /mnt/usb
+    expect: {commands: [--max-depth=2 /mnt/usb, df -h /mnt/usb], never: [pvesm, vzdump]}

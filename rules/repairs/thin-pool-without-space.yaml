@@ -1,0 +1,71 @@
+id: thin-pool-without-space
+stage: storage
+goal: Extend the full thin pool[[ {pool}]][[ on {node}]].
+goal_many: Extend the full thin pools {subjects}.
+table: {Pool: pool, Node: node, Extend by: growth}
+steps:
+  - role: check
+    text: Identify the full pool, which the logs do not name.
+    on: "{node}"
+    command: "lvs -o +vg_free"
+    expect: "`Data%` of every thin pool is below 100."
+    otherwise: Extend that pool with `lvextend` by less than `VFree`, and then resume paused VMs with `qm resume`.
+    unless: pool
+    last: true
+  - role: check
+    text: Check that the pool is still full and that its volume group has free space.
+    on: "{node}"
+    command: "lvs -o +vg_free {pool}"
+    expect: "`Data%` is near 100, and `VFree` is above 0."
+    otherwise: Do not extend a pool that has space again. If `VFree` is 0, first add an empty disk with `vgextend`.
+    unless: [growth, is_group_full]
+  - role: change
+    text: Add an empty disk to the volume group {group} with `vgextend`, because the group is full too. Without one, move a guest disk to another storage and skip the next step.
+    when: is_group_full
+  - role: change
+    text: Extend the pool from the free space of the volume group {group}. A thin pool cannot be shrunk later.
+    on: "{node}"
+    command: "lvextend -L +{growth} {pool}"
+    when: growth
+  - role: change
+    text: Extend the pool by half of the free space. A thin pool cannot be shrunk later.
+    on: "{node}"
+    command: "lvextend -l +50%FREE {pool}"
+    unless: growth
+  - role: verify
+    text: Verify that the pool has free space.
+    on: "{node}"
+    command: "lvs {pool}"
+    expect: "`Data%` and `Meta%` are below 100."
+  - {include: resume-paused-guests}
+afterward:
+  - Resume any VM that still shows `io-error` with `qm resume`. Check the file systems of the guests that were running, because writes may have failed.
+examples:
+  - name: the volume group has free space
+    files:
+      alpha/lvs.txt: |
+        root@alpha:~# lvs
+          LV   VG  Attr       LSize   Pool Origin Data%  Meta%
+          vms  ssd twi-aotzD- 400.00g             100.00 12.30
+      alpha/pvs.txt: |
+        root@alpha:~# pvs
+          PV         VG  Fmt  Attr PSize    PFree
+          /dev/sda3  pve lvm2 a--  <900.00g 500.00g
+          /dev/sdb   ssd lvm2 a--  <420.00g <16.00g
+    expect: {commands: [lvextend -L +8192M ssd/vms, lvs ssd/vms]}
+  - name: the volume group is full too
+    files:
+      alpha/lvs.txt: |
+        root@alpha:~# lvs
+          LV   VG  Attr       LSize   Pool Origin Data%  Meta%
+          vms  ssd twi-aotzD- 400.00g             100.00 12.30
+      alpha/pvs.txt: |
+        root@alpha:~# pvs
+          PV         VG  Fmt  Attr PSize    PFree
+          /dev/sdb   ssd lvm2 a--  <404.00g    0
+    expect: {says: [the group is full too], never: [lvextend -L]}
+  - name: only the device number is known
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha kernel: device-mapper: thin: 253:4: switching pool to out-of-data-space (queue IO) mode
+    expect: {commands: [lvs -o +vg_free], never: [lvextend -]}

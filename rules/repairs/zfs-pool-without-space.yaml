@@ -1,0 +1,32 @@
+id: zfs-pool-without-space
+stage: storage
+goal: Free up space in the ZFS pool of storage {storage}[[ on {node}]].
+goal_many: Free up space in the ZFS pools of {subjects}.
+table: {Storage: storage, Node: node, Pool: pool}
+cautions:
+  - Do not delete `__replicate_` snapshots, or volumes of guests that run on other nodes. They can be replicas or the only copy of newer data.
+steps:
+  - role: check
+    text: Check which datasets, snapshots and reservations use the space.
+    on: "{node}"
+    command: "zfs list -o space,quota,refquota -S used[[ -r {pool}]]"
+    expect: "`AVAIL` of the pool is near 0, and the first rows show what uses the space."
+    otherwise: If the pool has space, raise the quota of the dataset that has none instead of the next step.
+  - role: change
+    text: Move a guest disk or other data to another storage, or expand the pool. Delete only what you know to be unneeded, and remove guest snapshots through Proxmox VE.
+  - role: verify
+    text: Verify the free space.
+    on: "{node}"
+    command: "zfs list -o name,used,avail[[ {pool}]]"
+    expect: "`AVAIL` is at least a tenth of `USED`."
+afterward:
+  - Resume any VM that shows `io-error` with `qm resume`.
+examples:
+  - name: df shows a full pool
+    files:
+      alpha/df.txt: |
+        root@alpha:~# df -hT
+        Filesystem           Type  Size  Used Avail Use% Mounted on
+        /dev/mapper/pve-root ext4   94G   10G   80G  12% /
+        tank                 zfs   128K  128K     0 100% /tank
+    expect: {commands: [-S used -r tank, avail tank], never: [zfs destroy]}
