@@ -22,6 +22,7 @@ from pveforensics.model import Case, GuestStory, Repair, RepairStage, content_id
 from pveforensics.rulepack.procedures import Procedure
 from pveforensics.wording import name_guests, sort_names
 
+_FOR_EVERY_ROW = "The steps name only the first row of the table. Complete each step for every row before the next."
 _GOAL_WITHOUT_NAMES = "Repair the failure."
 
 
@@ -99,6 +100,8 @@ class _Draft:
         self.incident = min(filter(None, incidents), key=lambda incident: incident.rank, default=None)
         self.has_table = bool(procedure.table) and len(needs) > MOST_NAMED
         writer.write(needs[:1] if self.has_table else needs)
+        if self.has_table:
+            writer.cautions[_FOR_EVERY_ROW] = None
         if self.has_table and writer.unfinished:
             writer.unfinished.update(needs)
 

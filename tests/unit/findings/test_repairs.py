@@ -4,7 +4,7 @@ import shlex
 from functools import cache
 
 import pytest
-from lived_in import ARCHIVES, lived_in_case
+from lived_in import lived_in_case
 from msgspec.structs import replace
 
 from pveforensics.advice import repairs
@@ -99,12 +99,10 @@ def test_the_leading_incident_selects_its_repair_and_all_that_protect_data():
     assert [repair.id for repair in select_repairs(planned, {"guests"}) if repair.immediate] == ["data", "guests"]
 
 
-def test_after_the_nodes_have_returned_only_the_start_of_the_guest_is_left_to_do_now():
-    case = lived_in_case(next(name for name in ARCHIVES if "switch" in name))
-    shown = [step for step in case.steps if step.immediate]
-    assert [step.remedy.command for step in shown if step.purpose == "now"] == ["qm start 104", "qm status 104"]
-    assert [step.purpose for step in shown if not step.repair] == ["diagnose", "prevent"]
-    assert "onboot" in case.repairs[0].afterward[0]
+def test_only_the_start_of_a_killed_guest_is_left_to_do_now():
+    shown = [step for step in lived_in_case("qemu-process-killed").steps if step.immediate]
+    assert [step.remedy.command for step in shown if step.purpose == "now"] == ["qm start 103", "qm status 103"]
+    assert [step.purpose for step in shown if not step.repair] == ["diagnose"]
 
 
 @pytest.mark.parametrize(("included", "error"), [("a", "includes itself"), ("b", "unknown procedure")])
