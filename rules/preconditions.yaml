@@ -15,7 +15,7 @@
   text: "Check that the task that set the lock is no longer running on any node"
   on: "every node"
   command: "pvenode task list --source active"
-  expect: "no backup, migration or snapshot of the locked guest is listed, which confirms that the lock is stale."
+  expect: "no task is running, other than consoles. A backup job or a clone does not show the ID of the guest that it locks."
   otherwise: "wait for the task to finish, because two tasks could otherwise modify the same disks."
   quotes_command: true
 

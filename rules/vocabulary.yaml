@@ -182,7 +182,7 @@ states:
     unresponsive: {fields: guest sporadic backing_up count closed_by}
     stuck: {fields: guest ha node lacks_quorum watchdog, seen_by: any}
     unreplicated: {fields: guest basis may_be_shared, shown_by: pvesm_status}
-    placement: {fields: guest vmid name home nodes row about verdict never_copied moved_there missing why disk storage first lower, shown_by: ha_resources}
+    placement: {fields: guest vmid name home nodes suitable row about verdict never_copied moved_there missing why disk storage first lower, shown_by: ha_resources}
 
   storage:
     offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}

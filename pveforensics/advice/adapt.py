@@ -9,6 +9,7 @@ from pveforensics.advice.later_boots import has_booted_since
 from pveforensics.advice.preconditions import PreconditionEvidence
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.vacuumed_journals import reads_removed_entries
+from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.remedies import extend_until
 from pveforensics.findings.same_steps import split_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
@@ -248,12 +249,6 @@ def _ends_with_problem(remedy: Remedy, finding: Finding) -> bool:
     if finding.course is Course.FAULT:
         return remedy.step in ("hold", "press")
     return finding.course is Course.OUTAGE and remedy.step == "hold" and remedy.haste != "overwritten"
-
-
-def major_versions(history: History) -> dict[str, str]:
-    """Return the major version of Proxmox VE on each node whose packages are known."""
-    packages = (each for each in history.intervals if each.subject.startswith("package:pve-manager@"))
-    return {each.node: each.fields.get("version", "").partition(".")[0] for each in packages}
 
 
 def is_forbidden(remedy: Remedy, prohibitions: Prohibitions, finding_id: str = "") -> bool:

@@ -13,6 +13,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.findings.older_fields import OlderFields
+from pveforensics.findings.pve_versions import name_ha_restriction
 from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot, working_things
 from pveforensics.timebase import DAY, SECOND, Instant, merge_spans
 
@@ -208,6 +209,7 @@ class FactIndex:
         self.containers = facts.history.containers
         self.working = working_things(intervals)
         self.without_zone = facts.without_zone
+        self.ha_restriction = name_ha_restriction(facts.history)
         mentioned = self.events.nodes | self.states.nodes | self.snapshots.nodes | self.settings.nodes
         self.subjects: tuple[str, ...] = tuple(sorted(mentioned.union(self.nodes)))
         self.coverage = _merge_spans_by_name(_covered_by_full_logs(facts))

@@ -11,7 +11,7 @@ from msgspec.structs import asdict, replace
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.counting import kind_of_rule
 from pveforensics.findings.course import PROOF_LINES
-from pveforensics.findings.index import FactMatch
+from pveforensics.findings.index import FactIndex, FactMatch
 from pveforensics.findings.known_faults import tell_known_fault
 from pveforensics.findings.later_output import has_logged_recovery, join_recoveries
 from pveforensics.findings.manual import manual_section
@@ -39,7 +39,7 @@ _GROUPS_OPEN = 8
 
 
 def write_findings(
-    rule: Rule, drafts: Iterable[FindingDraft], most: int, *, dated: bool, without_zone: frozenset[str] = frozenset()
+    rule: Rule, drafts: Iterable[FindingDraft], most: int, *, index: FactIndex
 ) -> tuple[list[Finding], int]:
     """Return at most `most` findings of one rule in order of time, and the number that there would be without it.
 
@@ -51,7 +51,7 @@ def write_findings(
     for draft in _merge_drafts(ordered, rule.merge, first_step):
         by_id.setdefault(draft.finding.id, _led_by_worst(rule, draft))
     chosen = _newest_and_worst(list(by_id.values()), most)
-    findings = (_write_finding(rule, draft, without_zone, dated=dated) for draft in chosen)
+    findings = (_write_finding(rule, draft, index) for draft in chosen)
     if omitted := len(by_id) - len(chosen):
         findings = (replace(finding, omitted_repeats=omitted) for finding in findings)
     return list(_share_equal_parts(findings)), len(by_id)
@@ -313,11 +313,12 @@ def _fields_by_step(draft: FindingDraft) -> dict[str, str]:
     return {f"{step}.fields.{name}": value for step, match in matches for name, value in match.fields.items()}
 
 
-def _write_finding(rule: Rule, draft: FindingDraft, without_zone: frozenset[str], *, dated: bool) -> Finding:
+def _write_finding(rule: Rule, draft: FindingDraft, index: FactIndex) -> Finding:
     """Return the finding with its sentences."""
     finding = draft.finding
     primary = draft.bound[rule.find[0].name]
-    values = _placeholder_values(draft)
+    dated = index.several_days
+    values = _placeholder_values(draft) | {"ha_restriction": index.ha_restriction}
     shared = _matches_true_of_all_nodes(rule, draft)
     wording = SentenceWords(shared, values, dated=dated, phrases=rule.phrases)
     with_names = SentenceWords(shared, values | {"elsewhere": values["nodes"]}, dated=dated, phrases=rule.phrases)
@@ -325,7 +326,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, without_zone: frozenset[str]
     headline["reason_elsewhere"] = with_names.fill(_with_name_alone(rule.headline.reason, finding))
     is_over = finding.recovered_by is not None or (_finds_a_state(rule) and _has_ended(finding))
     error = find_stated_error(rule, draft, values)
-    own_summaries = _summary_by_node(rule, draft, dated=dated) or _summary_by_guest(rule, draft, error, dated=dated)
+    own_summaries = _summary_by_node(rule, draft, dated=dated) or _summary_by_guest(rule, draft, error, index)
     written = replace(
         finding,
         title=wording.fill(rule.title),
@@ -334,7 +335,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, without_zone: frozenset[str]
         remedies=write_steps(
             rule.remedies,
             error,
-            SentenceWords(draft.bound, values, dated=True, without_zone=without_zone),
+            SentenceWords(draft.bound, values, dated=True, without_zone=index.without_zone),
             {**primary.fields, **_fields_by_step(draft)},
             over=is_over,
         ),
@@ -417,14 +418,14 @@ def _summary_by_node(rule: Rule, draft: FindingDraft, *, dated: bool) -> str:
     return " ".join(sentences)
 
 
-def _summary_by_guest(rule: Rule, draft: FindingDraft, error: StatedError, *, dated: bool) -> str:
+def _summary_by_guest(rule: Rule, draft: FindingDraft, error: StatedError, index: FactIndex) -> str:
     """Return a summary that gives each guest its own time and error, or nothing if one text is true of all."""
     is_alike = bool(error.text) and not draft.finding.staggered
     if rule.error is None or is_alike or not _has_guests_apart(draft):
         return ""
     by_guests = group_by_key((member.finding.guests, member) for member in draft.members if member.finding.guests)
     described = [members[0] for members in by_guests.values()][:_MOST_SUMMARIES]
-    sentences = [_write_finding(rule, member, frozenset(), dated=dated).summary for member in described]
+    sentences = [_write_finding(rule, member, index).summary for member in described]
     if others := set(draft.finding.guests).difference(*(member.finding.guests for member in described)):
         sentences.append(f"This also affected {list_guests(others, GUESTS_TOLD)}.")
     return " ".join(sentences)

@@ -35,6 +35,7 @@ from pveforensics.history.trackers.guest_listings import listed_names
 from pveforensics.history.trackers.tasks import names_in_backup_logs
 from pveforensics.model import Change, GoodBackup, History, Interval, Placement, join_names
 from pveforensics.timebase import Instant
+from pveforensics.wording import sort_names
 
 ABOUT = {
     PlacementRow.LOCAL_IMAGE: "image",
@@ -165,12 +166,15 @@ def _placement_intervals(places: Iterable[GuestPlacement]) -> Iterator[Interval]
     taken first, and others of the same kind and verdict on that node are dropped.
     """
     grouped: dict[tuple[str, PlacementRow, str, str], list[tuple[GuestPlacement, PlacementCheck]]] = defaultdict(list)
+    suitable: dict[str, list[str]] = defaultdict(list)
     for target in places:
         decisive = target.verdict
+        if decisive.verdict in ("ok", "stale"):
+            suitable[target.guest.sid].append(target.node)
         others = (each for each in target.all if (each.row, each.verdict) != (decisive.row, decisive.verdict))
         for check in filter(_is_worth_reporting, (decisive, *others)):
             grouped[target.guest.sid, check.row, check.verdict, check.missing].append((target, check))
-    return map(_placement_interval, grouped.values())
+    return (_placement_interval(group, suitable[sid]) for (sid, *_), group in grouped.items())
 
 
 def _is_worth_reporting(check: PlacementCheck) -> bool:
@@ -180,8 +184,8 @@ def _is_worth_reporting(check: PlacementCheck) -> bool:
     return check.bad or check.row == PlacementRow.LOCK_SURVIVES_RECOVERY or check.verdict == "unknown"
 
 
-def _placement_interval(group: Sequence[tuple[GuestPlacement, PlacementCheck]]) -> Interval:
-    """Return one interval for the nodes on which the same row applies to a guest."""
+def _placement_interval(group: Sequence[tuple[GuestPlacement, PlacementCheck]], suitable: Sequence[str]) -> Interval:
+    """Return one interval for the nodes on which the same row applies to a guest. It can start on `suitable`."""
     first, check = group[0]
     guest = first.guest
     targets = [target for target, _ in group]
@@ -192,6 +196,7 @@ def _placement_interval(group: Sequence[tuple[GuestPlacement, PlacementCheck]]) 
         "name": guest.name,
         "home": guest.node,
         "nodes": join_names(nodes, 9),
+        "suitable": join_names(sort_names({guest.node, *suitable}), None),
         "row": str(check.row.value),
         "about": ABOUT.get(check.row, "disk"),
         "verdict": check.verdict,

@@ -9,7 +9,7 @@ from msgspec import Struct, field
 
 from pveforensics.model import NO_FIELDS, Course, Criticality, FindingKind, GuestEffect, Headline, Remedy
 
-WORDS = frozenset({"node", "nodes", "times", "guests", "vmid", "tool", "elsewhere"})
+WORDS = frozenset({"node", "nodes", "times", "guests", "vmid", "tool", "elsewhere", "ha_restriction"})
 """Every sentence can use these placeholders. For a single guest, `vmid` is its number and `tool` is `qm` or `pct`."""
 
 PLACEHOLDER = re.compile(

@@ -45,6 +45,12 @@ def test_the_missing_bridge_is_named(rule):
     assert "bridge vmbr1" in finding.headline.because
 
 
+def test_a_restriction_fits_the_version_and_names_every_node_with_the_bridge():
+    (finding,) = findings_of(lived_in_case("half-repaired"), "device-in-the-way")
+    (remedy,) = finding.remedies
+    assert remedy.text == "Add bridge vmbr1 to hv03, or restrict VM 102 to hv01 and hv02 with a restricted HA group"
+
+
 def test_only_the_real_errors_of_the_own_units_are_listed(tmp_path):
     log = (
         "Mar 14 02:00:00 oak pveforensics-boot[910]: Mailed to root: Unexpected reboot of oak\n"
@@ -70,6 +76,21 @@ def test_a_lock_is_stale_only_if_no_task_held_it_during_the_collection(tmp_path,
         "etc/pve/nodes/oak/qemu-server/120.conf": f"lock: {lock}\nmemory: 2048\nname: web\n",
         "var/log/pve/tasks/active": f"UPID:oak:00001A01:00011000:{COLLECTED_S - 300:X}:{task}:root@pam: {result}\n",
     }
+    assert bool(findings_of(analyze_node(tmp_path, files), "lock-without-task")) is is_stale
+
+
+@pytest.mark.parametrize(("own_lock", "is_stale"), [("", False), (None, False), ("lock: backup\n", True)])
+def test_a_lock_that_only_a_later_peer_shows_is_not_stale(tmp_path, own_lock, is_stale):
+    path = "etc/pve/nodes/oak/qemu-server/120.conf"
+    earlier_task = f"UPID:oak:00001A01:00011000:{COLLECTED_S - 300:X}:qmstart:120:root@pam:"
+    files = {
+        "collect/manifest.tsv": MANIFEST,
+        "var/log/pve/tasks/active": f"{earlier_task} 1 {COLLECTED_S - 290:X} OK\n",
+        "../elm/collect/manifest.tsv": MANIFEST.replace("oak", "elm").replace("02:10", "02:12"),
+        f"../elm/{path}": "lock: backup\nmemory: 2048\nname: web\n",
+    }
+    if own_lock is not None:
+        files[path] = f"{own_lock}memory: 2048\nname: web\n"
     assert bool(findings_of(analyze_node(tmp_path, files), "lock-without-task")) is is_stale
 
 

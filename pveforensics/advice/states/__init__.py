@@ -4,8 +4,11 @@ from collections.abc import Callable, Iterable
 
 from pveforensics.advice.states.ceph import find_ceph_faults
 from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.advice.states.double_runs import find_double_runs
 from pveforensics.advice.states.file_systems import find_read_only_file_systems
 from pveforensics.advice.states.full_storages import find_full_storages
+from pveforensics.advice.states.ha_guests import find_failed_ha_guests
+from pveforensics.advice.states.locks import find_stale_locks
 from pveforensics.advice.states.nodes import find_lost_quorum, find_missing_nodes, find_stopped_corosync
 from pveforensics.advice.states.replicas import find_replica_needs
 from pveforensics.advice.states.services import find_failed_services
@@ -22,5 +25,8 @@ FINDERS: tuple[Callable[[StateContext], Iterable[Need]], ...] = (
     find_lost_quorum,
     find_failed_services,
     find_replica_needs,
+    find_double_runs,
+    find_stale_locks,
+    find_failed_ha_guests,
 )
 """The guests that are down are found afterward, because their start depends on these repairs."""

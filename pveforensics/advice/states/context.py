@@ -5,8 +5,8 @@ from functools import cached_property
 
 from msgspec import Struct
 
-from pveforensics.advice.adapt import major_versions
 from pveforensics.advice.placeholders import Fact, RepairFacts
+from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.same_steps import ANY_NODE
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.configuration import Configuration

@@ -11,7 +11,7 @@ from pveforensics.history.evidence import distinct_lines, lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.tasks import SETTERS, NodeTask, tasks_of_node, when_overtaken
-from pveforensics.model import GoodBackup, Interval
+from pveforensics.model import GoodBackup, Interval, Snapshot
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _LOCKS_WITHOUT_TASK = frozenset({"fstrim", "mounted", "destroyed", "import", "restore"})
@@ -27,6 +27,17 @@ class _LockHolder(NamedTuple):
     is_held: str
     why: str = ""
     task: NodeTask | None = None
+
+
+class _Collection(NamedTuple):
+    """When the collection on one node began, and its directory in the bundle."""
+
+    start_us: int
+    root: str
+
+    def contains(self, dump: Snapshot) -> bool:
+        """Return whether a file was collected on this node, whichever node it describes."""
+        return any(line.path.startswith(self.root) for line in dump.evidence[:1])
 
 
 _FAILED_DURING_COLLECTION = _LockHolder(
@@ -218,7 +229,11 @@ def _holder(view: TimelineIndex, guest: Guest) -> _LockHolder:
     nodes = view.nodes if guest.lock == "migrate" else (home,)
     candidates = (task for node in nodes for task in _tasks_that_may_lock(view, node, guest))
     setters = [task for task in candidates if _is_about(view, task, guest)]
-    if holder := _holder_during_collection(view, guest, setters) or _unfinished_holder(view, setters):
+    holder = _holder_during_collection(view, guest, setters) or _unfinished_holder(view, setters)
+    is_held = holder is not None and holder.is_held == "yes"
+    if not is_held and _may_be_newer_than_tasks(view, guest, home):
+        return _LockHolder("unknown", f"only another node shows the lock, and {home} was collected at a different time")
+    if holder:
         return holder
     last = _last_task_of(guest, setters)
     # The lack of a running task proves a stale lock only if the bundle would show such a task.
@@ -227,6 +242,40 @@ def _holder(view: TimelineIndex, guest: Guest) -> _LockHolder:
         why = f"the list of running tasks (/var/log/pve/tasks/active) of {home} is not in the bundle"
         return _LockHolder("unknown", why)
     return _LockHolder("no", "task_ended" if last is not None else "no_task", last)
+
+
+def _may_be_newer_than_tasks(view: TimelineIndex, guest: Guest, home: str) -> bool:
+    """Return whether only a peer's copy of /etc/pve shows the lock, so that the guest's node need not list its task."""
+    collections = _collections(view)
+    if home not in collections:
+        return False
+    copies = _configurations_by_vmid(view).get(guest.vmid, ())
+    own = collections[home]
+    if own_copies := list(filter(own.contains, copies)):
+        return not any(_has_lock(copy, guest.lock) for copy in own_copies)
+    later = [collection for collection in collections.values() if collection.start_us > own.start_us]
+    locked = (copy for copy in copies if _has_lock(copy, guest.lock))
+    return all(any(collection.contains(copy) for collection in later) for copy in locked)
+
+
+def _has_lock(copy: Snapshot, lock: str) -> bool:
+    return any(not row["section"] and (row["key"], row["value"]) == ("lock", lock) for row in copy.rows)
+
+
+@remembered
+def _configurations_by_vmid(view: TimelineIndex) -> Mapping[str, list[Snapshot]]:
+    return group_by_key((copy.fields.get("vmid", ""), copy) for copy in view.dumps("guest_config"))
+
+
+@remembered
+def _collections(view: TimelineIndex) -> Mapping[str, _Collection]:
+    """Return the latest collection of each node."""
+    found = []
+    for manifest in view.dumps("collect_manifest"):
+        if manifest.at is not None and manifest.evidence:
+            root = manifest.evidence[0].path.rpartition("collect/")[0]
+            found.append((manifest.node, _Collection(manifest.at.us, root)))
+    return dict(sorted(found))
 
 
 def _holder_during_collection(view: TimelineIndex, guest: Guest, setters: Sequence[NodeTask]) -> _LockHolder | None:

@@ -29,9 +29,6 @@ hold: []
 press:
   - text: "If HA keeps retrying, remove the target node from the HA rule or group of {guests} (Datacenter > HA)"
     follows_check: true
-  - text: "If the migration was requested manually, fix the error in its task log and migrate the guest again"
-    acts: ["migrate {vmid}"]
-    follows_check: true
 why: |
   A failed migration normally leaves the guest running on its current node. The same fault can also prevent HA from
   recovering the guest on the target node after a failure.

@@ -33,10 +33,6 @@ hold:
   - text: "Do not rely on the disks of {guests} or delete its older backups until its file systems and databases have been checked"
     haste: doubtful
 press:
-  - text: "Stop the instance of {guests} that is not in use, on {node} or {twice.fields.other}"
-    requires: guest-runs-twice
-    haste: overwritten
-    while: lasting
   - text: "Check the file systems and databases of {guests}. If they are damaged, restore the last backup from before {twice.start} to a new VMID"
     haste: doubtful
 later:

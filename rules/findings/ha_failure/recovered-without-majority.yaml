@@ -33,17 +33,6 @@ hold:
   - text: "Do not delete older backups of a guest that ran twice until its file systems and databases have been checked"
     haste: doubtful
 press:
-  - text: "Stop {guests} on {twice.fields.surplus}, and keep the instance on {twice.fields.kept}"
-    requires: guest-runs-twice
-    where: {rejoined: "no"}
-    haste: overwritten
-    while: lasting
-  - text: "End the process of {guests} on {twice.fields.other} or {node}, whichever `ha-manager status` does not list for the guest"
-    requires: guest-runs-twice
-    caution: "Do not stop the guest through HA or the web interface, because that stops the instance that the cluster manages."
-    where: {rejoined: "yes"}
-    haste: overwritten
-    while: lasting
   - text: "Check the file systems and databases of each guest that ran twice. If they are damaged, restore a backup from before the split-brain to a new VMID"
     haste: doubtful
 why: |

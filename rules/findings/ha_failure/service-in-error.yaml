@@ -41,19 +41,7 @@ look:
 hold:
   - text: "Do not start {guests} on another node until you have confirmed that no instance is running anywhere and that the disks are available there"
     while: lasting
-press:
-  - text: "Remove {guests} from HA to clear the error without stopping it, then add it again with `ha-manager add` once `ha-manager status` no longer lists it"
-    requires: guest-running
-    while: lasting
-    on: "any node"
-    caution: "Note the guest's settings in `ha-manager config` first. On Proxmox VE 9, the command also removes the guest from its HA rules and deletes rules that become empty. Add `--purge 0` to keep them (pve-ha-manager 5.0.7 or later)."
-    command: "ha-manager remove {error.fields.sid}"
-  - text: "Fix the error in the task log, disable the HA service of {guests} to clear the error state, then set `--state started`"
-    requires: guest-stopped
-    while: down
-    on: "any node"
-    caution: "Disabling the service shuts down the guest if it is running."
-    command: "ha-manager set {error.fields.sid} --state disabled"
+press: []
 why: |
   HA does not act on a service in the error state. It refuses every requested state except `disabled` and does not
   recover the guest if its node fails. A guest whose stop failed can still be running.

@@ -47,19 +47,10 @@ hold:
     text: "Do not copy or move the disks of {guests} while HA is still trying to start it"
 press:
   - while: down
-    text: "[[Start {guests} on the node that has its disk ({place.fields.why})]]"
-    haste: off
-  - while: down
     text: "[[Remove drive {image.fields.disk} from {guests}, because its image is on local storage and may be missing on other nodes]]"
     on: "the node of {guests}"
     command: "qm set {vmid} --delete {image.fields.disk}"
     haste: off
-  - while: down
-    text: "Disable the HA service of {guests} to end the start attempts, fix the error in the task log, then set `--state started` again"
-    on: "any node"
-    caution: "HA stops the guest if it has started in the meantime."
-    command: "ha-manager set {fail.fields.sid} --state disabled"
-    requires: guest-stopped
 why: |
   HA relocates a guest that fails to start until the relocation limit is reached. It then puts the guest into the error
   state.

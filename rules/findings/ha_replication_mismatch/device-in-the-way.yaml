@@ -17,17 +17,14 @@ criticality: high
 severity_reason: "HA may choose a node on which the guest cannot start"
 confidence: 0.85
 per: node
-merge: {within: 0s, by: [missing, nodes]}
+merge: {within: 0s, by: [missing, nodes, suitable]}
 find:
   - {as: place, state: guest.placement, where: {about: device, verdict: start_fails}, on: same}
-look:
-  - text: "Compare the devices, bridges and resource mappings of the nodes"
-    on: "{place.fields.home} and {place.fields.nodes}"
-    command: "lspci -nn; ip -br link; cat /etc/pve/mapping/*.cfg"
+look: []
 hold: []
 press: []
 later:
-  - text: "Add {place.fields.missing} to {place.fields.nodes}, or restrict {guests} to {place.fields.home} with a strict HA rule"
+  - text: "Add {place.fields.missing} to {place.fields.nodes}, or restrict {guests} to {place.fields.suitable} with {ha_restriction}"
 why: |
   HA does not check devices or bridges when it selects a node. The start fails on a node that lacks one of them.
 not_to_confuse:

@@ -37,19 +37,11 @@ find:
       - {event: ha_service_start_failed, where: {sid: "{start.fields.guest}"}, on: same, between: [start.start, start.end + 1m]}
   - {as: moved, absence: {event: ha_service_recovered, where: {sid: "{start.fields.guest}", to: "{start.node}"}, on: any, between: [start.start - 1h, start.start + 5s]}, coverage: best_effort}
 guests: "{start.fields.guest}"
-look:
-  - text: "Check which node has the disks of {guests}"
-    on: "every node"
-    command: "lvs; zfs list"
-    expect: "the node that last ran the guest lists its disks."
-    where: {reason: {contains: [logical volume, dataset, zvol, pool, volume group, not available]}}
-    while: down
-hold:
-  - text: "Do not create a new disk for {guests} or restore a backup until you have checked the other nodes for its data"
-    while: down
+look: []
+hold: []
 press: []
 later:
-  - text: "If {guests} uses local storage, replicate it to the other nodes, or restrict it to the nodes that have its disks with a strict HA rule"
+  - text: "If {guests} uses local storage, replicate it to the other nodes, or restrict it to the nodes that have its disks with {ha_restriction}"
     where: {reason: {contains: [logical volume, dataset, zvol, local, pool, not available]}}
 why: |
   HA selects a node by load and priority, not by storage, and a recovery moves only the configuration of a guest.

@@ -30,7 +30,7 @@ look:
 hold: []
 press: []
 later:
-  - text: "Replicate {guests} to the other nodes, or restrict it to the nodes that have its disks with a strict HA rule"
+  - text: "Replicate {guests} to the other nodes, or restrict it to the nodes that have its disks with {ha_restriction}"
 why: |
   After fencing, HA selects a node by priority and load without checking storage or replication. If a disk is missing
   there, the start fails, and HA retries only on nodes of the same priority before it sets the error state. A planned

@@ -26,10 +26,6 @@ hold:
     haste: overwritten
     forbids: ["pvesr enable {vmid}-0", "pvesr enable {vmid}-1", "pvesr schedule-now {vmid}-0", "pvesr schedule-now {vmid}-1", "migrate {vmid}"]
 press:
-  - text: "Stop the instance of {twice.fields.guest} that is not in use, on {twice.node} or {twice.fields.other}"
-    requires: guest-runs-twice
-    haste: overwritten
-    while: lasting
   - text: "Check the file systems and databases on shared disks. If they are damaged, restore the last backup from before {twice.start} to a new VMID. Back up replicated disks on both nodes before you choose one"
     haste: doubtful
 why: |

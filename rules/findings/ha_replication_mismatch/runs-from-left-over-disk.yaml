@@ -33,7 +33,7 @@ press:
     caution: "Move only the configuration file in /etc/pve/nodes. Do not migrate the guest, because a migration copies the outdated disk."
     haste: overwritten
 later:
-  - text: "Replicate {old.fields.guest} to the nodes on which HA may start it, or restrict it to its node with a strict HA rule"
+  - text: "Replicate {old.fields.guest} to the nodes on which HA may start it, or restrict it to its node with {ha_restriction}"
 why: |
   HA does not verify the contents of a disk. A volume of the same name left by an old replication job or migration lets
   the guest start without any error, but with outdated data.

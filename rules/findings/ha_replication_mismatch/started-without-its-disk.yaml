@@ -27,40 +27,11 @@ find:
   - {as: disk, absence: {state: task.failed, where: {guest: "{start.fields.guest}", reason: {contains: ["bridge '", ":iso/", ":snippets/"]}}, on: same, between: [start.start, start.start]}, coverage: best_effort}
   - {as: moved, event: ha_service_recovered, where: {sid: "{start.fields.guest}", to: "{start.node}"}, on: any, between: [start.start - 1h, start.start + 5s]}
 guests: "{start.fields.guest}"
-look:
-  - while: down
-    haste: off
-    text: "Check that the disk of {guests} is still on {moved.fields.from}"
-    on: "{moved.fields.from}"
-    command: "lvs | grep -- -{vmid}-disk-; zfs list | grep -- -{vmid}-disk-"
-hold:
-  - while: down
-    haste: off
-    text: "Do not create a new disk for {guests} on {node} or restore a backup until you have checked for its data on {moved.fields.from}"
+look: []
+hold: []
 press:
-  - text: "Restrict {guests} to the nodes that have its disk with a strict HA rule, or replicate the disk, so that the next outage of {moved.fields.from} does not have the same effect"
+  - text: "Restrict {guests} to the nodes that have its disk with {ha_restriction}, or replicate the disk, so that the next outage of {moved.fields.from} does not have the same effect"
     haste: unprotected
-  - while: down
-    haste: off
-    text: "Remove {guests} from HA, which also clears any error state. The next step is to move its configuration back to {moved.fields.from} and start it there"
-    on: "any node"
-    caution: "The guest is not recovered automatically until you add it to HA again. On Proxmox VE 9, the command also removes the guest from its HA rules and deletes rules that become empty. Add `--purge 0` to keep them (pve-ha-manager 5.0.7 or later)."
-    command: "ha-manager remove {start.fields.guest}"
-    forbids: ["ha-manager set {start.fields.guest}", "retry start of {vmid}"]
-  - while: down
-    haste: off
-    text: "Move the configuration of {guests} back to {moved.fields.from}, and start the guest there"
-    on: "any node"
-    command: "mv /etc/pve/nodes/*/lxc/{vmid}.conf /etc/pve/nodes/{moved.fields.from}/lxc/"
-    requires: guest-stopped
-    where: {guest: {contains: "ct:"}}
-  - while: down
-    haste: off
-    text: "Move the configuration of {guests} back to {moved.fields.from}, and start the guest there"
-    on: "any node"
-    command: "mv /etc/pve/nodes/*/qemu-server/{vmid}.conf /etc/pve/nodes/{moved.fields.from}/qemu-server/"
-    requires: guest-stopped
-    where: {guest: {contains: "vm:"}}
 why: |
   HA selects a recovery node by load and priority, not by storage. With the default shutdown policy `conditional`, HA
   also recovers the guests of a node that was powered off cleanly.

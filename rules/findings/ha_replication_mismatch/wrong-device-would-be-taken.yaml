@@ -28,7 +28,7 @@ look:
 hold: []
 press: []
 later:
-  - text: "Use a resource mapping (Datacenter > Resource Mappings) instead of the PCI address, or restrict {guests} to {place.fields.home} with a strict HA rule"
+  - text: "Use a resource mapping (Datacenter > Resource Mappings) instead of the PCI address, or restrict {guests} to {place.fields.suitable} with {ha_restriction}"
 why: |
   PCI passthrough takes whichever device has the configured address. On another node, that can be a NIC or disk
   controller that the host needs.

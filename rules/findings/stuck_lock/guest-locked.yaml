@@ -26,19 +26,12 @@ merge: 30m
 find:
   - {as: lock, state: lock.met, where: {held: {not: "yes"}}, on: same}
 guests: "{lock.fields.guest}"
-look:
-  - text: "Check whether the guest is still locked"
-    on: "{node}"
-    command: "{tool} config {vmid} | grep ^lock"
-    expect: "the output has no `lock:` line."
-hold:
-  - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
-    goal: lock-stale
-    while: lasting
+look: []
+hold: []
 press:
-  - text: "Remove the lock from the guest"
+  - text: "Unlock the guest with `qm unlock` or `pct unlock`"
     on: "{node}"
-    command: "{tool} unlock {vmid}"
+    where: {guest: ""}  # A known guest gets the repair `stale-lock`.
     requires: lock-stale
     follows_check: true
     while: lasting

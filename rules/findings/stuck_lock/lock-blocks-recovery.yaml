@@ -21,16 +21,8 @@ per: node
 find:
   - {as: place, state: guest.placement, where: {about: lock}, on: same}
 look: []
-hold:
-  - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
-    goal: lock-stale
-press:
-  - text: "Remove the lock so that HA can start {guests}"
-    on: "{place.fields.home}"
-    command: "{tool} unlock {vmid}"
-    requires: lock-stale
-    follows_check: true
-    while: lasting
+hold: []
+press: []
 why: |
   HA recovery removes the locks of backups, migrations, snapshots and clones. Other locks remain and prevent the guest
   from starting, so the HA service enters the error state.

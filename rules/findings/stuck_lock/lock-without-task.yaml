@@ -40,22 +40,8 @@ find:
   - {as: left, state: guest.incomplete_snapshot, where: {guest: "{lock.fields.guest}"}, on: same, optional: true}
 guests: "{lock.fields.guest}"
 look: []
-hold:
-  - text: "Do not unlock the guest until you have checked on all nodes that the task that set the lock has ended"
-    goal: lock-stale
-press:
-  - text: "Remove the lock from {lock.fields.guest}"
-    on: "{node}"
-    command: "{lock.fields.tool} unlock {lock.fields.vmid}"
-    requires: lock-stale
-    follows_check: true
-    while: lasting
-  - text: "[[After the unlock, delete snapshot {left.fields.snapshot} of {guests}, which the interrupted task left incomplete]]"
-    on: "{node}"
-    command: "{tool} delsnapshot {vmid} {left.fields.snapshot} --force"
-    requires: snapshot-incomplete
-    follows_check: true
-    while: lasting
+hold: []
+press: []
 why: |
   A locked guest cannot be started, migrated or backed up. A reboot of the node removes only backup locks. HA recovery
   removes most locks, but not those of create, disk and restore operations.

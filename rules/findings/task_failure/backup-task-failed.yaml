@@ -33,10 +33,7 @@ look:
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Fix the reported error, then run the backup again"
-    explained: false
   - text: "Run the backup again once the cause is fixed"
-    explained: true
 why: |
   A backup that fails before it finishes creates no new restore point, and it can leave the guest locked.
 not_to_confuse:

@@ -24,9 +24,7 @@ look:
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 20"
 hold: []
-press:
-  - text: "Fix the reported error, then retry the operation for {guests}"
-    explained: false
+press: []
 why: |
   A bulk action runs one task for each guest. It can end with `TASK OK` even if some of these tasks failed.
 not_to_confuse:

@@ -28,9 +28,6 @@ look:
     where: {reason: {contains: "systemctl start corosync-qdevice"}}
 hold: []
 press:
-  - text: "Fix the error that the command printed, then run it again"
-    explained: false
-    where: {reason: {lacks: "systemctl start corosync-qdevice"}}
   - text: "Fix the error of corosync-qdevice, and check that the QDevice provides its vote before you reboot any node"
     on: "any node"
     command: "pvecm status"

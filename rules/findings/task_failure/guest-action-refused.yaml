@@ -32,9 +32,7 @@ look:
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 20"
 hold: []
-press:
-  - text: "Fix the reported error, then retry the operation"
-    explained: false
+press: []
 why: |
   Operations on a guest run as tasks. The task log shows which operation was requested and its complete error output.
 not_to_confuse:

@@ -31,18 +31,9 @@ look:
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Fix the reported error, then start the guest again"
-    explained: false
-    while: down
-    haste: off
   - text: "Start {guests} again once the cause is fixed"
     where: {reason: {lacks: locked}}
     acts: ["retry start of {vmid}"]
-    explained: true
-    while: down
-    haste: off
-  - text: "Start {guests} again once the lock is removed"
-    where: {reason: {contains: locked}}
     explained: true
     while: down
     haste: off

@@ -24,9 +24,7 @@ look:
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10 --vmid {task.fields.vmid}"
 hold: []
-press:
-  - text: "Fix the reported error, then run the task again"
-    explained: false
+press: []
 why: |
   A failed task may have been carried out only in part. Its task log shows the steps that completed.
 not_to_confuse:

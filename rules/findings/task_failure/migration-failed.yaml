@@ -33,9 +33,6 @@ look:
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Fix the error that stopped the migration[[ (“{task.fields.reason}”)]], then migrate the guest again"
-    acts: ["migrate {vmid}"]
-    explained: false
   - text: "Check which node has the guest and each of its disks before you retry the migration"
 why: |
   After a failed migration, the guest usually remains on the source node. Disks that were already copied may remain on

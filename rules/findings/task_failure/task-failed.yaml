@@ -134,8 +134,6 @@ look:
     where: {upid: "", reason: ""}
 hold: []
 press:
-  - text: "Fix the reported error, then retry the operation"
-    explained: false
   - text: "Run the task again once the cause is fixed"
     explained: true
 why: |

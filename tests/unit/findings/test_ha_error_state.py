@@ -2,7 +2,7 @@
 
 import pytest
 from collected_state import case_of, log, manifest, output
-from pve import case, findings_of
+from pve import case
 
 from pveforensics.case.document import make_document
 from pveforensics.compare.document import make_comparison
@@ -103,12 +103,12 @@ Mar 14 02:15:26 alpha pve-ha-lrm[4490]: service ct:300 is in an error state and 
 """
 
 
-def test_a_running_guest_leaves_the_error_state_by_its_removal_from_ha():
-    (finding,) = findings_of("service-in-error", {"alpha/syslog": STOP_FAILED})
-    checks = {remedy.requires.withheld: remedy.expect for remedy in finding.remedies if remedy.requires}
-    assert set(checks) == {"ha-manager remove ct:300", "ha-manager set ct:300 --state disabled"}
-    assert checks["ha-manager remove ct:300"].startswith("each affected guest is `running`")
-    assert "--purge 0" in checks["ha-manager remove ct:300"]
+def test_a_guest_that_may_be_running_gets_only_the_check_with_both_outcomes():
+    (repair,) = case({"alpha/syslog": STOP_FAILED}).repairs
+    (check,) = repair.steps
+    assert "ha-manager set ct:300 --state disabled" in check.expect
+    assert "ha-manager remove ct:300" in check.otherwise
+    assert "--purge 0" in check.otherwise
 
 
 def test_a_guest_whose_stop_failed_is_not_down():
@@ -122,17 +122,14 @@ def failed_starts(*guests):
 
 
 def test_the_command_for_several_guests_covers_each_and_stays_behind_its_check():
-    (finding,) = findings_of("start-fails", {"alpha/syslog": failed_starts("vm:310", "ct:300")})
-    (check,) = [remedy for remedy in finding.remedies if remedy.requires and remedy.step == "look"]
-    assert "HA service of" in check.expect
-    assert set(check.requires.withheld.split("; ")) == {
-        "ha-manager set vm:310 --state disabled",
-        "ha-manager set ct:300 --state disabled",
-    }
-    assert not any("ha-manager set" in remedy.command for remedy in finding.remedies)
+    guests = ("vm:310", "ct:300")
+    error = "Mar 14 02:13:25 alpha pve-ha-crm[8]: service '{}': state changed from 'started' to 'error'\n"
+    (repair,) = case({"alpha/syslog": failed_starts(*guests) + "".join(map(error.format, guests))}).repairs
+    assert [step.role for step in repair.steps[:2]] == ["check", "check"]
+    assert {step.command for step in repair.steps[2:4]} == {f"ha-manager set {sid} --state disabled" for sid in guests}
 
 
-def test_guests_without_their_disks_all_leave_ha_and_no_configuration_is_moved():
+def test_guests_without_their_disks_all_leave_ha_and_are_moved_back():
     text = ""
     for vmid in (310, 311):
         text += (
@@ -144,7 +141,8 @@ def test_guests_without_their_disks_all_leave_ha_and_no_configuration_is_moved()
         text += f"Mar 14 02:13:15 beta pve-ha-lrm[{vmid}]: <root@pam> end task {task} {error}\n"
     text += failed_starts("vm:311", "vm:312").replace("alpha", "beta")
     advised = commands(result := case({"beta/syslog": text}))
-    assert "ha-manager remove vm:310; ha-manager remove vm:311" in advised
-    assert not any("mv " in command for command in advised)
-    # The first finding forbids `ha-manager set` for its second guest too.
+    for vmid in (310, 311):
+        assert f"ha-manager remove vm:{vmid}" in advised
+        assert f"mv /etc/pve/nodes/beta/qemu-server/{vmid}.conf /etc/pve/nodes/alpha/qemu-server/" in advised
+        assert advised[f"qm start {vmid}"] == "alpha"
     assert not any("--state disabled" in step.remedy.command + step.remedy.expect for step in result.steps)

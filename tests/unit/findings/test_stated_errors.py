@@ -61,9 +61,9 @@ def test_an_error_of_the_target_is_not_put_on_the_source():
 
 
 @pytest.mark.parametrize(("error", "is_generic"), [("no PCI device found for '01:00'", False), ("odd error", True)])
-def test_the_remedy_of_a_known_error_replaces_the_generic_step(error, is_generic):
+def test_only_a_known_error_gets_a_remedy(error, is_generic):
     steps = finding_of("guest-start-failed", f"TASK ERROR: start failed: {error}\n").remedies
-    assert any(step.text.startswith("Fix the reported error") for step in steps) is is_generic
+    assert not any(step.text.startswith("Fix the reported error") for step in steps)
     assert any("hostpci" in step.text for step in steps) is not is_generic
 
 

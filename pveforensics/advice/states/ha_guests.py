@@ -1,0 +1,192 @@
+"""Finds the guests that HA left on a node without their disks, or in the error state."""
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+
+from pveforensics.advice.placeholders import RepairFacts
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.findings.pve_versions import VERSIONS_WITH_HA_GROUPS
+from pveforensics.grouping import group_by_key
+from pveforensics.history.cluster_state.ha_manager import find_ha_manager
+from pveforensics.history.configuration import ALWAYS_SHARED, Disk, HaResource
+from pveforensics.history.placement.checks import PlacementRow, check_guest
+from pveforensics.history.trackers.guest_changes import GuestChangeKind, guest_changes
+from pveforensics.model import Finding, GuestState
+
+_RECOVERY_RULE = "started-without-its-disk"
+_DISK_RULES = (_RECOVERY_RULE, "ha-start-without-disk")
+_ERROR_RULE = "service-in-error"
+_START_RULES = ("start-fails", "guest-start-failed")
+_FIRST_VERSION_WITH_PURGE = (5, 0, 7)
+_RUN_STATES = {GuestState.RUNNING: "running", GuestState.DOWN: "stopped", GuestState.STOPPED: "stopped"}
+
+
+def find_failed_ha_guests(context: StateContext) -> Iterator[Need]:
+    """Yield the needs of these guests. The repair for a missing disk also clears the error state."""
+    findings = context.index.in_order(context.index.findings_of_rules((*_DISK_RULES, _ERROR_RULE, *_START_RULES)))
+    if not findings:
+        return
+    guests = _HaGuests(context)
+    for guest, about_guest in group_by_key((guest, each) for each in findings for guest in each.guests).items():
+        current = [finding for finding in about_guest if context.may_persist(finding)]
+        errors = [finding for finding in about_guest if finding.rule == _ERROR_RULE]
+        is_in_error = bool(errors) and guests.is_in_error(guest, errors[-1])
+        # Without a recovery, the disk may merely be unavailable. The repair of the error state checks that first.
+        was_recovered = any(finding.rule == _RECOVERY_RULE for finding in current)
+        if guests.lacks_disk(guest, current) and (was_recovered or not is_in_error):
+            yield from guests.disk_needs(guest, current)
+        elif is_in_error:
+            yield guests.error_need(guest, current or errors[-1:])
+
+
+class _HaGuests:
+    """What the status, the configuration and the log of HA show about each guest."""
+
+    def __init__(self, context: StateContext) -> None:
+        self._context = context
+        self._configuration = context.configuration
+        self._manager = find_ha_manager(context.view, context.configuration, context.case.history.intervals)
+        self._changes = group_by_key((change.guest, change) for change in guest_changes(context.view))
+        self._resources = {resource.sid: resource for resource in context.configuration.resources or ()}
+
+    def lacks_disk(self, guest: str, findings: Sequence[Finding]) -> bool:
+        """Return whether a start missed a disk that may be on another node, and the guest has not run since."""
+        if self._run_state(guest) == "running" or not any(finding.rule in _DISK_RULES for finding in findings):
+            return False
+        if guest in self._configuration.guests and not self._local_disks(guest):
+            return False
+        home = self._home(guest)
+        return not home or home != self._owner(guest)
+
+    def disk_needs(self, guest: str, findings: Sequence[Finding]) -> Iterator[Need]:
+        """Yield the need to move a guest back, after the need to stop its replication if it has any."""
+        context = self._context
+        # Unless the start failed right after the recovery, the guest may have run and left newer data elsewhere.
+        has_failed_at_once = any(finding.rule == _RECOVERY_RULE for finding in findings)
+        home = self._home(guest) if has_failed_at_once else ""
+        disks = self._local_disks(guest)
+        jobs = [job.id for job in self._configuration.jobs_of(guest.partition(":")[2]) if not job.disabled]
+        facts: RepairFacts = {
+            **context.guest_facts(guest),
+            **self._removal_facts(guest),
+            "node": self._owner(guest),
+            "home": home,
+            "is_home_down": home in context.nodes and context.nodes[home].is_unavailable,
+            "may_be_ha": self._may_be_managed(guest),
+            "storages": sorted({disk.storage for disk in disks}),
+            "volumes": [disk.name for disk in disks],
+            "jobs": jobs,
+        }
+        if home and jobs:
+            yield Need("stranded-guest-replication", subject=guest, facts=facts, findings=tuple(findings))
+        yield Need(
+            "guest-without-disk",
+            subject=guest,
+            facts=facts,
+            findings=tuple(findings),
+            guests=(guest,),
+            settles=(guest,),
+        )
+
+    def is_in_error(self, guest: str, last_report: Finding) -> bool:
+        """Return whether the error state may persist. The status of HA decides, or else its last logged change."""
+        if service := (self._manager.services or {}).get(guest):
+            return service.state == "error"
+        if not self._may_be_managed(guest):
+            return False
+        states = [change for change in self._changes[guest] if change.what == GuestChangeKind.STATE]
+        if states and states[-1].was == "error":
+            return False
+        has_failed_to_stop = bool(states) and (states[-1].was, states[-1].to) == ("request_stop", "error")
+        return has_failed_to_stop or self._context.may_persist(last_report)
+
+    def error_need(self, guest: str, findings: Sequence[Finding]) -> Need:
+        """Return the need to clear the error state without stopping a guest that runs."""
+        context = self._context
+        resource = self._resources.get(guest, HaResource(guest))
+        state = self._run_state(guest)
+        host = context.node_of(guest)
+        is_host_usable = host in context.nodes and not context.nodes[host].is_unavailable
+        missing = self._missing_bridges(guest, host)
+        reasons = [finding.headline.because for finding in findings if finding.headline.because]
+        facts: RepairFacts = {
+            **context.guest_facts(guest),
+            **self._removal_facts(guest),
+            **_settings_of(resource),
+            "node": host if is_host_usable else context.any_node,
+            "host": host,
+            "state": state,
+            "request": "started" if resource.should_run or state == "running" else "stopped",
+            "missing": missing,
+            "lacks_disk": self.lacks_disk(guest, findings),
+            "failure": reasons[-1] if reasons and not missing else "",
+        }
+        return Need(
+            "ha-error-state", subject=guest, facts=facts, findings=tuple(findings), guests=(guest,), settles=(guest,)
+        )
+
+    def _may_be_managed(self, guest: str) -> bool:
+        return self._configuration.resources is None or guest in self._resources
+
+    def _run_state(self, guest: str) -> str:
+        at_end = self._context.index.guests_at_end.get(guest)
+        return _RUN_STATES.get(at_end.state, "unknown") if at_end else "unknown"
+
+    def _owner(self, guest: str) -> str:
+        """Return the node that has the guest's configuration. Without that or an HA status, its last start shows it."""
+        if service := (self._manager.services or {}).get(guest):
+            return service.node
+        if configured := self._configuration.guests.get(guest):
+            return configured.node
+        return self._nodes_of_failed_starts.get(guest, "")
+
+    @cached_property
+    def _nodes_of_failed_starts(self) -> dict[str, str]:
+        """The node of each guest's last failed start."""
+        failed = (task for task in self._context.case.history.intervals if task.state == "failed")
+        starts = [task for task in failed if task.fields.get("how") == "start"]
+        starts.sort(key=lambda task: task.start.us if task.start else 0)
+        return {task.fields.get("guest", ""): task.node for task in starts}
+
+    def _home(self, guest: str) -> str:
+        """Return the node from which HA first recovered the guest after it last ran, or an empty string."""
+        home = ""
+        for change in self._changes[guest]:
+            if change.what == GuestChangeKind.STARTED:
+                home = ""
+            elif change.what == GuestChangeKind.RECOVERED and not home:
+                home = change.was
+        return home
+
+    def _local_disks(self, guest: str) -> list[Disk]:
+        """Return the data disks that are not known to be available on all nodes."""
+        configured = self._configuration.guests.get(guest)
+        disks = []
+        for disk in configured.disks if configured else ():
+            storage = self._configuration.storage(disk.storage)
+            is_everywhere = storage is not None and storage.type in ALWAYS_SHARED and storage.nodes is None
+            if disk.storage and disk.kind not in ("cdrom", "cloudinit", "unused") and not is_everywhere:
+                disks.append(disk)
+        return disks
+
+    def _missing_bridges(self, guest: str, node: str) -> list[str]:
+        configured = self._configuration.guests.get(guest)
+        checks = check_guest(self._configuration, configured, node, None) if configured else ()
+        failed = (check for check in checks if check.verdict == "start_fails")
+        return sorted({check.missing for check in failed if check.row == PlacementRow.BRIDGE_MISSING})
+
+    def _removal_facts(self, guest: str) -> RepairFacts:
+        """Return whether `ha-manager remove` can be told to keep the guest's HA rules, and may otherwise drop them."""
+        can_keep_rules = (self._manager.version or ()) >= _FIRST_VERSION_WITH_PURGE
+        may_have_rules = self._context.major_version(self._context.node_of(guest)) not in VERSIONS_WITH_HA_GROUPS
+        return {"purge": "0" if can_keep_rules else "", "may_lose_rules": may_have_rules and not can_keep_rules}
+
+
+def _settings_of(resource: HaResource) -> dict[str, str]:
+    """Return the settings of a resource that differ from the defaults. A group has its own failback setting."""
+    return {
+        "group": resource.group,
+        "max_restart": "" if resource.max_restart == 1 else str(resource.max_restart),
+        "max_relocate": "" if resource.max_relocate == 1 else str(resource.max_relocate),
+        "failback": "" if resource.failback or resource.group else "0",
+    }

@@ -1,0 +1,66 @@
+"""Finds the guests whose lock is stale, or may be."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.grouping import group_by_key
+from pveforensics.history.configuration import Guest
+from pveforensics.model import Finding, Interval
+
+_RULES = ("lock-without-task", "lock-blocks-recovery", "guest-locked")
+_LEAVES_INCOMPLETE_DISKS = frozenset({"rollback", "create", "clone", "destroyed"})
+
+
+def find_stale_locks(context: StateContext) -> Iterator[Need]:
+    """Yield a need for each reported lock, unless a task holds it or the guest's configuration no longer has it."""
+    findings = group_by_key((guest, finding) for finding in context.open_findings(*_RULES) for guest in finding.guests)
+    configured = _locks_by_guest(context, "set")
+    refusing = _locks_by_guest(context, "met")
+    for guest, about_guest in findings.items():
+        lock = configured.get(guest) if guest in context.configuration.guests else refusing.get(guest)
+        if lock is not None and lock.fields["held"] != "yes":
+            yield _need(context, guest, lock, about_guest)
+
+
+def _locks_by_guest(context: StateContext, state: str) -> Mapping[str, Interval]:
+    intervals = (interval for interval in context.case.history.intervals if interval.state == state)
+    return {lock.fields["guest"]: lock for lock in intervals if lock.subject.startswith("lock:")}
+
+
+def _need(context: StateContext, guest: str, lock: Interval, findings: Sequence[Finding]) -> Need:
+    kind = lock.fields["lock"]
+    is_incomplete = kind in _LEAVES_INCOMPLETE_DISKS
+    node = context.node_of(guest) or lock.node
+    # A migration task runs on the source node, which may no longer have the guest.
+    peers = [name for name, peer in context.nodes.items() if not peer.is_unavailable] if kind in ("migrate", "") else []
+    return Need(
+        "stale-lock",
+        subject=guest,
+        facts={
+            **context.guest_facts(guest),
+            **_leftovers(context.configuration.guests.get(guest)),
+            "node": node,
+            "lock": kind,
+            # A refused action shows only that the lock existed at that time.
+            "is_stale": lock.state == "set" and lock.fields["held"] == "no",
+            "is_incomplete": is_incomplete,
+            "task_nodes": sorted({node, *peers}),
+        },
+        findings=tuple(findings),
+        guests=(guest,),
+        settles=(guest,) if is_incomplete else (),
+    )
+
+
+def _leftovers(guest: Guest | None) -> dict[str, str | Sequence[str]]:
+    """Return the snapshots and the memory image that an interrupted task may have been working on."""
+    if guest is None:
+        return {}
+    image = next((disk for disk in guest.disks if disk.kind == "vmstate"), None)
+    return {
+        # Sections such as `special:cloudinit` are not snapshots.
+        "snapshots": [name for name in guest.snapshots if ":" not in name],
+        "incomplete_snapshots": list(guest.incomplete_snapshots),
+        "image": image.volume if image else "",
+        "image_storage": image.storage if image else "",
+    }

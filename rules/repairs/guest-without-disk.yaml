@@ -1,0 +1,86 @@
+id: guest-without-disk
+stage: guests
+goal: "Start {guest} on [[{home}, ]]the node that has its disks."
+goal_many: "Start {subjects} on the nodes that have their disks."
+table: {Guest: guest, Configuration on: node, Disks on: home}
+cautions:
+  - "Do not create a new disk for {guest} or restore a backup over it until you have checked for its data[[ on {home}]]."
+forbids: ["ha-manager set {guest} --state started", "retry start of {vmid}"]
+steps:
+  - role: check
+    text: "Find the disks of {guest}. Do not start it before you know which node has the current ones."
+    on: "every node"
+    command: "(timeout -k 5 20 lvs; timeout -k 5 20 zfs list; ls /var/lib/vz/images/*) 2>/dev/null | grep -e -{vmid}-disk-"
+    expect: "the node that last ran the guest lists them. Only in that case, take the guest out of HA, move {vmid}.conf to the directory of that node in /etc/pve/nodes, and start it there."
+    otherwise: "Check with `pvesm status` whether their storage is inactive."
+    unless: home
+    last: true
+  - role: change
+    text: "Bring {home} back online if it is still down, and wait until it has joined the cluster."
+    on: "{home}"
+    acts: ["power on {home}"]
+    when: is_home_down
+  - role: check
+    text: "Check that the disks of {guest} are on {home}."
+    on: "{home}"
+    each: storages
+    command: "timeout -k 5 20 pvesm list {item} --vmid {vmid}"
+    expect: "the output lists {volumes}."
+    otherwise: "Stop, and restore the latest backup to a new VMID."
+  - role: check
+    text: "Check that the disks of {guest} are on {home}."
+    on: "{home}"
+    command: "(timeout -k 5 20 lvs; timeout -k 5 20 zfs list; ls /var/lib/vz/images/*) 2>/dev/null | grep -e -{vmid}-disk-"
+    expect: "the output lists every disk of the guest."
+    otherwise: "Stop, and collect again from all nodes."
+    unless: storages
+  - role: check
+    text: "Check that {guest} is still on {node} and stopped."
+    on: "{node}"
+    command: "{tool} status {vmid}"
+    expect: "`status: stopped`."
+    otherwise: "Stop, and collect again."
+  - {include: leave-ha, when: may_be_ha}
+  - role: change
+    text: "Move the configuration of {guest} back, and start it."
+    on: "{home}"
+    command:
+      - "mv /etc/pve/nodes/{node}/{config_dir}/{vmid}.conf /etc/pve/nodes/{home}/{config_dir}/"
+      - "{tool} start {vmid}"
+  - role: verify
+    text: "Verify that {guest} is running."
+    on: "{home}"
+    command: "{tool} status {vmid}"
+    expect: "`status: running`."
+  - role: change
+    text: "Enable the replication of {guest} again."
+    on: "{home}"
+    each: jobs
+    command: "pvesr enable {item}"
+afterward:
+  - {text: "HA no longer protects {guest}. Replicate its disks or move them to shared storage, then add it to HA again.", when: home}
+examples:
+  - name: recovered away from a local disk
+    lines:
+      beta: |
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'fence' to 'recovery'
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:qmstart:100:root@pam: no such logical volume pve/vm-100-disk-0
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service vm:100
+    expect:
+      commands: [qm status 100, "ha-manager remove vm:100", mv /etc/pve/nodes/beta/qemu-server/100.conf /etc/pve/nodes/alpha/qemu-server/, qm start 100]
+  - name: the node with the disk is unknown
+    lines:
+      beta: |
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:qmstart:100:root@pam: no such logical volume pve/vm-100-disk-0
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service vm:100
+    expect: {commands: [lvs], never: ["mv ", qm start]}
+  - name: it has started since
+    lines:
+      beta: |
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'fence' to 'recovery'
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:qmstart:100:root@pam: no such logical volume pve/vm-100-disk-0
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service vm:100
+        Mar 14 02:30:00 beta pve-ha-lrm[2300]: service status vm:100 started
+    expect: {repair: false}

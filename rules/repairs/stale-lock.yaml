@@ -1,0 +1,198 @@
+id: stale-lock
+stage: guests
+goal: "Remove the[[ {lock}]] lock from {guest} if no task holds it."
+goal_many: "Remove the locks from {subjects} if no task holds them."
+table: {Guest: guest, Node: node, Lock: lock}
+cautions:
+  - {text: "Do not start {guest} before you repeat the rollback. Its disks can be from different times.", when: lock=rollback}
+  - {text: "Do not start {guest}. Its disks are incomplete unless its creation, restore or clone has finished.", when: lock=create|clone}
+  - {text: "Do not start {guest}. Its removal has begun, and disks may be missing.", when: lock=destroyed}
+  - {text: "Do not delete a copy of a disk of {guest} until the guest works again. The interrupted task may have left a partial copy beside the complete one.", when: lock=migrate|disk}
+forbids:
+  - {text: "{tool} start {vmid}", when: is_incomplete}
+  - {text: "ha-manager set {guest} --state started", when: is_incomplete}
+steps:
+  - role: check
+    text: "Check that {guest} is still locked."
+    on: "{node}"
+    command: "{tool} config {vmid} | grep ^lock"
+    expect: "a `lock:` line[[ with `{lock}`]]."
+    otherwise: "Stop, because this lock has been released."
+    unless: is_stale
+  - role: check
+    text: "Check that the migration left no second instance of {guest}."
+    on: "{item}"
+    each: task_nodes
+    command: "ps -eo args | grep -E '[k]vm -id|[l]xc-start' | cut -c 1-40 | grep -w {vmid}"
+    expect: "no node other than {node} lists a process."
+    otherwise: "Keep the lock, and collect again."
+    when: lock=migrate
+  # A backup job for several guests has no ID, and a clone has that of its source, so the list is not filtered.
+  - role: check
+    text: "Check that no task holds the lock. A backup job or a clone does not show the ID of the guest that it locks."
+    on: "{item}"
+    each: task_nodes
+    command: "pvenode task list --source active"
+    expect: "no task is running, other than consoles (`vncproxy`, `vncshell`)."
+    otherwise: "Wait for the task to finish, because two tasks could modify the same disks."
+    when: is_stale
+  - role: check
+    text: "Check that no process uses the mounted file systems of {guest}."
+    on: "{node}"
+    command: "ls -l /proc/*/cwd /proc/*/fd 2>/dev/null | grep /var/lib/lxc/{vmid}/rootfs"
+    expect: "no output. Only in that case, run `pct unmount {vmid}`, which also removes the lock."
+    otherwise: "Wait until that work is finished."
+    when: lock=mounted
+    last: true
+  - role: check
+    text: "Check that {guest} is no longer being trimmed."
+    on: "{node}"
+    command: "ps -eo args | grep '[f]strim'"
+    expect: "no output. Only in that case, run `pct unlock {vmid}`."
+    otherwise: "Wait for the command to finish."
+    when: lock=fstrim
+    last: true
+  - role: check
+    text: "Check whether a task holds the lock. A backup job or a clone does not show the ID of the guest that it locks."
+    on: "{item}"
+    each: task_nodes
+    command: "pvenode task list --source active"
+    expect: "no task is running, other than consoles (`vncproxy`, `vncshell`). Only in that case, run `{tool} unlock {vmid}` on {node}."
+    otherwise: "Wait for the task to finish, because two tasks could modify the same disks."
+    unless: is_stale
+    last: true
+  - role: check
+    text: "Check that the memory image of {guest} is still missing."
+    on: "{node}"
+    command: "timeout -k 5 20 pvesm list {image_storage} --vmid {vmid}"
+    expect: "the command succeeds and does not list {image}."
+    otherwise: "Keep the lock. The guest can resume once its image is available."
+    when: [lock=suspended, image]
+  - role: check
+    text: "Check that the interrupted task on {guest} has not been completed since."
+    on: "{node}"
+    command: "{tool} config {vmid} | grep ^lock"
+    expect: "`lock: {lock}`."
+    otherwise: "Stop, and collect again."
+    when: lock=suspending|rollback|create|clone
+  - role: protect
+    text: "Keep HA from starting {guest} after the unlock."
+    on: "{node}"
+    command: "ha-manager set {guest} --state disabled"
+    when: [is_incomplete, is_ha]
+  - role: change
+    text: "Remove the lock."
+    on: "{node}"
+    command: "{tool} unlock {vmid}"
+  - role: change
+    text: "Discard the unusable memory image of {guest}. Its next start is a normal boot."
+    on: "{node}"
+    command: "qm set {vmid} --delete vmstate"
+    when: [lock=suspended|suspending, image]
+  - role: check
+    text: "Check that snapshot {item} of {guest} is still incomplete."
+    on: "{node}"
+    each: incomplete_snapshots
+    command: "{tool} config {vmid} --snapshot {item} | grep ^snapstate"
+    expect: "a `snapstate` line."
+    otherwise: "Keep the snapshot."
+  - role: change
+    text: "Delete snapshot {item} of {guest}, which the interrupted task left incomplete."
+    on: "{node}"
+    each: incomplete_snapshots
+    command: "{tool} delsnapshot {vmid} {item} --force"
+  # Neither the task nor the configuration records which snapshot was chosen.
+  - role: change
+    text: "Repeat the rollback with `{tool} rollback {vmid}` and the name of the same snapshot[[ (the guest has {snapshots})]]. This discards all changes since that snapshot."
+    on: "{node}"
+    when: lock=rollback
+  - role: verify
+    text: "Verify that the lock is gone."
+    on: "{node}"
+    command: "{tool} config {vmid} | grep ^lock"
+    expect: "no output."
+afterward:
+  - {text: "Back up {guest} again.", when: [is_stale, lock=backup]}
+  - {text: "Once the rollback has succeeded, start {guest} if it should run.", when: lock=rollback}
+  - {text: "Repeat the creation, restore or clone with a new VMID. Remove {guest} only after the new guest works.", when: [is_stale, lock=create|clone]}
+  - {text: "If {guest} is paused, run `qm resume {vmid}` on {node}.", when: [is_stale, lock=suspending]}
+examples:
+  - name: an interrupted backup
+    base: ha-guest-on-nas
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        lock: backup
+        memory: 2048
+        scsi0: nas:100/a.qcow2
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:vzdump:100:root@pam: 1 69B3D000 received interrupt
+    expect: {commands: [pvenode task list, qm unlock 100, qm config 100], never: [qm start, ha-manager]}
+  - name: a job for all guests is running
+    base: ha-guest-on-nas
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        lock: backup
+        memory: 2048
+        scsi0: nas:100/a.qcow2
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:vzdump::root@pam: 0
+    expect: {repair: false}
+  - name: an interrupted snapshot
+    base: ha-guest-on-nas
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        lock: snapshot
+        memory: 2048
+        scsi0: nas:100/a.qcow2
+
+        [before]
+        snapstate: prepare
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:qmsnapshot:100:root@pam: 1 69B3D000 received interrupt
+    expect: {commands: [qm unlock 100, --snapshot before, qm delsnapshot 100 before --force]}
+  - name: an interrupted rollback
+    base: ha-guest-on-nas
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        lock: rollback
+        memory: 2048
+        scsi0: nas:100/a.qcow2
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:qmrollback:100:root@pam: 1 69B3D000 received interrupt
+    expect: {commands: [--state disabled, qm unlock 100], never: [qm start], says: [Repeat the rollback]}
+  - name: an interrupted restore
+    base: ha-guest-on-nas
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        lock: create
+        memory: 2048
+        scsi0: nas:100/a.qcow2
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:qmrestore:100:root@pam: 1 69B3D000 received interrupt
+    expect: {commands: [--state disabled, qm unlock 100], says: [Do not start]}
+  - name: an interrupted migration
+    base: ha-guest-on-nas
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        lock: migrate
+        memory: 2048
+        scsi0: nas:100/a.qcow2
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:qmigrate:100:root@pam: 1 69B3D000 received interrupt
+    expect: {commands: [ps -eo, pvenode task list, qm unlock 100]}
+  - name: an interrupted hibernation
+    base: ha-guest-on-nas
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        lock: suspending
+        memory: 2048
+        scsi0: nas:100/a.qcow2
+        vmstate: nas:100/state.raw
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:qmsuspend:100:root@pam: 1 69B3D000 received interrupt
+    expect: {commands: [grep ^lock, qm unlock 100, --delete vmstate]}
+  - name: a mounted container is unmounted instead
+    lines:
+      alpha: |
+        Mar 14 02:10:00 alpha pvedaemon[4021]: CT 120 is locked (mounted)
+    expect: {commands: [pct config 120], never: [pct unlock], says: [pct unmount 120]}
