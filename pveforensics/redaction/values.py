@@ -22,13 +22,13 @@ _FIXED = frozenset(
     | {"docs", "manual", "references", "timezone", "zone", "basis", "role", "topic", "haste", "format", "name_basis"}
     | {"at", "start", "end", "first", "last", "written", "about", "course", "ending", "verdict", "signature"}
     | {"state", "effect", "ended_by", "manner", "year_sources", "cause", "step", "bound", "anchors"}
-    | {"fate", "quorum", "as_of", "component", "impact_level", "procedure", "repair", "stage"}
+    | {"fate", "quorum", "as_of", "component", "impact_level", "procedure", "stage"}
 )
 """Fields whose values come from the program. An ordinary word in them is never a name."""
 
 _NAMES = frozenset({"node", "nodes", "members", "master", "against", "storages", "reaches", "name", "addresses"}).union(
     ("node_before", "node_after", "recovered_to", "from_", "candidates", "quorate", "fenced", "waits", "overcommitted"),
-    ("cannot_rejoin", "incomplete_nodes"),
+    ("cannot_rejoin", "incomplete_nodes", "table"),
 )
 _NAME_FIELDS = frozenset(KIND_OF_FIELD) | {"name", "target", "source", "from", "to", "left", "joined", "by"}
 WORD_FIELDS = frozenset({"type", "kind", "class", "mode", "verb", "action", "operation", "role", "state", "content"})
@@ -38,7 +38,7 @@ _LINKS = re.compile(r"(?:\S+-\S+/\S+ ?)+")
 """Corosync links, each as two nodes and a number: `mail-backup/0`."""
 _HASH_LENGTHS = {"sha256": 64, "machine_id": 32}
 """Fields that get a keyed hash. Numbered pseudonyms would give any two redacted clusters the same machine IDs."""
-_ID = re.compile(r"(e|ev|f|i)-[0-9a-f]{12}")
+_ID = re.compile(r"(e|ev|f|i|r)-[0-9a-f]{12}")
 _WORD = re.compile(r"[\w:+./-]*")
 _QUOTING = (schema.Evidence, model.Evidence, schema.UnexplainedLine)
 _WITH_SUBJECT = (schema.Interval, model.Interval, schema.Finding, model.Finding)

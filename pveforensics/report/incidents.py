@@ -49,6 +49,9 @@ class IncidentPart:
         self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]
         self.cards_left_out = len(groups[_MOST_CARDS:])
         record = report.incidents.get(incident)
+        # The page of a stored report keeps the title that its release showed. One guest's story is only a part of it.
+        shows_title = report.doc.repairs is None and report.doc.guest_story is None
+        self.chain_title = record.title if record and shows_title else ""
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
 
 
