@@ -1130,7 +1130,8 @@
 
 - id: unreachable
   means: unreachable
-  match: '(?i)No route to host|Connection (?:refused|timed out|reset|closed)|Network is unreachable|(?:send disconnect|write failed|port \d+): Broken pipe'
+  # The two exceptions come from clients of the local pmxcfs.
+  match: '(?i)No route to host|(?<!ipcc_send_rec\[\d\] failed: )(?<!access control list: )Connection (?:refused|timed out|reset|closed)|Network is unreachable|(?:send disconnect|write failed|port \d+): Broken pipe'
   general: true
   sample: "read failed: Connection reset by peer"
   press:

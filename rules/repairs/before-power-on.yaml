@@ -4,10 +4,10 @@ id: before-power-on
 steps:
   - role: check
     when: may_be_overwritten
-    text: Before {returning_node} rejoins, check that no replication job can overwrite newer data on it.
+    text: Before the node[[ {returning_node}]] rejoins, check that no replication job can overwrite newer data on it.
     on: "{any_node}"
     command: pvesr list
-    expect: "no guest that HA recovers from {returning_node} has an enabled job with the target `local/{returning_node}`."
+    expect: "no guest that HA recovers from that node has an enabled job that targets it."
     otherwise: >-
       Disable each such job with `pvesr disable`, and turn off HA failback and rebalancing. Enable them again
-      only after you have saved the guest's disks on {returning_node}.
+      only after you have saved the guest's disks on that node.

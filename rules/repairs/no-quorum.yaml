@@ -9,7 +9,7 @@ steps:
     when: may_be_back
     text: Check whether quorum is still missing.
     on: "{node}"
-    command: pvecm status
+    command: corosync-quorumtool -s
     expect: "`Quorate: No`."
     otherwise: Stop, because quorum has returned.
   - role: check
@@ -34,7 +34,7 @@ steps:
   - role: verify
     text: Verify the quorum.
     on: "{node}"
-    command: pvecm status
+    command: corosync-quorumtool -s
     expect: "`Quorate: Yes`, and all nodes are listed."
 examples:
   - name: an isolated node
@@ -43,7 +43,7 @@ examples:
         Mar 14 02:00:25 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
         Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {commands: [corosync-cfgtool, pvecm status], never: [pvecm expected]}
+    expect: {commands: [corosync-cfgtool, corosync-quorumtool -s], never: [pvecm expected]}
   - name: quorum has returned
     lines:
       alpha: |

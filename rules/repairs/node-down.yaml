@@ -1,7 +1,7 @@
 id: node-down
 stage: quorum
-goal: Bring {node} back online.
-goal_many: Bring {subjects} back online.
+goal: Make sure that {node} is back online.
+goal_many: Make sure that {subjects} are back online.
 table: {Node: node}
 cautions:
   - text: Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
@@ -11,7 +11,7 @@ steps:
     when: [may_be_back, peer]
     text: Check whether {node} is online again, because the logs do not show it.
     on: "{peer}"
-    command: pvecm nodes
+    command: corosync-quorumtool -l
     expect: "{node} is missing from the list."
     otherwise: Skip the step that brings it back.
   - role: check
@@ -20,21 +20,25 @@ steps:
     text: Check whether {node} is online again, because the logs do not show it.
     expect: the node does not respond.
     otherwise: Skip the step that brings it back.
-  - {include: before-power-on}
+  - {include: before-power-on, unless: is_brought_back}
   - role: change
     when: power=shut_down
+    unless: is_brought_back
     text: Power on {node}, which was shut down, unless it is still under maintenance.
     acts: ["power on {node}"]
   - role: change
     when: power=off
+    unless: is_brought_back
     text: Check the power supply of {node}, and power it on.
     acts: ["power on {node}"]
   - role: change
     when: power=on
+    unless: is_brought_back
     text: Restore the corosync network connection of {node}, which is still running.
     acts: [reconnect nodes, restore the network]
   - role: change
     when: power=unknown
+    unless: is_brought_back
     text: >-
       Check the power state and console of {node}. Power it on if it is off, or photograph the screen and reset it if
       it has crashed. If it is running, restore its network connection.
@@ -43,14 +47,15 @@ steps:
     when: peer
     text: Verify the cluster membership.
     on: "{peer}"
-    command: pvecm nodes
+    command: corosync-quorumtool -l
     expect: "{node} is listed."
     otherwise: Stop, and collect the logs of the missing node on its console.
   - role: verify
+    unless: is_pacemaker
     text: Verify that the Proxmox VE services have started.
     on: "{node}"
     command: systemctl is-active pve-cluster pvedaemon pvestatd
-    expect: "`active` for each service."
+    expect: "`active` for each service. Guests with the onboot option now start automatically."
     otherwise: Stop, and collect again.
 examples:
   - name: HA recovered a guest whose storage is unknown
@@ -69,4 +74,7 @@ examples:
         Mar 14 01:12:00 beta pve-ha-crm[2061]: fencing: acknowledged - got agent lock for node 'alpha'
         Mar 14 01:12:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'fence' => 'unknown'
         Mar 14 01:15:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'online'
+      alpha: |
+        Mar 14 01:14:30 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP
+        Mar 14 01:14:55 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
     expect: {repair: false}

@@ -27,8 +27,22 @@ examples:
         master beta (active, Sat Mar 14 02:14:20 2026)
         lrm alpha (old timestamp - dead?, Sat Mar 14 01:50:00 2026)
         lrm beta (active, Sat Mar 14 02:14:18 2026)
+        service vm:100 (alpha, started)
       alpha/units.txt: |
         * pve-ha-lrm.service - PVE Local HA Resource Manager Daemon
              Loaded: loaded (/lib/systemd/system/pve-ha-lrm.service; enabled; preset: enabled)
              Active: active (running) since Sat 2026-03-14 01:00:03 UTC; 1h ago
     expect: {commands: [ps -o, SIGCONT], never: [start pve-ha-lrm]}
+  - name: the failed state of pve-guests was cleared
+    lines:
+      alpha: |
+        Mar 14 02:13:09 alpha systemd[1]: pve-guests.service: Failed with result 'exit-code'.
+        Mar 14 02:19:09 alpha CRON[2201]: (root) CMD (true)
+    files:
+      alpha/systemctl-status.txt: |
+        ### [alpha] systemctl status pve-guests ###
+        # began 2026-03-14T02:20:02+0000, limit 15 s
+        * pve-guests.service - PVE guests
+             Loaded: loaded (/lib/systemd/system/pve-guests.service; enabled; preset: enabled)
+             Active: inactive (dead)
+    expect: {repair: false}

@@ -2,9 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
+from pveforensics.advice.pacemaker import is_pacemaker_cluster
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.advice.states.replicas import power_on_facts
+from pveforensics.advice.states.replicas import find_replica_needs, power_on_facts
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.failures import is_failure
@@ -22,6 +23,7 @@ def find_missing_nodes(context: StateContext) -> Iterator[Need]:
     by_node = group_by_key((node, finding) for finding in losses for node in finding.nodes)
     hosts = {guest.node for guest in context.case.at_end.guests if guest.state is GuestState.DOWN}
     lost_quorum = context.open_findings(*_QUORUM_RULES) if _is_quorum_lost_to_stops(context) else []
+    returned = _brought_back_for_data(context)
     for node in context.nodes.values():
         loss = _findings_of_loss(context, node, by_node.get(node.name, ()))
         if not loss or _was_removed(node.name, loss, context.case.history.cluster):
@@ -31,10 +33,28 @@ def find_missing_nodes(context: StateContext) -> Iterator[Need]:
             yield Need(
                 "node-down",
                 subject=node.name,
-                facts={**power_on_facts(context, node.name), **_node_facts(context, node, loss)},
+                facts={
+                    **_rejoin_facts(context, node.name),
+                    **_node_facts(context, node, loss),
+                    "is_brought_back": node.name in returned,
+                },
                 findings=(*loss, *lost_quorum),
                 nodes=(node.name,),
             )
+
+
+def _brought_back_for_data(context: StateContext) -> set[str]:
+    """Return the nodes whose return is part of the earlier repair that saves the data on their replicas."""
+    if not any(node.is_unavailable for node in context.nodes.values()):
+        return set()
+    saves = (need.facts for need in find_replica_needs(context) if need.procedure == "newer-data-on-replica")
+    return {str(facts["target"]) for facts in saves if facts.get("target_is_down")}
+
+
+def _rejoin_facts(context: StateContext, node: str) -> RepairFacts:
+    """Return the facts for `before-power-on`. A Pacemaker cluster has corosync, but no replication jobs."""
+    is_pacemaker = context.view.remember("is pacemaker", lambda: is_pacemaker_cluster(context.case))
+    return {"is_pacemaker": True} if is_pacemaker else power_on_facts(context, node)
 
 
 def _nodes_in(context: StateContext, *states: NodeState) -> list[str]:
@@ -101,7 +121,7 @@ def find_stopped_corosync(context: StateContext) -> Iterator[Need]:
     off = _nodes_in(context, *_OFF)
     for node, of_node in group_by_key((node, each) for each in findings for node in each.nodes).items():
         if node not in off:
-            facts = {**power_on_facts(context, node), "node": node}
+            facts = {**_rejoin_facts(context, node), "node": node}
             yield Need("corosync-down", subject=node, facts=facts, findings=tuple(of_node), nodes=(node,))
 
 
@@ -116,8 +136,9 @@ def find_lost_quorum(context: StateContext) -> Iterator[Need]:
         return
     cluster = context.case.history.cluster
     node = nodes[0]
+    findings += [each for each in context.open_findings("node-cut-off") if node in each.nodes]
     facts: RepairFacts = {
-        **power_on_facts(context, node),
+        **_rejoin_facts(context, node),
         "node": node,
         "nodes": nodes,
         "links": _corosync_interfaces(context, node),

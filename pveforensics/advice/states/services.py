@@ -12,6 +12,7 @@ from pveforensics.model import Finding, GuestState, NodeState, RepairStage
 _PMXCFS = "pve-cluster"
 _LRM = "pve-ha-lrm"
 _GUESTS = "pve-guests"
+_HA_UNITS = frozenset({"watchdog-mux", "pve-ha-crm", _LRM})
 
 _RULES_OF_ANY_UNIT = ("daemon-crashed", "daemon-start-limit", "unit-in-bad-state")
 _PMXCFS_DOWN = ("pmxcfs-stopped", "pmxcfs-not-running", "pmxcfs-database-not-loaded")
@@ -29,8 +30,11 @@ def find_failed_services(context: StateContext) -> Iterator[Need]:
     """Yield a need for each running node with services that may still be out of order."""
     findings = context.open_findings(*_RULES_OF_ANY_UNIT, *_UNIT_OF_RULE)
     by_node = group_by_key((node, each) for each in findings if _unit_of_finding(each) in OWN for node in each.nodes)
+    without_watchdog = {node for each in context.open_findings("watchdog-not-available") for node in each.nodes}
     for node, of_node in by_node.items():
-        if _is_off(context, node):
+        # HA cannot start without the device. The remedies of that finding free it first, and then start these units.
+        waits_for_watchdog = node in without_watchdog and _HA_UNITS.issuperset(map(_unit_of_finding, of_node))
+        if waits_for_watchdog or _is_off(context, node):
             continue
         failures = dict(group_by_key((_unit_of_finding(each), each) for each in of_node))
         facts = _unit_facts(context, node, failures)

@@ -138,7 +138,9 @@ def _units(view: TimelineIndex) -> Iterator[_OutputReading]:
             unit = "corosync" if row["unit"] == "corosync.service" else unit_of(row["unit"])
             if unit and row["active"]:
                 thing = f"service:{unit}@{dump.node}"
-                yield _OutputReading(thing, row["active"] == "active", dump.at, lines_of_rows(dump, row))
+                # pve-guests runs only at boot and refuses a manual start, so its repair leaves it inactive.
+                is_cleared = unit == "pve-guests" and row["active"] == "inactive"
+                yield _OutputReading(thing, row["active"] == "active" or is_cleared, dump.at, lines_of_rows(dump, row))
 
 
 def _writing_pmxcfs(view: TimelineIndex) -> Iterator[_OutputReading]:

@@ -448,7 +448,7 @@ commands() {
     run chronyc-tracking 10 chronyc -n tracking
     run chronyc-sources 10 chronyc -n sources
     run systemctl-status 20 systemctl status corosync pve-cluster pve-ha-lrm pve-ha-crm watchdog-mux pvestatd pveproxy \
-        pvedaemon pvescheduler pve-firewall --no-pager --full -n 20
+        pvedaemon pvescheduler pve-firewall pve-guests --no-pager --full -n 20
     run systemctl-failed 15 systemctl list-units --failed --no-pager
     run dmesg 10 dmesg
     run pveversion 20 pveversion -v

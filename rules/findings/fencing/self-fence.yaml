@@ -62,14 +62,11 @@ look:
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. Any other state means the fault persists."
 hold:
-  - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
+  - text: "Do not start guests manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
     while: offline
     caution: "Run `ha-manager status` to see the recovery state of each guest."
 press:
   - text: "[[Reduce the memory assigned to the guests of {node}, which ran short of memory from {memory.start}, before you start them there again]]"
-  - text: "[[Fix the fault that the journal shows first (corosync link, storage or load) before you migrate guests back to {linked.node}]]"
-    cause: unknown
-    follows_check: true
   - text: "[[Fix the network fault before you migrate guests back to {linked.node}]]"
     cause: network
   - text: "[[Find out what stalled the cluster services on {hang.node}, such as a slow root disk, swapping or a stopped process, before you migrate guests back]]"

@@ -9,7 +9,7 @@ headline:
   says: "{svc.fields.ended}"
   since: "{svc.fields.ended} and has been down"
   now: "is not running"
-  recovered: "was running again"
+  recovered: "recovered"
   detail: "[[{svc.fields.reason}]]"
   because: "[[a user or script killed {killed.fields.unit}]]"
   lead: "[[It was sent {killed.fields.signal} with `systemctl kill`.]]"
