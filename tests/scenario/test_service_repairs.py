@@ -4,7 +4,8 @@ from tests.fixtures.lived_in import lived_in_case
 
 
 def test_one_repair_starts_all_units_and_then_the_guest():
-    commands = [step.command for step in lived_in_case("half-repaired").repairs[0].steps]
+    (repair,) = (each for each in lived_in_case("half-repaired").repairs if each.procedure == "services-down")
+    commands = [step.command for step in repair.steps]
     units = "pve-firewall pvestatd pve-ha-crm pve-ha-lrm pvescheduler"
     assert commands[:2] == [f"systemctl reset-failed {units} pve-guests", f"systemctl start {units}"]
     assert "pct start 200" in commands[2:]
