@@ -130,5 +130,5 @@ READERS = (
     _reader("multipath", _take_map, score_by_lines(_MAP, _PATH)),
     _reader("mdstat", _take_array, score_by_lines(_MDSTAT_ARRAY, _MEMBERS, _MDADM_HEADING, _DEVICES, least=2)),
     # These warnings accompany the tables of `vgs` and `lvs`, so the score is low.
-    _reader(LVM, _take_lvm_warning, score_by_lines(_LVM_WARNING, sure=0.52)),
+    _reader(LVM, _take_lvm_warning, score_by_lines(_LVM_WARNING, sure=0.5)),
 )
