@@ -3,7 +3,7 @@
 # The programs on a new Proxmox VE 7, 8 or 9 node: Debian's base system and the dependencies of the package proxmox-ve.
 programs: >-
   apt apt-cache apt-get arcstat awk bridge cat ceph chmod chronyc corosync corosync-cfgtool corosync-cmapctl corosync-qdevice-tool
-  corosync-quorumtool cp cut date df diff dmesg dmidecode dpkg du echo ethtool fallocate false file find findmnt fstrim fuser getent
+  corosync-quorumtool cp cut date df diff dmesg dmidecode dpkg du e2fsck echo ethtool fallocate false file find findmnt fstrim fuser getent
   grep gzip ha-manager head hostname hostnamectl id ifreload ip iscsiadm journalctl kill ls lsblk lscpu lslocks lsmod lspci
   lvconvert lvextend lvresize lvchange lvs mkdir mount multipath multipathd mv nvme openssl pct ping proxmox-boot-tool ps pve-efiboot-tool
   pve-firewall pvecm pvenode pveperf pveproxy pvereport pvesh pvesm pvesr pveversion pvs qm readlink rm sed showmount smartctl sort

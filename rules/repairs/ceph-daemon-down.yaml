@@ -5,6 +5,9 @@ cautions:
   - Do not lower `min_size`, destroy an OSD, or stop another node or OSD until all placement groups are `active+clean`.
 steps:
   - role: change
+    text: Free up at least 10% of the file system that holds /var/lib/ceph on {full_hosts}, because a monitor stops at 5%. Delete nothing in that directory.
+    when: full_hosts
+  - role: change
     text: Unset the `noup` flag, which prevents starting OSDs from being marked as up.
     on: "{node}"
     command: "timeout -k 5 20 ceph osd unset noup"
@@ -29,9 +32,9 @@ steps:
   - role: check
     text: Check that the daemon did not fail because of its disk.
     on: "{host}"
-    command: "journalctl -u {unit} -n 200 --no-pager | grep -iE 'input/output error|corrupt|space'"
-    expect: No I/O error, corruption or lack of space is reported.
-    otherwise: Leave this daemon stopped until its disk works and has space, and start only the others.
+    command: "journalctl -u {unit} -n 200 --no-pager | grep -iE 'input/output error|corrupt|enospc'"
+    expect: No output.
+    otherwise: Leave this daemon stopped until its disk is repaired, and start only the others.
     each: daemons
     when: has_failed
   - role: change

@@ -17,7 +17,7 @@ steps:
   - role: check
     text: Compare the usage of the OSDs with the limit.
     on: "{node}"
-    command: "timeout -k 5 20 ceph osd df; timeout -k 5 20 ceph osd dump | grep full_ratio"
+    command: "timeout -k 5 20 ceph osd df tree; timeout -k 5 20 ceph osd dump | grep full_ratio"
     expect: "`full_ratio` is at least the default of 0.95, and `%USE` of an OSD has reached it."
     otherwise: If the limit was lowered, restore it with `ceph osd set-full-ratio 0.95` instead of the next step.
     unless: pool
@@ -37,4 +37,4 @@ examples:
         HEALTH_ERR 1 full osd(s)
         [ERR] OSD_FULL: 1 full osd(s)
             osd.2 is full
-    expect: {commands: [ceph osd df, ceph health detail], never: [ceph df detail]}
+    expect: {commands: [ceph osd df tree, ceph health detail], never: [ceph df detail]}

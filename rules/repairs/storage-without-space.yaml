@@ -9,7 +9,7 @@ steps:
   - role: check
     text: Find what uses the space.
     on: "{node}"
-    command: "timeout -k 5 120 du -axh --max-depth=2 {path} | sort -h | tail -n 20"
+    command: "timeout -k 5 60 du -axh --max-depth=2 {path} | sort -h | tail -n 20"
     expect: The last lines show the largest files and directories.
     otherwise: If they do not explain the usage, check the quota, snapshots and other data on the same volume.
     when: path
@@ -60,3 +60,25 @@ examples:
         /dev/mapper/pve-root   94G   10G   80G  12% /
         /dev/sdb1             900G  900G     0 100% /mnt/usb
     expect: {commands: [--max-depth=2 /mnt/usb, df -h /mnt/usb], never: [pvesm, vzdump]}
+  - name: a backup did not fit
+    files:
+      alpha/var/log/pve/tasks/C/UPID:alpha:00000BB8:0001E240:69B4C42C:vzdump:200:root@pam:: |
+        INFO: starting new backup job: vzdump 200 --storage nas --compress zstd
+        INFO: Starting Backup of VM 200 (lxc)
+        INFO: zstd: error 70 : Write error : cannot write block : No space left on device
+        ERROR: Backup of VM 200 failed - command 'tar cpf - ./ | zstd >/mnt/pve/nas/dump/vzdump-lxc-200.tar.dat' failed: exit code 70
+        TASK ERROR: job errors
+    expect: {commands: [pvesm status --storage nas, vzdump 200 --storage nas --compress zstd --remove 0]}
+  - name: the storage has room again
+    files:
+      alpha/var/log/pve/tasks/C/UPID:alpha:00000BB8:0001E240:69B4C42C:vzdump:200:root@pam:: |
+        INFO: starting new backup job: vzdump 200 --storage nas --compress zstd
+        INFO: Starting Backup of VM 200 (lxc)
+        INFO: zstd: error 70 : Write error : cannot write block : No space left on device
+        ERROR: Backup of VM 200 failed - command 'tar cpf - ./ | zstd >/mnt/pve/nas/dump/vzdump-lxc-200.tar.dat' failed: exit code 70
+        TASK ERROR: job errors
+      alpha/pvesm.txt: |
+        root@alpha:~# pvesm status
+        Name  Type  Status  Total    Used    Available  %
+        nas   nfs   active  1000000  400000  600000     40.00%
+    expect: {repair: false}

@@ -39,6 +39,7 @@ def _down_daemons(
         "node": _working_node(context, findings),
         "names": [f"{daemon} on {hosts[daemon]}" for daemon in startable],
         "daemons": [_describe_daemon(daemon, hosts[daemon], crashed) for daemon in startable],
+        "full_hosts": sort_names(_hosts_without_space(context) - unavailable),
         "lost_hosts": sort_names(unavailable.intersection(hosts.values())),
         **_describe_health(lacking),
     }
@@ -51,6 +52,10 @@ def _findings_of_units(context: StateContext, units: Sequence[Interval]) -> list
     subjects = {f"service:{unit.fields['unit'].partition('@')[0]}@{unit.node}" for unit in units}
     named = (finding for finding in context.case.findings if finding.subject in subjects)
     return list(filter(context.may_persist, named))
+
+
+def _hosts_without_space(context: StateContext) -> set[str]:
+    return {node for finding in context.open_findings("ceph-monitor-without-space") for node in finding.nodes}
 
 
 def _lacks_daemons(problem: Interval) -> bool:

@@ -6,28 +6,42 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.storage_facts import guest_records, name_on_node, open_faults, running_guests
 from pveforensics.history.configuration import Storage, is_set, split_words
-from pveforensics.model import Finding, Interval
+from pveforensics.model import Finding, Interval, join_names
 
 _PROTOCOLS = {"nfs": "NFS", "cifs": "SMB", "glusterfs": "GlusterFS"}
 _SHARE_LAYERS = frozenset({"nfs", "cifs", "cephfs", "fuse"})
 _MOUNTED_BY_PVE = frozenset({"nfs", "cifs", "cephfs", "glusterfs"})
+_LOCAL_FAULTS = ("pool-missing", "pool-of-another-host", "volume-group-twice", "volume-group-incomplete")
+"""These also take a storage offline, and their own remedies are more specific."""
 
 
 def find_unavailable_shares(context: StateContext) -> Iterator[Need]:
     """Yield a need for each share that a node cannot use."""
+    offline = {need.subject: need for need in _offline_shares(context)}
+    hung = {need.subject: need for need in _hung_shares(context)}
+    # A hang shows what the processes wait for, which the status of the storage does not.
+    yield from (offline | hung).values()
+
+
+def _offline_shares(context: StateContext) -> Iterator[Need]:
     running = running_guests(context)
+    with_local_fault = {node for finding in context.open_findings(*_LOCAL_FAULTS) for node in finding.nodes}
+    full = {finding.subject for finding in context.open_findings("share-full")}
     rules = ("nas-not-responding", "storage-offline", "share-mount-stale")
-    offline = set()
     for outage, findings in open_faults(context, "offline", *rules):
-        offline.add((outage.node, outage.fields["storage"]))
+        is_explained = outage.node in with_local_fault and outage.fields["kind"] not in _MOUNTED_BY_PVE
+        has_responded = outage.end is not None and outage.subject in full
         if outage.fields["how"] == "stale":
             yield _stale_mount(context, outage, findings, running)
-        else:
+        elif not is_explained and not has_responded:
             yield _unavailable_share(context, outage, findings)
+
+
+def _hung_shares(context: StateContext) -> Iterator[Need]:
     hangs = {period.node: period for period in context.case.history.intervals if period.subject.startswith("mount:")}
     for finding in context.open_findings("storage-hangs"):
         for hang in filter(None, map(hangs.get, finding.nodes)):
-            if hang.fields["layer"] in _SHARE_LAYERS and (hang.node, hang.fields["storage"]) not in offline:
+            if hang.fields["layer"] in _SHARE_LAYERS:
                 yield _unavailable_share(context, hang, (finding,))
 
 
@@ -36,7 +50,7 @@ def _unavailable_share(context: StateContext, outage: Interval, findings: tuple[
     ids = fields.get("ids", fields["storage"]).split()
     storage = context.configuration.storage(ids[0]) if ids else None
     kind = fields.get("layer") or fields["kind"]
-    name = ", ".join(ids) or fields.get("name", "")
+    name = join_names(ids) or fields.get("name", "")
     facts: RepairFacts = {
         "node": outage.node,
         "storage": name,
