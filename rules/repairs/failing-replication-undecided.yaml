@@ -27,7 +27,12 @@ examples:
     base: replicated-ha-guest
     lines:
       alpha: |
-        Mar 14 02:30:05 alpha pvescheduler[4100]: 100-0: got unexpected replication job error - Host key verification failed.
+        Mar 14 02:30:05 alpha pvescheduler[4100]: 100-0: got unexpected replication job error - command '/usr/bin/ssh root@192.0.2.2 -- pvesr prepare-local-job 100-0' failed: exit code 255
+    files:
+      alpha/var/log/pve/replicate/100-0: |
+        2026-03-14 02:30:04 100-0: start replication job
+        2026-03-14 02:30:05 100-0: (remote_prepare_local_job) Host key verification failed.
+        2026-03-14 02:30:05 100-0: end replication job with error: command '/usr/bin/ssh root@192.0.2.2 -- pvesr prepare-local-job 100-0' failed: exit code 255
     expect: {commands: [zfs list, pvecm updatecerts], never: [schedule-now, pvesr enable]}
   - name: no job fails
     base: replicated-ha-guest

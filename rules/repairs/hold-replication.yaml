@@ -3,6 +3,11 @@
 id: hold-replication
 cautions:
   - Do not start {every_guest} on {every_target} or migrate there until the disks are renamed. A migration runs even a disabled job.
+  - {text: "Turn off HA failback and rebalancing if they can migrate a guest to {target}.", unless: is_ha_known}
+  - when: lacks_quorum
+    text: >-
+      A job cannot be disabled without quorum. Stop pvescheduler on {source} before you restore quorum, and start it
+      again once the job is disabled.
 steps:
   - role: protect
     each: enabled_jobs
@@ -38,3 +43,10 @@ steps:
       An ignored guest keeps running, but HA does not recover it.
     on: "{any_node}"
     command: ha-manager set {guest} --state ignored
+  - role: check
+    when: was_recovered
+    text: Check that no run has reached {target} since the recovery.
+    on: "{source}"
+    command: pvesr status --guest {vmid}
+    expect: "`LastSync` is `-` or earlier than the recovery."
+    otherwise: A later sync has already overwritten the newer data, but it is safe to continue.

@@ -29,9 +29,7 @@ steps:
     on: "{source}"
     command: ha-manager groupset {failback_group} --nofailback 0
 afterward:
-  - >-
-    Copy the data that you need from the `old-` volumes on {target} before you destroy them. If their newest replication
-    snapshot is later than the failover, a run had already replaced that data.
+  - Copy the data that you need from the `old-` volumes on {target} before you destroy them.
 examples:
   - name: the old node is still down, and the guest has several disks
     base: recovered-onto-replica

@@ -9,8 +9,6 @@ forbids:
   - "{tool} migrate {vmid}"
   - "ha-manager migrate {guest}"
   - "ha-manager relocate {guest}"
-cautions:
-  - {text: "Turn off HA failback and rebalancing if they can migrate a guest to {target}.", unless: is_ha_known}
 steps:
   - {include: hold-replication}
   - role: check

@@ -4,14 +4,21 @@ steps:
   - {include: before-power-on, when: target_is_down}
   - role: change
     when: target_is_down
-    text: Bring {target} back online. If it cannot be repaired, stop here and keep its disks.
+    text: Bring {target} back online if it is still down. If it cannot be repaired, keep its disks and the job disabled, but undo any changes to HA.
     acts: ["power on {target}"]
+  - role: check
+    when: is_start_unproven
+    text: Check that the guest has started from its replica.
+    on: "{source}"
+    command: "{tool} status {vmid}"
+    expect: "`status: running`."
+    otherwise: Stop, and collect again. The disks on {target} may be the only usable ones.
   - role: check
     text: Check that the guest has not moved and that no replication run is in progress.
     on: "{source}"
     command: pvesr status --guest {vmid}
-    expect: the job to `local/{target}` is listed, `Enabled` is `No`, and the state is not `SYNCING`.
-    otherwise: Stop, and collect again. The disks on {target} may be in use.
+    expect: "`Target` is `local/{target}`, `Enabled` is `No`, and the state is not `SYNCING`."
+    otherwise: If the job is missing or syncing, stop and collect again. The disks on {target} may be in use.
   - role: change
     each: disks
     text: Rename the disks on {target}. This preserves their data under names that replication ignores.

@@ -83,7 +83,7 @@ class _ReplicaStates:
             (back.fields["guest"], back.fields["to"]): back for back in self._states("guest", "failback")
         }
         self._doubled = {twice.fields["guest"] for twice in self._states("guest", "doubled") if twice.end is None}
-        self._down_guests = {guest.guest for guest in context.case.at_end.guests if guest.state is GuestState.DOWN}
+        self._guest_states = {guest.guest: guest.state for guest in context.case.at_end.guests}
         self._in_maintenance = {period.node for period in self._states("ha", "maintenance") if period.end is None}
         self._power_on = {node: power_on_facts(context, node) for node in context.nodes}
         job_states = self._states("job", "stale", "failing", "failed", "replica")
@@ -122,7 +122,7 @@ class _ReplicaStates:
         states = {node.state for node in nodes if not node.is_unavailable}
         if NodeState.NO_QUORUM in states and NodeState.ONLINE not in states:
             return  # Without quorum, HA recovers nothing, and no job can be disabled.
-        lost = {node.name for node in nodes if node.is_unavailable and node.state is not NodeState.SHUT_DOWN}
+        lost = {node.name for node in nodes if self._is_down(node.name) and node.state is not NodeState.SHUT_DOWN}
         for guest in sorted(self._configuration.sids_to_keep_running):
             home = self._context.node_of(guest)
             jobs = self._configuration.jobs_of(guest.partition(":")[2])
@@ -134,6 +134,11 @@ class _ReplicaStates:
         """Return the need of a replica with data of its own. It also answers the findings about its failing jobs."""
         facts = {**self._facts(route), **self._migration_facts(route)}
         findings = (*self._findings_by_guest.get(route.guest, ()), *of_jobs)
+        was_recovered = any(finding.rule == "came-back-with-old-data" for finding in findings)
+        facts["was_recovered"] = was_recovered
+        facts["is_start_unproven"] = was_recovered and self._guest_states.get(route.guest) is not GuestState.RUNNING
+        source = self._context.nodes.get(route.source)
+        facts["lacks_quorum"] = source is not None and source.state is NodeState.NO_QUORUM
         if route.awaits_recovery:
             findings = (*self._losses.get(route.target, ())[-1:], *findings)
         procedure = "newer-data-on-replica" if facts["disks"] else "newer-data-undecided"
@@ -144,7 +149,8 @@ class _ReplicaStates:
     @cached_property
     def _losses(self) -> dict[str, list[Finding]]:
         losses = (finding for finding in self._context.case.findings if finding.class_ in NODE_ENDING_CLASSES)
-        return group_by_key((node, finding) for finding in losses for node in finding.nodes[:1])
+        unresolved = (finding for finding in losses if not self._context.index.has_recovered(finding))
+        return group_by_key((node, finding) for finding in unresolved for node in finding.nodes[:1])
 
     def needs_to_sync(self, job: str, findings: Sequence[Finding]) -> Iterator[Need]:
         """Yield the need of a diverged or failing job. A job that only waits for a node resumes by itself."""
@@ -156,7 +162,10 @@ class _ReplicaStates:
         elif self._is_down(route.target) or self._is_down(route.source) or cause == "target_stopped":
             return
         else:
-            is_unchanged = self._last_field(job, "unchanged") == "yes" and route.guest not in self._doubled
+            is_same_replica = self._last_field(job, "target") == route.target
+            is_unchanged = (
+                is_same_replica and self._last_field(job, "unchanged") == "yes" and route.guest not in self._doubled
+            )
             procedure = "failing-replication" if is_unchanged else "failing-replication-undecided"
             facts |= {"cause": cause, "needs_log": bool(job) and cause not in _CAUSES_WITH_A_STEP}
         guests = (route.guest,) if route.guest else ()
@@ -180,7 +189,11 @@ class _ReplicaStates:
         return next(filter(None, values), "")
 
     def _is_down(self, node: str) -> bool:
-        return node in self._context.nodes and self._context.nodes[node].is_unavailable
+        """Return whether a node is unavailable, or was lost and is not known to be back."""
+        at_end = self._context.nodes.get(node)
+        if at_end is None:
+            return False
+        return at_end.is_unavailable or (at_end.state is NodeState.UNKNOWN and node in self._losses)
 
     def _facts(self, route: ReplicaRoute) -> dict[str, Fact]:
         configured = self._configuration.jobs_by_id
@@ -207,7 +220,7 @@ class _ReplicaStates:
         is_route_known = all((route.job, route.source, route.target)) and route.source != route.target
         if guest is None or not is_route_known:
             return []
-        has_not_started = guest.sid in self._down_guests and not route.awaits_recovery
+        has_not_started = self._guest_states.get(guest.sid) is GuestState.DOWN and not route.awaits_recovery
         if has_not_started or guest.sid in self._doubled or self._is_down(route.source):
             return []
         return replaceable_datasets(self._configuration, guest, route.job, route.source, route.target)

@@ -32,11 +32,6 @@ find:
   - {as: back, state: guest.restored, where: {overwritten: {not: "yes"}, saved: "no"}, on: same}
   - {as: newest, state: guest.restored, where: {guest: "{back.fields.guest}"}, on: same, between: [back.start, back.start], optional: true}
 jobs: "{back.fields.jobid}"
-look:
-  - text: "Check whether {back.fields.guest} has already been replicated back to {back.fields.node_before}"
-    on: "{back.fields.node_after}"
-    command: "pvesr status"
-    expect: "`LastSync` is `-` or earlier than the recovery. A later time or `SYNCING` means that the newer data on {back.fields.node_before} has been or is being overwritten."
 why: |
   After a recovery, the replication job reverses its direction automatically. It runs about a minute after the old node
   returns, regardless of its schedule. That run rolls back the disks there and discards everything written between the
