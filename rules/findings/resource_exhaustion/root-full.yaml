@@ -19,6 +19,8 @@ find:
 look: []
 hold: []
 press: []
+later:
+  - text: "Monitor the usage of the root file system with an alert at 80%, and store backups and ISO images on another file system"
 why: |
   pmxcfs cannot write its database when the root file system is full. /etc/pve then becomes read-only, guests cannot be
   changed or started, and an armed HA watchdog can reset the node.

@@ -35,6 +35,8 @@ look:
 hold:
   - text: "Do not start or restore guests on this pool until it has free space"
 press: []
+later:
+  - text: "Keep the total size of the guest disks within the thin pool, or monitor its data and metadata usage with an alert at 80%"
 why: |
   A thin pool can be overprovisioned. When it fills up, writes that need new blocks hang and, by default, fail after 60
   s. Running out of metadata space can also damage the pool.

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.compare.schema import Comparison
-from pveforensics.redaction.name_map import NameMap
+from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
 from pveforensics.report.compare.html import compare_html
 from pveforensics.report.compare.markdown import compare_markdown
@@ -103,7 +103,7 @@ def test_each_command_keeps_its_own_outcome() -> None:
 def test_redaction_covers_the_names_and_the_id_of_a_repair(node: str) -> None:
     move = schema.RepairStep(text=f"Start it on {node}.", node=node, command=f"ls /etc/pve/nodes/{node}/lxc")
     private = replace(FIRST, id="r-0123456789ab", steps=[move], table=[["Node"], [node]])
-    redacted = Redactor(NameMap()).redact_document(replace(report(private), nodes=[schema.Node(name=node)]))
+    redacted = Redactor(read_map(None)).redact_document(replace(report(private), nodes=[schema.Node(name=node)]))
     (public,) = redacted.repairs or ()
     assert node not in repr(public)
     assert redacted.steps[0].repair == public.id != private.id
