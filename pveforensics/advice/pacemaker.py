@@ -4,7 +4,7 @@ import re
 
 from msgspec.structs import replace
 
-from pveforensics.model import Case, Remedy
+from pveforensics.model import Case, Remedy, Repair
 
 _PACEMAKER_PROGRAMS = ("pacemaker", "crmd", "stonith", "pengine")
 _PROXMOX_PROGRAMS = ("pve", "pmxcfs", "proxmox", "watchdog-mux", "qmeventd", "vzdump", "spiceproxy")
@@ -28,6 +28,11 @@ def drop_proxmox_steps(case: Case) -> Case:
         return case
     findings = tuple(replace(each, remedies=tuple(filter(_is_general, each.remedies))) for each in case.findings)
     return replace(case, findings=findings, steps=tuple(step for step in case.steps if _is_general(step.remedy)))
+
+
+def is_general_repair(repair: Repair) -> bool:
+    """Return whether a repair needs no tool or feature of Proxmox VE."""
+    return not any(_PROXMOX_WORDS.search(f"{step.text} {step.command or ''}") for step in repair.steps)
 
 
 def _is_general(remedy: Remedy) -> bool:

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.adapt import find_prohibitions, is_forbidden
 from pveforensics.advice.backup_server_steps import needs_proxmox_ve
-from pveforensics.advice.pacemaker import is_pacemaker_cluster
+from pveforensics.advice.pacemaker import is_general_repair, is_pacemaker_cluster
 from pveforensics.advice.placeholders import MOST_NAMED, fill_shell, fill_text, names_in, select_facts
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.repair_steps import StepWriter
@@ -229,7 +229,9 @@ def _fitting_the_hosts(repairs: Sequence[Repair], case: Case) -> Iterator[Repair
     is_pacemaker = bool(repairs) and is_pacemaker_cluster(case)
     servers = case.history.backup_servers if repairs else frozenset()
     for repair in repairs:
-        foreign = (step for step in repair.steps if is_pacemaker or step.node in servers)
+        if is_pacemaker and not is_general_repair(repair):
+            continue
+        foreign = (step for step in repair.steps if step.node in servers)
         if not any(needs_proxmox_ve(f"{step.text} {step.command or ''}") for step in foreign):
             yield repair
 

@@ -6,6 +6,8 @@ table: {Node: node}
 cautions:
   - text: Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
     when: lacks_quorum
+forbids:
+  - {text: pvecm expected, when: lacks_quorum}
 steps:
   - role: check
     when: [may_be_back, peer]

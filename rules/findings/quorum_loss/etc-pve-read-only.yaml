@@ -27,8 +27,7 @@ find:
   # The start of guests at boot normally waits for the cluster to form.
   - {as: formed, absence: {event: guests_got_quorum, on: same, between: [refused.end, refused.end + 5m]}, coverage: best_effort}
 look: []
-hold:
-  - text: "Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks"
+hold: []
 press: []
 why: |
   Without quorum, /etc/pve is read-only. Guests cannot be started, backups and replication jobs fail, and logins can

@@ -147,9 +147,7 @@ look:
     where: {awaited: {not: ""}}
     on: "{loss.fields.awaited}"
     command: "journalctl -u corosync -u pve-cluster --since {loss.start} --no-pager | head -n 100"
-hold:
-  - text: "Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks"
-    forbids: ["pvecm expected"]
+hold: []
 press: []
 why: |
   Without quorum, /etc/pve is read-only. Guests cannot be started or changed, and backups and replication jobs fail. A
