@@ -49,4 +49,4 @@ steps:
     on: "{source}"
     command: pvesr status --guest {vmid}
     expect: "`LastSync` is `-` or earlier than the recovery."
-    otherwise: A later sync has already overwritten the newer data, but it is safe to continue.
+    otherwise: A later `LastSync` means that the newer data is already lost.

@@ -1,7 +1,7 @@
 id: verify-replication
 steps:
   - role: verify
-    text: Verify the sync after `NextSync` has passed. A full sync of a large disk can take hours.
+    text: Verify the sync once the target has quorum and `NextSync` has passed. A full sync of a large disk can take hours.
     on: "{source}"
     command: pvesr status --guest {vmid}
     expect: "the state is `OK`, `FailCount` is 0, and `LastSync` is recent."
