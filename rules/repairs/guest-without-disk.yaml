@@ -15,20 +15,15 @@ steps:
     otherwise: "Check with `pvesm status` whether their storage is inactive."
     unless: home
     last: true
-  - role: change
-    text: "Bring {home} back online if it is still down, and wait until it has joined the cluster."
-    on: "{home}"
-    acts: ["power on {home}"]
-    when: is_home_down
   - role: check
-    text: "Check that the disks of {guest} are on {home}."
+    text: "Check that the disks of {guest} are on {home}[[, once {awaited} is online again]]."
     on: "{home}"
     each: storages
     command: "timeout -k 5 20 pvesm list {item} --vmid {vmid}"
     expect: "the output lists {volumes}."
     otherwise: "Stop, and restore the latest backup to a new VMID."
   - role: check
-    text: "Check that the disks of {guest} are on {home}."
+    text: "Check that the disks of {guest} are on {home}[[, once {awaited} is online again]]."
     on: "{home}"
     command: "(timeout -k 5 20 lvs; timeout -k 5 20 zfs list; ls /var/lib/vz/images/*) 2>/dev/null | grep -e -{vmid}-disk-"
     expect: "the output lists every disk of the guest."

@@ -71,7 +71,7 @@ class _HaGuests:
             **self._removal_facts(guest),
             "node": self._owner(guest),
             "home": home,
-            "is_home_down": home in context.nodes and context.nodes[home].is_unavailable,
+            "awaited": home if home in context.nodes and context.nodes[home].is_unavailable else "",
             "may_be_ha": self._may_be_managed(guest),
             "storages": sorted({disk.storage for disk in disks}),
             "volumes": [disk.name for disk in disks],

@@ -38,9 +38,7 @@ look:
     command: "pvenode task list --errors 1 --vmid {vmid} --limit 10"
     expect: "the list includes the failed start or stop. Run `pvenode task log` with its UPID to see the error."
     while: lasting
-hold:
-  - text: "Do not start {guests} on another node until you have confirmed that no instance is running anywhere and that the disks are available there"
-    while: lasting
+hold: []
 press: []
 why: |
   HA does not act on a service in the error state. It refuses every requested state except `disabled` and does not

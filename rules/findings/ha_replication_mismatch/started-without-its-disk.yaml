@@ -29,9 +29,9 @@ find:
 guests: "{start.fields.guest}"
 look: []
 hold: []
-press:
+press: []
+later:
   - text: "Restrict {guests} to the nodes that have its disk with {ha_restriction}, or replicate the disk, so that the next outage of {moved.fields.from} does not have the same effect"
-    haste: unprotected
 why: |
   HA selects a recovery node by load and priority, not by storage. With the default shutdown policy `conditional`, HA
   also recovers the guests of a node that was powered off cleanly.

@@ -51,7 +51,9 @@ def test_a_guest_that_is_down_gets_the_steps_for_that_state_on_its_current_node(
     assert "ha-manager set vm:310 --state disabled" in advised
     assert "ha-manager remove vm:310" not in advised
     assert "lvs; zfs list" not in advised
-    assert advised['timeout -k 5 20 ls -lL "$(pvesm path attic:310/vm-310-disk-0.raw)"'] == "every node"
+    disk_check = case.repairs[0].steps[0]
+    assert "pvesm list" in disk_check.command
+    assert disk_check.node == "every node"
     [error] = [finding for finding in case.findings if finding.rule == "service-in-error"]
     assert error.remedies[0].node == "elm"
 

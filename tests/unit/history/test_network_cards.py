@@ -6,7 +6,7 @@ from pve import excerpt, findings_of, pack
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.index import FactIndex, FactMatch
 from pveforensics.findings.merge import write_findings
-from pveforensics.model import Criticality, Facts, History
+from pveforensics.model import Cluster, Criticality, Facts, History
 
 HANG = "kernel: e1000e 0000:00:19.0 eno1: Detected Hardware Unit Hang:"
 UP = "kernel: e1000e 0000:00:19.0 eno1: NIC Link is Up 1000 Mbps Full Duplex, Flow Control: None"
@@ -37,7 +37,7 @@ def test_a_merged_fault_cites_its_worst_member_first_and_keeps_its_start():
         for each, level in ((mild, Criticality.LOW), (grave, Criticality.HIGH))
     ]
     rule = next(each for each in pack().rules if each.id == "card-hung")
-    (merged,), _ = write_findings(rule, drafts, 10, index=FactIndex(Facts((), History())))
+    (merged,), _ = write_findings(rule, drafts, 10, index=FactIndex(Facts((), History(Cluster()))))
     assert merged.proof[0] == grave.proof[0]
     assert merged.start == mild.start
 
