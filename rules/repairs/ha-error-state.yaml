@@ -9,7 +9,7 @@ steps:
   - role: check
     text: "Check that the disks of {guest} are available on its node again."
     on: "every node"
-    command: "timeout -k 5 20 pvesm status | grep -w active | cut -d ' ' -f 1 | xargs -n 1 timeout -k 5 20 pvesm list | grep -w {vmid}"
+    command: "timeout -k 5 20 pvesm status | grep -w active | cut -d ' ' -f 1 | xargs -n1 timeout -k 5 20 pvesm list | grep -w {vmid}"
     expect: "the node of the guest[[, {host},]] lists all of its disks."
     otherwise: "Stop. If the node that last ran the guest lists them, take the guest out of HA, move {vmid}.conf to the directory of that node in /etc/pve/nodes, and start it there."
     when: lacks_disk

@@ -28,15 +28,7 @@ def find_failed_ha_guests(context: StateContext) -> Iterator[Need]:
         return
     guests = _HaGuests(context)
     for guest, about_guest in group_by_key((guest, each) for each in findings for guest in each.guests).items():
-        current = [finding for finding in about_guest if context.may_persist(finding)]
-        errors = [finding for finding in about_guest if finding.rule == _ERROR_RULE]
-        is_in_error = bool(errors) and guests.is_in_error(guest, errors[-1])
-        # Without a recovery, the disk may merely be unavailable. The repair of the error state checks that first.
-        was_recovered = any(finding.rule == _RECOVERY_RULE for finding in current)
-        if guests.lacks_disk(guest, current) and (was_recovered or not is_in_error):
-            yield from guests.disk_needs(guest, current)
-        elif is_in_error:
-            yield guests.error_need(guest, current or errors[-1:])
+        yield from guests.needs_of(guest, about_guest)
 
 
 class _HaGuests:
@@ -48,6 +40,18 @@ class _HaGuests:
         self._manager = find_ha_manager(context.view, context.configuration, context.case.history.intervals)
         self._changes = group_by_key((change.guest, change) for change in guest_changes(context.view))
         self._resources = {resource.sid: resource for resource in context.configuration.resources or ()}
+
+    def needs_of(self, guest: str, findings: Sequence[Finding]) -> Iterator[Need]:
+        """Yield the needs of one guest, given the findings about its failed starts and its error state."""
+        current = [finding for finding in findings if self._context.may_persist(finding)]
+        errors = [finding for finding in findings if finding.rule == _ERROR_RULE]
+        is_in_error = bool(errors) and self.is_in_error(guest, errors[-1])
+        # Without a recovery, the disk may merely be unavailable. The repair of the error state checks that first.
+        was_recovered = any(finding.rule == _RECOVERY_RULE for finding in current)
+        if self.lacks_disk(guest, current) and (was_recovered or not is_in_error):
+            yield from self.disk_needs(guest, current)
+        elif is_in_error:
+            yield self.error_need(guest, current or errors[-1:])
 
     def lacks_disk(self, guest: str, findings: Sequence[Finding]) -> bool:
         """Return whether a start missed a disk that may be on another node, and the guest has not run since."""

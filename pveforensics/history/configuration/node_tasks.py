@@ -29,7 +29,7 @@ class _LockHolder(NamedTuple):
     task: NodeTask | None = None
 
 
-class _Collection(NamedTuple):
+class _CollectedNode(NamedTuple):
     """When the collection on one node began, and its directory in the bundle."""
 
     start_us: int
@@ -268,13 +268,13 @@ def _configurations_by_vmid(view: TimelineIndex) -> Mapping[str, list[Snapshot]]
 
 
 @remembered
-def _collections(view: TimelineIndex) -> Mapping[str, _Collection]:
+def _collections(view: TimelineIndex) -> Mapping[str, _CollectedNode]:
     """Return the latest collection of each node."""
     found = []
     for manifest in view.dumps("collect_manifest"):
         if manifest.at is not None and manifest.evidence:
             root = manifest.evidence[0].path.rpartition("collect/")[0]
-            found.append((manifest.node, _Collection(manifest.at.us, root)))
+            found.append((manifest.node, _CollectedNode(manifest.at.us, root)))
     return dict(sorted(found))
 
 
