@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.long_lists import drop_side_issues
 from pveforensics.advice.purposes import assign_purposes
-from pveforensics.advice.repair_selection import find_answered
+from pveforensics.advice.repair_selection import find_answered, is_outage_addressed
 from pveforensics.findings.same_steps import ANY_NODE, is_protective, merge_equal_steps
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.causal_chain import NO_CHAIN, CausalChain
@@ -89,7 +89,7 @@ def order_actions(
 
     merged = assign_purposes(list(map(ranking.put_main_finding_first, merged)), by_id, at_end, is_current)
     merged = _without_repeats_of(repairs, merged)
-    has_repair = any(key in leading for repair in repairs for key in repair.findings)
+    has_repair = is_outage_addressed(repairs, leading)
     if status in (Status.ONGOING, Status.UNKNOWN) and not has_repair:
         merged = _with_step_for_now(merged, ranking)
     candidates = sorted(
@@ -97,7 +97,7 @@ def order_actions(
     )
     if repairs:
         answered = find_answered(repairs)
-        candidates = [step for step in candidates if _adds_to_repairs(step, answered, ranking)]
+        candidates = [step for step in candidates if _adds_to_repairs(step, answered, past, ranking)]
     focused = _focus_on_causes([step for step in candidates if not _is_caution(step)], chain)
     actions = _choose_for_each_purpose(focused, ranking.rules, fills_slots=not repairs)
     cautions = [step for step in candidates if _is_caution(step) and _is_caution_relevant(step, actions)]
@@ -123,14 +123,16 @@ def _without_repeats_of(repairs: Sequence[Repair], steps: Sequence[AdvisedStep])
     return [step for step in steps if (step.remedy.node, step.remedy.command or step.remedy.text) not in taken]
 
 
-def _adds_to_repairs(step: AdvisedStep, answered: Collection[str], ranking: "_StepRanking") -> bool:
+def _adds_to_repairs(
+    step: AdvisedStep, answered: Collection[str], past: Collection[str], ranking: "_StepRanking"
+) -> bool:
     """Return whether a step belongs on a first screen that has a repair. What protects data always does."""
     if step.haste == "overwritten":
         return True
     if step.haste == "doubtful":
         return ranking.scope(step) != _Scope.OTHER or step.remedy.step == "hold"
     if _is_caution(step):
-        return step.purpose == Purpose.NOW
+        return step.purpose == Purpose.NOW and _main_finding(step) not in past
     return step.purpose != Purpose.NOW or _main_finding(step) not in answered
 
 

@@ -83,7 +83,6 @@ class _Adviser:
         self._running = {each.guest for each in at_end.guests if each.state is GuestState.RUNNING}
         self._is_any_guest_down = any(guest.state is GuestState.DOWN for guest in at_end.guests)
         self._boots = history.boots
-        self._has_qdevice = history.cluster.qdevice
         self._journal_starts = history.journal_starts
         self._versions = major_versions(history)
         self._recoveries = Recoveries(history.intervals, history.boots, at_end)
@@ -133,14 +132,7 @@ class _Adviser:
             is_needed = fits and not self._is_obsolete(remedy, finding)
             if is_needed and not is_forbidden(remedy, self._prohibitions, finding.id):
                 cautioned = _add_caution(remedy, self._quorum_caution(remedy, node))
-                yield from self._preconditions.guard(self._with_qdevice(cautioned, finding), finding)
-
-    def _with_qdevice(self, remedy: Remedy, finding: Finding) -> Remedy:
-        """Return a remedy that regains the missing votes with a note on the QDevice, if the cluster has one."""
-        regains_votes = finding.class_ == "quorum_loss" and "reconnect nodes" in remedy.acts
-        if not regains_votes or not self._has_qdevice:
-            return remedy
-        return _add_caution(remedy, "Restore the connection to the QDevice too, if its vote is missing.")
+                yield from self._preconditions.guard(cautioned, finding)
 
     def _on_owner_of_guest(self, remedy: Remedy) -> Remedy:
         """Return a remedy for a guest on the node where the guest is now, which HA may have changed since the failure."""

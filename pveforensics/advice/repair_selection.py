@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.advice.states.guests_down import GUEST_PROCEDURES
+from pveforensics.advice.states.guests_down import GUEST_IN_DOUBT, GUEST_PROCEDURES, GUEST_STOPPED
 from pveforensics.model import AdvisedStep, Purpose, Remedy, Repair, RepairStage, StepRole
 
 _KINDS = {StepRole.CHECK: "look", StepRole.PROTECT: "hold", StepRole.CHANGE: "press", StepRole.VERIFY: "look"}
@@ -28,6 +28,12 @@ def select_repairs(repairs: Sequence[Repair], leading: Collection[str]) -> tuple
 def find_answered(repairs: Sequence[Repair]) -> set[str]:
     """Return the ids of the findings that the repairs resolve. Starting a guest does not resolve what stopped it."""
     return {key for repair in repairs if repair.procedure not in GUEST_PROCEDURES for key in repair.findings}
+
+
+def is_outage_addressed(repairs: Sequence[Repair], leading: Collection[str]) -> bool:
+    """Return whether a repair deals with these findings, beyond asking about a guest."""
+    decided = (repair for repair in repairs if repair.procedure not in (GUEST_IN_DOUBT, GUEST_STOPPED))
+    return any(key in leading for repair in decided for key in repair.findings)
 
 
 def list_repair_steps(repairs: Sequence[Repair]) -> list[AdvisedStep]:

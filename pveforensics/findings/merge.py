@@ -16,7 +16,6 @@ from pveforensics.findings.known_faults import tell_known_fault
 from pveforensics.findings.later_output import has_logged_recovery, join_recoveries
 from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
-from pveforensics.findings.remedies import cover_all_guests
 from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.stated_errors import StatedError, find_stated_error, tell_stated_error, write_steps
 from pveforensics.findings.subjects import subject_of_group, subjects_of_members
@@ -348,9 +347,6 @@ def _write_finding(rule: Rule, draft: FindingDraft, index: FactIndex) -> Finding
         references=rule.references,
         kind=kind_of_rule(rule),
     )
-    if _has_guests_apart(draft):
-        occurrences = [SentenceWords(member.bound, values, dated=True) for member in draft.members]
-        written = replace(written, remedies=cover_all_guests(written.remedies, rule.remedies, occurrences))
     written = tell_stated_error(written, error)
     written = replace(written, course=rule.course) if rule.course else derive_missing_keys(written)
     return tell_known_fault(written, draft.known_fault) if draft.known_fault else written

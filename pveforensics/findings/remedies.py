@@ -3,12 +3,11 @@
 import functools
 import re
 import shlex
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping
 
 from msgspec.structs import replace
 
 from pveforensics.findings.conditions import Passes, check_fields
-from pveforensics.findings.same_steps import ANY_NODE
 from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.step_text import write_step_text
 from pveforensics.model import NO_FIELDS, Precondition, Remedy
@@ -23,8 +22,6 @@ _CLOSED = re.compile(r"""(?:[^'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*+""", re.DOTA
 # This matches the beginning of a command after which a storage ID follows.
 _BEFORE_STORAGE_ID = re.compile(r"(?:\bpvesm (?:set|remove|list|alloc|prune-backups) |--storage[ =]|/mnt/pve/)$")
 _STORAGE_ID = re.compile(r"[A-Za-z][\w.-]*", re.ASCII)
-# Only these commands are repeated for each guest of a merged finding. They change no disk and no guest configuration.
-_HA_REQUEST = re.compile(r"ha-manager (?:remove \{[\w.]+\}|set \{[\w.]+\} --state disabled)")
 
 
 def write_remedies(
@@ -37,36 +34,6 @@ def write_remedies(
     fitting = (each for each in templates if check_fields(each.where, fields) is not Passes.NO)
     written = (_write(each, wording) for each in fitting if not (over and each.lasting))
     return tuple(each for each in written if each.text)
-
-
-def cover_all_guests(
-    remedies: Iterable[Remedy], templates: Iterable[RemedyTemplate], occurrences: Sequence[SentenceWords]
-) -> tuple[Remedy, ...]:
-    """Return the remedies of a merged finding, with the command for each guest in a step that takes them out of HA.
-
-    The step keeps its precondition, which is tested for all guests of the finding.
-    """
-    covering: dict[str, Remedy] = {}
-    for template in filter(_is_ha_request_for_all_guests, templates):
-        written = [_write(template, wording) for wording in occurrences]
-        commands = tuple(dict.fromkeys(remedy.command for remedy in written if remedy.command))
-        forbids = tuple(dict.fromkeys(command for remedy in written for command in remedy.forbids))
-        # Each command is also an act, so that a finding that forbids any one of them withholds the step.
-        joined = replace(written[0], command="; ".join(commands), acts=commands, forbids=forbids)
-        covering |= dict.fromkeys(commands, joined)
-    return tuple(_with_commands_of(covering.get(remedy.command), remedy) for remedy in remedies)
-
-
-def _is_ha_request_for_all_guests(template: RemedyTemplate) -> bool:
-    """Return whether a step names all guests of its finding, and has an HA command that fits each of them."""
-    is_for_all = "{guests}" in template.text and template.node == ANY_NODE and not template.where
-    return is_for_all and _HA_REQUEST.fullmatch(template.command) is not None
-
-
-def _with_commands_of(joined: Remedy | None, remedy: Remedy) -> Remedy:
-    if joined is None:
-        return remedy
-    return replace(remedy, command=joined.command, acts=(*remedy.acts, *joined.acts), forbids=joined.forbids)
 
 
 def _write(template: Remedy, wording: SentenceWords) -> Remedy:

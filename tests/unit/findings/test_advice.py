@@ -183,13 +183,6 @@ def test_the_journal_is_read_until_the_node_was_last_seen():
     assert commands(advise(crash, intervals=[seen])[0]) == [until(at(601))]
 
 
-@pytest.mark.parametrize("has_qdevice", [True, False])
-def test_a_qdevice_is_named_only_if_the_cluster_has_one(has_qdevice):
-    loss = finding("lost", "quorum_loss", Remedy("Reconnect", acts=("reconnect nodes",)))
-    _, (step,) = advise(loss, cluster=Cluster(qdevice=has_qdevice))
-    assert ("QDevice" in step.remedy.caution) is has_qdevice
-
-
 @pytest.mark.parametrize(("state", "expected"), [(GuestState.DOWN, "remove"), (GuestState.RUNNING, "set")])
 def test_a_procedure_excludes_others_only_while_its_guest_is_down(state, expected):
     remove = Remedy("Remove", command="ha-manager remove vm:7", while_down=True, forbids=("ha-manager set vm:7",))
