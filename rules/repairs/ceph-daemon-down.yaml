@@ -2,7 +2,7 @@ id: ceph-daemon-down
 stage: storage
 goal: Start the Ceph daemons that are down[[ ({names})]].
 cautions:
-  - Do not lower `min_size`, destroy an OSD, or stop another node or OSD until all placement groups are `active+clean`.
+  - Do not lower `min_size` or destroy an OSD that is down, because either can lose data.
 steps:
   - role: change
     text: Free up at least 10% of the file system that holds /var/lib/ceph on {full_hosts}, because a monitor stops at 5%. Delete nothing in that directory.

@@ -43,8 +43,15 @@ def _down_daemons(
         "lost_hosts": sort_names(unavailable.intersection(hosts.values())),
         **_describe_health(lacking),
     }
-    stage = RepairStage.STORAGE if facts["is_blocked"] else RepairStage.REDUNDANCY
-    yield Need("ceph-daemon-down", subject="Ceph", facts=facts, findings=findings, stage=stage)
+    answered = (*findings, *context.open_findings("ceph-monitor-without-space")) if startable else findings
+    yield Need("ceph-daemon-down", subject="Ceph", facts=facts, findings=answered, stage=_stage_of(facts))
+
+
+def _stage_of(facts: RepairFacts) -> RepairStage:
+    """Return the urgency. Starting a monitor restores their quorum sooner than the return of a lost node."""
+    if facts["is_silent"] and facts["daemons"]:
+        return RepairStage.QUORUM
+    return RepairStage.STORAGE if facts["is_blocked"] else RepairStage.REDUNDANCY
 
 
 def _findings_of_units(context: StateContext, units: Sequence[Interval]) -> list[Finding]:

@@ -140,7 +140,10 @@ def _backups_to_repeat(context: StateContext) -> dict[_Location, list[Finding]]:
 
 
 def _may_be_full(context: StateContext, node: str, name: str) -> bool:
-    usage = (row.get("percent") for row in last_rows(context, node, "pvesm_status") if row["storage"] == name)
+    storage = context.configuration.storage(name)
+    nodes = context.view.nodes if storage and storage.shared else (node,)
+    rows = (row for reporter in nodes for row in last_rows(context, reporter, "pvesm_status"))
+    usage = (row.get("percent") for row in rows if row["storage"] == name)
     return all(_NEARLY_FULL.match(percent) for percent in usage if percent)
 
 
