@@ -43,8 +43,17 @@ def _down_daemons(
         "lost_hosts": sort_names(unavailable.intersection(hosts.values())),
         **_describe_health(lacking),
     }
-    answered = (*findings, *context.open_findings("ceph-monitor-without-space")) if startable else findings
+    answered = (*findings, *_contributing_findings(context, hosts)) if startable else findings
     yield Need("ceph-daemon-down", subject="Ceph", facts=facts, findings=answered, stage=_stage_of(facts))
+
+
+def _contributing_findings(context: StateContext, hosts: Mapping[str, str]) -> Iterator[Finding]:
+    """Yield a monitor's full disk and the losses of Ceph hosts, so that the repair is as urgent as their incidents."""
+    yield from context.open_findings("ceph-monitor-without-space")
+    lost = {host for host in hosts.values() if host in context.nodes and context.nodes[host].is_unavailable}
+    for finding in context.case.findings:
+        if finding.class_ == "node_lost" and lost.intersection(finding.nodes) and context.may_persist(finding):
+            yield finding
 
 
 def _stage_of(facts: RepairFacts) -> RepairStage:
