@@ -98,10 +98,7 @@ def order_actions(
     if repairs:
         answered = find_answered(repairs)
         candidates = [step for step in candidates if _adds_to_repairs(step, answered, past, ranking)]
-    focused = _focus_on_causes([step for step in candidates if not _is_caution(step)], chain)
-    actions = _choose_for_each_purpose(focused, ranking.rules, fills_slots=not repairs)
-    cautions = [step for step in candidates if _is_caution(step) and _is_caution_relevant(step, actions)]
-    immediate = _by_purpose([*_put_checks_first(actions), *_choose_caution(cautions, ranking)])
+    immediate = _choose_immediate(candidates, ranking, chain, fills_slots=not repairs)
     others = [step for step in merged if step not in immediate]
     marked = (
         *(replace(step, immediate=True) for step in immediate),
@@ -110,10 +107,21 @@ def order_actions(
     return tuple(drop_side_issues(marked, by_id, {*leading, *at_end.ongoing}))
 
 
+def _choose_immediate(
+    candidates: Sequence[AdvisedStep], ranking: "_StepRanking", chain: CausalChain, *, fills_slots: bool
+) -> list[AdvisedStep]:
+    """Return the actions and the caution of the first screen."""
+    focused = _focus_on_causes([step for step in candidates if not _is_caution(step)], chain)
+    actions = _choose_for_each_purpose(focused, ranking.rules, fills_slots=fills_slots)
+    cautions = [step for step in candidates if _is_caution(step) and _is_caution_relevant(step, actions)]
+    return _by_purpose([*_put_checks_first(actions), *_choose_caution(cautions, ranking)])
+
+
 def _find_past_events(findings: Sequence[Finding], at_end: AtEnd) -> set[str]:
-    """Return the ids of the events that count as ongoing only because a guest has not been started again."""
+    """Return the ids of the events whose nodes are back, even if a guest has not been started again."""
     online = {node.name for node in at_end.nodes if node.state is NodeState.ONLINE}
-    return {finding.id for finding in findings if finding.logged_end and online.issuperset(finding.nodes)}
+    ended = (finding for finding in findings if finding.logged_end or (finding.end and finding.class_ == "fencing"))
+    return {finding.id for finding in ended if online.issuperset(finding.nodes)}
 
 
 def _without_repeats_of(repairs: Sequence[Repair], steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
@@ -132,7 +140,7 @@ def _adds_to_repairs(
     if step.haste == "doubtful":
         return ranking.scope(step) != _Scope.OTHER or step.remedy.step == "hold"
     if _is_caution(step):
-        return step.purpose == Purpose.NOW and _main_finding(step) not in past
+        return step.purpose == Purpose.NOW and any(name not in past for name in step.findings)
     return step.purpose != Purpose.NOW or _main_finding(step) not in answered
 
 

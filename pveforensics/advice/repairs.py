@@ -105,6 +105,11 @@ class _Draft:
         if self.has_table and writer.unfinished:
             writer.unfinished.update(needs)
 
+    def append_starts(self, starts: Sequence[Need]) -> None:
+        """Append the steps for guests that share a procedure."""
+        self.writer.write(_sort_needs(starts))
+        self.guests.update(start.subject for start in starts)
+
     def order(self) -> tuple[int, bool, int]:
         """Return the sort key: the stage, then the rank of the incident."""
         return self.stage.rank, self.incident is None, self.incident.rank if self.incident else 0
@@ -163,12 +168,11 @@ class _Plan:
     def add_starts(self, starts: Iterable[Need]) -> None:
         """Append the start of each guest to the last repair that it depends on, or else add a repair for it."""
         positions = {need: position for position, draft in enumerate(self._drafts) for need in draft.needs}
-        settled = {guest for need in positions for guest in need.settles}
         answered = {finding.id for need in positions for finding in need.findings}
         prerequisites = group_by_key(self._list_prerequisites())
         hosted: list[tuple[tuple[_Draft, str], Need]] = []
         alone = []
-        for start in (need for need in starts if need.subject not in settled):
+        for start in _without_settled(starts, positions):
             keys = (start.subject, self._context.node_of(start.subject), *self._incidents_of(start))
             before = {need: self._drafts[positions[need]] for key in keys for need in prerequisites[key]}
             informed = self._with_conditions(start, before, answered)
@@ -178,8 +182,7 @@ class _Plan:
             else:
                 hosted.append(((host, start.procedure), informed))
         for (draft, _), group in group_by_key(hosted).items():
-            draft.writer.write(_sort_needs(group))
-            draft.guests.update(need.subject for need in group)
+            draft.append_starts(group)
         self.add_needs(alone)
 
     def _list_prerequisites(self) -> Iterator[tuple[str, Need]]:
@@ -212,6 +215,11 @@ class _Plan:
     def finish(self) -> list[Repair]:
         """Return the repairs in order."""
         return [draft.finish() for draft in self._drafts if draft.writer.steps]
+
+
+def _without_settled(starts: Iterable[Need], needs: Iterable[Need]) -> list[Need]:
+    settled = {guest for need in needs for guest in need.settles}
+    return [start for start in starts if start.subject not in settled]
 
 
 def _sort_needs(needs: Iterable[Need]) -> list[Need]:

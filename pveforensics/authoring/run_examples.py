@@ -95,6 +95,10 @@ def compare_repairs(procedure: str, example: RepairExample, repairs: Sequence[Re
         found = ", ".join(repair.procedure for repair in repairs) or "none"
         return f"expected {'this repair' if example.fires else 'no such repair'}; got {found}"
     commands = "; ".join(step.command for repair in own or repairs for step in repair.steps if step.command)
+    return _compare_repair_texts(example, commands, " ".join(map(_prose_of, own)))
+
+
+def _compare_repair_texts(example: RepairExample, commands: str, prose: str) -> str:
     remaining = commands
     for command in example.commands:
         if command not in remaining:
@@ -102,7 +106,6 @@ def compare_repairs(procedure: str, example: RepairExample, repairs: Sequence[Re
         remaining = remaining.partition(command)[2]
     if unwanted := [command for command in example.never if command in commands]:
         return f"expected no `{unwanted[0]}`; got {commands}"
-    prose = " ".join(map(_prose_of, own))
     return next((f"expected '{phrase}'; got {prose}" for phrase in example.says if phrase not in prose), "")
 
 

@@ -171,8 +171,7 @@ def _only_with_identities(pack: "RulePack", identities: list[str]) -> "RulePack"
     """Return the part of a pack that has these IDs, or the whole pack if there are none."""
     if not identities:
         return pack
-    known = {entry.id for entry in pack.signatures} | {entry.id for entry in pack.rules}
-    known |= {entry.id for entry in pack.benign} | {entry.id for entry in pack.procedures}
+    known = {entry.id for entries in (pack.signatures, pack.rules, pack.benign, pack.procedures) for entry in entries}
     for identity in identities:
         if identity not in known:
             raise UsageError(f"{identity}: not a directory, and not the ID of a rule, benign message or signature.")

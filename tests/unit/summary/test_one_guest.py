@@ -6,11 +6,29 @@ import pytest
 from msgspec.structs import replace
 from small_cases import NIC_HANG, account, at, downtime, finding, interval, line, node, rebooted, reset
 
+from pveforensics.advice.adapt import give_advice
+from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.case.document import document_json, make_document
 from pveforensics.errors import UsageError
-from pveforensics.model import Course, Criticality, Downtime, Event, GuestEffect, Headline, Options, Remedy, Status
+from pveforensics.history.timeline_index import index_timeline
+from pveforensics.model import (
+    Cluster,
+    Course,
+    Criticality,
+    Downtime,
+    Event,
+    GuestEffect,
+    Headline,
+    Options,
+    Remedy,
+    Status,
+    Timeline,
+)
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_summary
+from pveforensics.rulepack import load_pack
+from pveforensics.sources.identity import name_nodes
+from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.one_guest.mentions import numbers_in_event
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
 
@@ -37,7 +55,13 @@ KILLED = downtime("vm:1050", 2000, 2600, state="killed", node_before="beta")
 def story(guest, *findings, **keys):
     case = account(*findings, **keys)
     case = replace(case, history=replace(case.history, guest_names=NAMES, guest_nodes=HOMES))
-    return restrict_to_guest(case, guest)
+    findings, steps = give_advice(case.findings, case.history, case.at_end)
+    return restrict_to_guest(replace(case, findings=findings, steps=steps), guest, planner())
+
+
+def planner():
+    view = index_timeline(Timeline(()), name_nodes((), ()), Cluster())
+    return RepairPlanner(load_pack(examples=False).procedures, view)
 
 
 def after_outage(guest, more=()):
@@ -318,7 +342,7 @@ def test_the_crash_of_a_node_is_the_reason_and_not_the_report_of_a_stall():
     assert "because its node alpha crashed." in case.summary.headline
 
 
-@pytest.mark.parametrize(("restart", "checks"), [(None, ["Check that VM 105 is running"]), (800, [])])
+@pytest.mark.parametrize(("restart", "checks"), [(None, ["Check the state of VM 105"]), (800, [])])
 def test_a_guest_that_stayed_down_after_a_planned_reboot_must_be_checked(restart, checks):
     reboot = finding(start=590, end=720, class_="planned_shutdown", course=Course.EVENT, criticality=Criticality.INFO)
     keys = {"intervals": downtime("vm:105", 600, restart, state="stopped", planned="yes"), "nodes": [rebooted("alpha")]}
@@ -340,7 +364,7 @@ def test_one_check_names_the_guests_of_a_planned_reboot_and_of_a_failure():
     stopped = downtime("vm:1050", 100, None, state="stopped", planned="yes", node_before="beta")
     lost = downtime("vm:105", 600, None, state="node")
     case = account(reboot, FENCE, intervals=[*stopped, *lost], nodes=[rebooted("alpha"), rebooted("beta", 110, 200)])
-    assert case.steps[0].remedy.text.startswith("Check that VM 105 and VM 1050 are running")
+    assert add_summary(case, planner()).repairs[0].goal.startswith("Check that VM 105 and VM 1050 are running")
 
 
 @pytest.mark.parametrize(("regained", "is_delay"), [(610, False), (1500, True)])
