@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.incidents.downtime_rows import find_guests_left_stopped
-from pveforensics.incidents.guests_at_end import find_state_of_guest, is_failed_start
+from pveforensics.incidents.guests_at_end import is_failed_start
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, NodeState, Status
 
@@ -21,7 +21,8 @@ def find_guests_down(context: StateContext) -> Iterator[Need]:
     """Yield one need for each such guest. Its findings explain the downtime, but a start does not answer them."""
     found = {guest: (GUEST_IN_DOUBT, [cause]) for guest, cause in _without_logged_restart(context)}
     for guest, shutdown in find_guests_left_stopped(context.index):
-        is_stopped = find_state_of_guest(context.index, guest).state is GuestState.STOPPED
+        listings = context.index.record_of(guest).listings
+        is_stopped = any(listing.fields.get("status") == "stopped" for listing in listings)
         found[guest] = (GUEST_STOPPED if is_stopped else GUEST_IN_DOUBT, [shutdown])
     heads = {row.guest: incident.view.head for incident in context.incidents for row in incident.impact}
     for state in context.case.at_end.guests:

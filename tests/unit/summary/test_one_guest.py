@@ -346,7 +346,7 @@ def test_the_crash_of_a_node_is_the_reason_and_not_the_report_of_a_stall():
 def test_a_guest_that_stayed_down_after_a_planned_reboot_must_be_checked(restart, checks):
     reboot = finding(start=590, end=720, class_="planned_shutdown", course=Course.EVENT, criticality=Criticality.INFO)
     keys = {"intervals": downtime("vm:105", 600, restart, state="stopped", planned="yes"), "nodes": [rebooted("alpha")]}
-    for case in (account(reboot, **keys), story("105", reboot, **keys)):
+    for case in (add_summary(account(reboot, **keys), planner()), story("105", reboot, **keys)):
         for_now = (step for step in case.steps if step.immediate and step.purpose == "now")
         assert [step.remedy.text.partition(",")[0] for step in for_now] == checks
     assert story("ct:201", reboot, **keys).steps == ()
