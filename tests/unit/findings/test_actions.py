@@ -203,7 +203,8 @@ def test_a_pacemaker_cluster_gets_no_proxmox_commands(daemon, is_proxmox):
             "01:05:00 corosync[700]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.",
         )
     )
-    assert any("pvecm" in step.remedy.command for step in result.steps) == is_proxmox
+    assert any("pve" in step.remedy.command for step in result.steps) == is_proxmox
+    assert any("corosync-" in step.remedy.command for step in result.steps)
     assert ("not Proxmox VE" in repr(result.summary.facts)) != is_proxmox
 
 
