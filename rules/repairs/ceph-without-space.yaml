@@ -12,17 +12,17 @@ steps:
     otherwise: Add OSDs first.
     when: pool
   - role: change
-    text: Raise the quota of the pool {pool} with `ceph osd pool set-quota`, by less than its `MAX AVAIL`.
+    text: Raise the quota that was reached with `ceph osd pool set-quota {pool}`, followed by `max_bytes` or `max_objects` and the new limit. Keep `%RAW USED` below 80, counting every replica.
     when: pool
   - role: check
     text: Compare the usage of the OSDs with the limit.
     on: "{node}"
     command: "timeout -k 5 20 ceph osd df tree; timeout -k 5 20 ceph osd dump | grep full_ratio"
     expect: "`full_ratio` is at least the default of 0.95, and `%USE` of an OSD has reached it."
-    otherwise: If the limit was lowered, restore it with `ceph osd set-full-ratio 0.95` instead of the next step.
+    otherwise: Skip the next step. If the limit was lowered by mistake, restore it with `ceph osd set-full-ratio 0.95`.
     unless: pool
   - role: change
-    text: Add OSDs, or delete disks and snapshots that you know to be unneeded. If deleting hangs, run `ceph osd set-full-ratio 0.96`, and return to 0.95 afterward.
+    text: Add OSDs, or delete disks and snapshots that you know to be unneeded. If deleting hangs, run `ceph osd set-full-ratio 0.96`, and return to 0.95 afterward. Do not go higher, because a completely full OSD may not start again.
     unless: pool
   - role: verify
     text: Verify that Ceph accepts writes.

@@ -4,8 +4,9 @@ goal: Bring the replica of {guest} on {target} up to date.
 goal_many: Bring the outdated replicas up to date.
 table: {Guest: guest, Job: job, Source: source, Target: target}
 steps:
-  - {include: replication-cause}
+  # A job retries by itself, so removing the cause of its failure already overwrites the replica.
   - {include: check-replica}
+  - {include: replication-cause}
   - role: change
     unless: enabled_jobs
     text: Enable replication, unless it is meant to stay disabled.

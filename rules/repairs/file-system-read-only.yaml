@@ -46,8 +46,8 @@ steps:
   - role: verify
     text: Verify that the file system accepts writes.
     on: "{node}"
-    command: "touch -c {mount} && sync -f {mount}"
-    expect: No error is printed.
+    command: "findmnt {mount} && touch -c {mount} && sync -f {mount}"
+    expect: The mount is listed, and no error is printed.
     otherwise: Stop, and restore the data to a new file system.
   - {include: start-guest, each: running, unless: is_system}
 afterward:
@@ -62,7 +62,7 @@ examples:
         root@alpha:~# df -hT
         Filesystem Type  Size  Used Avail Use% Mounted on
         /dev/sdb1  ext4  900G  100G  800G  12% /srv/vms
-    expect: {commands: [findmnt /srv/vms, umount /srv/vms, e2fsck -f -p /dev/sdb1, touch -c /srv/vms]}
+    expect: {commands: [findmnt /srv/vms, umount /srv/vms, e2fsck -f -p /dev/sdb1, findmnt /srv/vms && touch -c /srv/vms]}
   - name: the root file system
     lines:
       alpha: |

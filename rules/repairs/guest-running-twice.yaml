@@ -7,6 +7,9 @@ cautions:
   - {text: "Do not stop {guest} through HA or the web interface, because that stops the instance that the cluster manages.", unless: is_split}
 forbids:
   - "{tool} start {vmid}"
+  - "{tool} migrate {vmid}"
+  - "ha-manager migrate {guest}"
+  - "ha-manager relocate {guest}"
   - "migrate {vmid}"
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}

@@ -6,6 +6,9 @@ table: {Node: node}
 cautions:
   - text: Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
     when: lacks_quorum
+  - text: Do not start the guests of {every_node} manually on another node. A guest that runs twice can corrupt its disks.
+    when: power=unknown|on
+    unless: [is_brought_back, is_pacemaker]
 forbids:
   - {text: pvecm expected, when: lacks_quorum}
 steps:
@@ -67,7 +70,7 @@ examples:
         Mar 14 01:11:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'fence'
         Mar 14 01:12:00 beta pve-ha-crm[2061]: fencing: acknowledged - got agent lock for node 'alpha'
         Mar 14 01:12:00 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
-    expect: {commands: [pvesr list, systemctl is-active], says: [Power it on]}
+    expect: {commands: [pvesr list, systemctl is-active], says: [Power it on, manually on another node]}
   - name: the node is back
     lines:
       beta: |
@@ -79,4 +82,30 @@ examples:
       alpha: |
         Mar 14 01:14:30 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP
         Mar 14 01:14:55 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+    expect: {repair: false}
+  - name: a node that was removed from the cluster is not powered on
+    lines:
+      beta: |
+        Mar 14 01:10:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'online' => 'unknown'
+        Mar 14 01:11:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'fence'
+        Mar 14 01:12:00 beta pve-ha-crm[2061]: fencing: acknowledged - got agent lock for node 'alpha'
+        Mar 14 01:12:00 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+    files:
+      beta/etc/pve/corosync.conf: |
+        nodelist {
+          node {
+            name: beta
+            nodeid: 2
+            ring0_addr: 10.0.0.2
+          }
+          node {
+            name: gamma
+            nodeid: 3
+            ring0_addr: 10.0.0.3
+          }
+        }
+        totem {
+          cluster_name: lab
+          config_version: 4
+        }
     expect: {repair: false}

@@ -69,7 +69,7 @@ steps:
     on: "{node}"
     command: sqlite3 -readonly /var/lib/pve-cluster/config.db 'PRAGMA integrity_check'
     expect: "`ok`. In that case, correct the entry of the table `tree` that pmxcfs logged, and start pve-cluster."
-    otherwise: Restore config.db from a backup of the host or from another cluster node, and start pve-cluster.
+    otherwise: Move config.db aside together with its `-wal` and `-shm` files. Then restore it from a backup of this host with mode 0600, and start pve-cluster.
   - role: check
     when: [obstacle=database, peer]
     text: Check that {peer} has quorum and the configuration of {node}.
@@ -77,6 +77,14 @@ steps:
     command: pvecm status && ls -R /etc/pve/nodes/{node}
     expect: "`Quorate: Yes`, and a configuration file for each guest of {node}."
     otherwise: Stop. The database of {node} may be the only copy.
+  # A new database imports this file. Without it, pmxcfs starts empty in local mode (pve-cluster:src/pmxcfs/pmxcfs.c).
+  - role: check
+    when: [obstacle=database, peer]
+    text: Check that {node} can rejoin the cluster with an empty database.
+    on: "{node}"
+    command: grep -E 'cluster_name|config_version' /etc/corosync/corosync.conf
+    expect: the `Name` and `Config Version` that {peer} has just shown.
+    otherwise: Stop, and keep the database. {node} would start without its configuration.
   - role: change
     when: [obstacle=database, peer]
     text: Move the database aside. pmxcfs then fetches the configuration from the cluster.
@@ -91,7 +99,7 @@ steps:
     text: Verify that /etc/pve is mounted.
     on: "{node}"
     command: timeout -k 5 10 ls /etc/pve/local/
-    expect: "`qemu-server` and `lxc` are listed."
+    expect: "`qemu-server` and `lxc` are listed within 30 seconds."
     otherwise: Stop, and collect again.
   - {include: start-units}
 examples:
@@ -129,3 +137,28 @@ examples:
         Mar 14 02:13:07 alpha pmxcfs[900]: [database] crit: commit transaction failed: database or disk is full
         Mar 14 02:13:07 alpha pmxcfs[900]: [main] crit: memdb_open failed - unable to open database '/var/lib/pve-cluster/config.db'
     expect: {commands: [df -h, start pve-cluster], never: [config.db]}
+  - name: another node has the configuration
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pmxcfs[900]: [main] crit: memdb_open failed - unable to open database '/var/lib/pve-cluster/config.db'
+      beta: |
+        Mar 14 02:13:09 beta corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+    files:
+      beta/etc/pve/corosync.conf: |
+        nodelist {
+          node {
+            name: alpha
+            nodeid: 1
+            ring0_addr: 10.0.0.1
+          }
+          node {
+            name: beta
+            nodeid: 2
+            ring0_addr: 10.0.0.2
+          }
+        }
+        totem {
+          cluster_name: lab
+          config_version: 4
+        }
+    expect: {commands: [cp -a, pvecm status, /etc/corosync/corosync.conf, mv --backup, start pve-cluster]}

@@ -10,7 +10,7 @@ steps:
     on: "{node}"
     command: "timeout -k 5 20 qm list; timeout -k 5 20 pct list"
     expect: "Each of these guests is `stopped`."
-    otherwise: Shut it down now, and start it again after the last step.
+    otherwise: Shut it down now, and start it again after the last step. If it cannot shut down without its disk, save what you can from inside it, and stop it.
   - role: change
     text: Unmount {mount}. If it is busy, end what still uses it, and do not force the unmount.
     on: "{node}"

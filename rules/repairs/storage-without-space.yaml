@@ -38,10 +38,11 @@ steps:
     command: "timeout -k 5 20 df -h[[ {path}]]"
     expect: "`Use%` is below 90%."
     unless: is_id
+  # With `--remove 0`, vzdump refuses to run once the retention limit is reached (pve-manager:PVE/VZDump.pm).
   - role: change
     text: Repeat the failed backup. This run prunes no older backups.
     on: "{node}"
-    command: "vzdump {vmid} --storage {storage} --compress zstd --remove 0"
+    command: "vzdump {vmid} --storage {storage} --compress zstd --prune-backups keep-all=1"
     each: backups
   - role: verify
     text: Verify that the backup exists.

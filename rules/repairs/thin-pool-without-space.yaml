@@ -20,7 +20,7 @@ steps:
     otherwise: Do not extend a pool that has space again. If `VFree` is 0, first add an empty disk with `vgextend`.
     unless: [growth, is_group_full]
   - role: change
-    text: Add an empty disk to the volume group {group} with `vgextend`, because the group is full too. Without one, move a guest disk to another storage and skip the next step.
+    text: Add an empty disk to the volume group {group} with `vgextend`, because the group is full too. Without one, move a guest disk to another storage with “Delete source”, and skip the next step.
     when: is_group_full
   - role: change
     text: Extend the pool from the free space of the volume group {group}. A thin pool cannot be shrunk later.
@@ -37,6 +37,7 @@ steps:
     on: "{node}"
     command: "lvs {pool}"
     expect: "`Data%` and `Meta%` are below 100."
+    otherwise: Do not resume or start guests. Full metadata needs `lvextend --poolmetadatasize`, and possibly an offline repair.
   - {include: resume-paused-guests}
 afterward:
   - Resume any VM that still shows `io-error` with `qm resume`. Check the file systems of the guests that were running, because writes may have failed.

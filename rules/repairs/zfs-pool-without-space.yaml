@@ -13,7 +13,7 @@ steps:
     expect: "`AVAIL` of the pool is near 0, and the first rows show what uses the space."
     otherwise: If the pool has space, raise the quota of the dataset that has none instead of the next step.
   - role: change
-    text: Move a guest disk or other data to another storage, or expand the pool. Delete only what you know to be unneeded, and remove guest snapshots through Proxmox VE.
+    text: Move a guest disk (with “Delete source”) or other data to another storage, or expand the pool. Delete only what you know to be unneeded, and remove guest snapshots through Proxmox VE.
   - role: verify
     text: Verify the free space.
     on: "{node}"
