@@ -22,7 +22,10 @@ from pveforensics.model import Case, GuestStory, Repair, RepairStage, content_id
 from pveforensics.rulepack.procedures import Procedure
 from pveforensics.wording import name_guests, sort_names
 
-_FOR_EVERY_ROW = "The steps name only the first row of the table. Complete each step for every row before the next."
+_FOR_EVERY_ROW = (
+    "The steps name only the first row of the table. Complete each step for every row before the next. "
+    "The cautions apply to every row."
+)
 _GOAL_WITHOUT_NAMES = "Repair the failure."
 
 
@@ -98,7 +101,7 @@ class _Draft:
         self.guests = {guest for need in needs for guest in (*need.guests, *need.settles)}
         incidents = (context.incident_of(finding) for need in needs for finding in need.findings)
         self.incident = min(filter(None, incidents), key=lambda incident: incident.rank, default=None)
-        self.has_table = bool(procedure.table) and len(needs) > MOST_NAMED
+        self.has_table = _uses_table(procedure, needs)
         writer.write(needs[:1] if self.has_table else needs)
         if self.has_table:
             writer.cautions[_FOR_EVERY_ROW] = None
@@ -156,7 +159,7 @@ class _Plan:
         """Return the groups that share a repair. The rows of a table must all need the same steps."""
         if not procedure.goal_many:
             return [[need] for need in needs]
-        if not procedure.table or len(needs) <= MOST_NAMED:
+        if not _uses_table(procedure, needs):
             return [needs]
         return group_by_key((self._templates_for(need), need) for need in needs).values()
 
@@ -215,6 +218,12 @@ class _Plan:
     def finish(self) -> list[Repair]:
         """Return the repairs in order."""
         return [draft.finish() for draft in self._drafts if draft.writer.steps]
+
+
+def _uses_table(procedure: Procedure, needs: Sequence[Need]) -> bool:
+    """Return whether a table stands for all subjects but the first. A repair that protects data omits no command."""
+    protects_data = (needs[0].stage or procedure.stage) is RepairStage.DATA
+    return bool(procedure.table) and len(needs) > MOST_NAMED and not protects_data
 
 
 def _without_settled(starts: Iterable[Need], needs: Iterable[Need]) -> list[Need]:

@@ -2,7 +2,6 @@ id: guest-running-twice
 stage: data
 goal: "Stop one of the two instances of {guest}, which run on {hosts}."
 goal_many: "Stop the second instances of {subjects}."
-table: {Guest: guest, Runs on: hosts, Stop on: surplus}
 cautions:
   - {text: "Do not stop {guest} through HA or the web interface, because that stops the instance that the cluster manages.", unless: is_split}
 forbids:

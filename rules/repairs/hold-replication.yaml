@@ -4,6 +4,10 @@ id: hold-replication
 cautions:
   - Do not start {every_guest} on {every_target} or migrate there until the disks are renamed. A migration runs even a disabled job.
   - {text: "Turn off HA failback and rebalancing if they can migrate a guest to {target}.", unless: is_ha_known}
+  - when: newer_backup
+    text: >-
+      The backup of {guest} that was made at {newer_backup} is also newer than the replica. Protect it from pruning,
+      and restore it to a new VMID if the disks on {target} are lost.
   - when: lacks_quorum
     text: >-
       A job cannot be disabled without quorum. Stop pvescheduler on {source} before you restore quorum, and start it

@@ -1,4 +1,3 @@
-# It has no table, because every job must be disabled before the node returns.
 id: newer-data-on-replica
 stage: data
 goal: Save the data of {guest} that exists only on {target} before replication overwrites it.

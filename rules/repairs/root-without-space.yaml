@@ -2,7 +2,6 @@ id: root-without-space
 stage: data  # No other repair works on a node that cannot write its configuration.
 goal: Free up space on the root file system[[ of {node}]].
 goal_many: Free up space on the root file systems of {subjects}.
-table: {Node: node}
 cautions:
   - {text: "Do not delete guest disks, the journals of this incident, or anything in /var/lib/pve-cluster.", unless: is_backup_server}
 steps:

@@ -3,17 +3,16 @@ id: stranded-guest-replication
 stage: data
 goal: "Keep replication from overwriting the disks of {guest} on {home}."
 goal_many: "Keep replication from overwriting the original disks of {subjects}."
-table: {Guest: guest, Disks on: home, Jobs: jobs}
 forbids:
   - {text: "pvesr schedule-now {item}", each: jobs}
 steps:
   - role: protect
-    text: "Disable the replication of {guest} until it is back on {home}."
+    text: "Disable the replication of {every_guest} until the move back to {home}."
     on: "{node}"
     each: jobs
     command: "pvesr disable {item}"
   - role: verify
-    text: "Verify that the replication of {guest} is disabled."
+    text: "Verify that the replication of {every_guest} is disabled."
     on: "{node}"
     command: "pvesr status --guest {vmid}"
     expect: "`No` in the column `Enabled`."

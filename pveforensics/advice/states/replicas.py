@@ -136,6 +136,7 @@ class _ReplicaStates:
         findings = (*self._findings_by_guest.get(route.guest, ()), *of_jobs)
         was_recovered = any(finding.rule == "came-back-with-old-data" for finding in findings)
         facts["was_recovered"] = was_recovered
+        facts["newer_backup"] = self._newer_backups.get(route.guest, "") if was_recovered else ""
         facts["is_start_unproven"] = was_recovered and self._guest_states.get(route.guest) is not GuestState.RUNNING
         source = self._context.nodes.get(route.source)
         facts["lacks_quorum"] = source is not None and source.state is NodeState.NO_QUORUM
@@ -145,6 +146,17 @@ class _ReplicaStates:
         started_by_ha = (route.guest,) if route.awaits_recovery else ()
         subject = f"{route.guest} on {route.target}"
         return Need(procedure, subject, facts, findings, guests=(route.guest,), settles=started_by_ha)
+
+    @cached_property
+    def _newer_backups(self) -> dict[str, str]:
+        """The time of each guest's backup that has data which the replica lacked when HA started the guest from it."""
+        backups = {}
+        for row in (row for incident in self._context.incidents for row in incident.impact):
+            if row.last_backup is None or row.start is None or row.data_age_s is None:
+                continue
+            if row.start.seconds_since(row.last_backup) < row.data_age_s:
+                backups[row.guest] = row.last_backup.utc_words()
+        return backups
 
     @cached_property
     def _losses(self) -> dict[str, list[Finding]]:

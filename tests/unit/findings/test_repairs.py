@@ -94,6 +94,12 @@ def test_many_subjects_give_one_procedure_and_a_sorted_table(plan):
     assert [name for (name,) in repair.table] == ["Disk", *names]
 
 
+def test_a_repair_that_protects_data_has_the_commands_for_all_of_many_subjects(plan):
+    names = [f"disk{number}" for number in range(20)]
+    repair, _ = plan([replace(FIX, stage=RepairStage.DATA, table={"Disk": "name"})], *map(need, names))
+    assert commands(repair)[-1].split("; ") == [f"touch {name}" for name in names]
+
+
 def test_the_leading_incident_selects_its_repair_and_all_that_protect_data():
     planned = [Repair(id=stage, goal="", stage=stage, findings=(stage,)) for stage in RepairStage]
     assert [repair.id for repair in select_repairs(planned, {"guests"}) if repair.immediate] == ["data", "guests"]
