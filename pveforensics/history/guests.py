@@ -201,8 +201,15 @@ class GuestRecord(Struct, frozen=True):
             state = GuestState.DOWN if _is_still_down(down, node, end) else GuestState.UNKNOWN
         if state is GuestState.UNKNOWN:
             return GuestAtEnd(self.guest)
-        # HA moves a guest that fails to start, so it may no longer be on the node where it went down.
-        return GuestAtEnd(self.guest, state, self._listed_node or node.name, down.start, down.evidence[:3])
+        owner = self._listed_node or self._node_moved_to(down) or node.name
+        return GuestAtEnd(self.guest, state, owner, down.start, down.evidence[:3])
+
+    def _node_moved_to(self, down: Interval) -> str:
+        """Return the node of a guest that was moved during a downtime, as by an HA recovery, or an empty string."""
+        stay = self.current_stay
+        if stay is None or stay.start is None or (down.start is not None and stay.start.us < down.start.us):
+            return ""
+        return stay.fields["node"]
 
     def _listing_that_confirms(self, down: Interval, end: EndOfLogs) -> Interval | None:
         """Return the command output that shows the guest stopped after an unplanned end.

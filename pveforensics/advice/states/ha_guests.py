@@ -1,7 +1,6 @@
 """Finds the guests that HA left on a node without their disks, or in the error state."""
 
 from collections.abc import Iterator, Sequence
-from functools import cached_property
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
@@ -60,7 +59,7 @@ class _HaGuests:
         if guest in self._configuration.guests and not self._local_disks(guest):
             return False
         home = self._home(guest)
-        return not home or home != self._owner(guest)
+        return not home or home != self._context.node_of(guest)
 
     def disk_needs(self, guest: str, findings: Sequence[Finding]) -> Iterator[Need]:
         """Yield the need to move a guest back, after the need to stop its replication if it has any."""
@@ -73,7 +72,6 @@ class _HaGuests:
         facts: RepairFacts = {
             **context.guest_facts(guest),
             **self._removal_facts(guest),
-            "node": self._owner(guest),
             "home": home,
             "awaited": home if home in context.nodes and context.nodes[home].is_unavailable else "",
             "may_be_ha": self._may_be_managed(guest),
@@ -135,22 +133,6 @@ class _HaGuests:
     def _run_state(self, guest: str) -> str:
         at_end = self._context.index.guests_at_end.get(guest)
         return _RUN_STATES.get(at_end.state, "unknown") if at_end else "unknown"
-
-    def _owner(self, guest: str) -> str:
-        """Return the node that has the guest's configuration. Without that or an HA status, its last start shows it."""
-        if service := (self._manager.services or {}).get(guest):
-            return service.node
-        if configured := self._configuration.guests.get(guest):
-            return configured.node
-        return self._nodes_of_failed_starts.get(guest, "")
-
-    @cached_property
-    def _nodes_of_failed_starts(self) -> dict[str, str]:
-        """The node of each guest's last failed start."""
-        failed = (task for task in self._context.case.history.intervals if task.state == "failed")
-        starts = [task for task in failed if task.fields.get("how") == "start"]
-        starts.sort(key=lambda task: task.start.us if task.start else 0)
-        return {task.fields.get("guest", ""): task.node for task in starts}
 
     def _home(self, guest: str) -> str:
         """Return the node from which HA first recovered the guest after it last ran, or an empty string."""
