@@ -2,7 +2,8 @@
 #
 # `text` has no final period. `on` is where to run the command, and is any node by default. `guest_command` is run for
 # each {guest}. Every placeholder in a command is quoted. A step that needs a value that no bundle has, such as a new
-# address, has no command. `checks` names a procedure in rules/repairs/ whose live checks precede the command.
+# address, has no command. `checks` names a procedure in rules/repairs/ whose live checks precede the command, and
+# `command_from` one whose only step has the command.
 
 # --- HA rules and groups
 #
@@ -79,7 +80,7 @@ check_replica:
 enable_job:
   checks: check-replica
   text: Enable the replication of {guests} to {target}
-  command: pvesr enable {job}
+  command_from: enable-replication
   caution: Check why the job was disabled. Its next run overwrites the replica on {target}.
 
 shorten_schedule:
@@ -91,13 +92,13 @@ run_job:
   checks: check-replica
   text: Run the replication of {guests} to {target} now
   on: "{home}"
-  command: pvesr schedule-now {job}
+  command_from: run-replication
 
 repair_job:
   checks: check-replica
   text: Repair the replication of {guests} to {target}, and let it complete a sync
   on: "{home}"
-  command: pvesr schedule-now {job}
+  command_from: run-replication
   caution: First read the job's log in /var/log/pve/replicate/ on {home} and fix its error. The next run overwrites the log.
 
 rename_dataset:

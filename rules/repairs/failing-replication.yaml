@@ -7,15 +7,8 @@ steps:
   # A job retries by itself, so removing the cause of its failure already overwrites the replica.
   - {include: check-replica}
   - {include: replication-cause}
-  - role: change
-    unless: enabled_jobs
-    text: Enable replication, unless it is meant to stay disabled.
-    on: "{source}"
-    command: pvesr enable {job}
-  - role: change
-    text: Run the job again.
-    on: "{source}"
-    command: pvesr schedule-now {job}
+  - {include: enable-replication, unless: enabled_jobs}
+  - {include: run-replication}
   - {include: verify-replication}
 examples:
   - name: the replica is unchanged

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.configuration import Configuration
@@ -29,18 +30,19 @@ class FixTemplate(Struct, frozen=True, forbid_unknown_fields=True):
     guest_command: str = ""
     caution: str = ""
     checks: str = ""
+    command_from: str = ""
 
 
-class LiveCheck(Struct, frozen=True):
-    """The parts of a repair procedure's check that a fix shows."""
+class SharedStep(Struct, frozen=True):
+    """The parts of a repair procedure's step that a fix shows."""
 
     on: str
     command: str
-    expect: str
+    expect: str = ""
 
 
-class _CheckProcedure(Struct, frozen=True):
-    steps: tuple[LiveCheck, ...]
+class _SharedProcedure(Struct, frozen=True):
+    steps: tuple[SharedStep, ...]
 
 
 class FixText(Struct, frozen=True):
@@ -55,16 +57,26 @@ class FixText(Struct, frozen=True):
 @functools.cache
 def fix_templates() -> Mapping[str, FixTemplate]:
     """Return the shipped templates by key."""
-    return msgspec.convert(load_yaml(rules_folder() / "fixes.yaml"), dict[str, FixTemplate])
+    templates = msgspec.convert(load_yaml(rules_folder() / "fixes.yaml"), dict[str, FixTemplate])
+    return {key: _with_shared_command(template) for key, template in templates.items()}
+
+
+def _with_shared_command(template: FixTemplate) -> FixTemplate:
+    if not template.command_from:
+        return template
+    (step,) = _read_steps(template.command_from)
+    return replace(template, command=step.command)
 
 
 @functools.cache
-def _live_checks(key: str) -> tuple[LiveCheck, ...]:
+def _live_checks(key: str) -> tuple[SharedStep, ...]:
     """Return the checks that precede a template's command, because a guest may have moved since the collection."""
     procedure = fix_templates()[key].checks
-    if not procedure:
-        return ()
-    return msgspec.convert(load_yaml(rules_folder() / "repairs" / f"{procedure}.yaml"), _CheckProcedure).steps
+    return _read_steps(procedure) if procedure else ()
+
+
+def _read_steps(procedure: str) -> tuple[SharedStep, ...]:
+    return msgspec.convert(load_yaml(rules_folder() / "repairs" / f"{procedure}.yaml"), _SharedProcedure).steps
 
 
 def write_fix(configuration: Configuration, steps: Sequence[FixStep]) -> FixText:
