@@ -24,15 +24,9 @@ find:
   - {as: store, state: storage.offline, where: {how: twice}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
-  - text: "List the volume groups with their UUIDs and disks"
-    on: "{node}"
-    command: "vgs -o vg_name,vg_uuid,vg_size; pvs -o pv_name,vg_name,vg_uuid"
-    expect: "each name appears only once. If a name appears twice, rename the volume group on the old or foreign disk."
-hold:
-  - text: "Do not remove either volume group until you know which one the guests use"
-press:
-  - text: "Disconnect the old disk, or rename its volume group with `vgrename`, using the UUID to identify it"
+look: []
+hold: []
+press: []
 why: |
   Duplicate names usually appear when a disk from an earlier installation or a cloned disk is attached.
 not_to_confuse:

@@ -1,0 +1,26 @@
+id: duplicate-volume-group
+stage: storage
+goal: Resolve the duplicate volume group name[[ on {node}]].
+cautions:
+  - Do not remove either volume group. Renaming one that the node or a guest boots from makes that system unbootable.
+steps:
+  - role: check
+    text: Identify the volume group that is not in use, and note its UUID.
+    on: "{node}"
+    command: pvs -o pv_name,vg_name,vg_uuid; lsblk -o NAME,SIZE,SERIAL,MOUNTPOINT
+    expect: one of the two is on an old disk that has no mount point and that no guest uses.
+    otherwise: Rename nothing. If one is inside the disk of a guest, exclude that device with `global_filter` in /etc/lvm/lvm.conf.
+  - role: change
+    text: Rename the volume group on the old disk with `vgrename`, followed by its UUID and a new name, or disconnect that disk.
+    on: "{node}"
+  - role: verify
+    text: Verify that Proxmox VE activates the storage.
+    on: "{node}"
+    command: timeout -k 5 20 pvesm status
+    expect: every LVM storage is `active`, without a warning about the name.
+examples:
+  - name: an old disk was attached
+    lines:
+      alpha: |
+        Mar 14 02:13:10 alpha lvm[611]:   WARNING: VG name vg1 is used by VGs sAmPLe-aaaa and sAmPLe-bbbb.
+    expect: {commands: [pvs -o, pvesm status], says: [vgrename, unbootable]}
