@@ -209,7 +209,8 @@ class GuestRecord(Struct, frozen=True):
         stay = self.current_stay
         if stay is None or stay.start is None or (down.start is not None and stay.start.us < down.start.us):
             return ""
-        return stay.fields["node"]
+        # Moving the configuration back by hand is not logged.
+        return self.configured_on or stay.fields["node"]
 
     def _listing_that_confirms(self, down: Interval, end: EndOfLogs) -> Interval | None:
         """Return the command output that shows the guest stopped after an unplanned end.

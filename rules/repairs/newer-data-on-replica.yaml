@@ -5,6 +5,7 @@ goal_many: Save the data of {subjects} before replication overwrites it.
 forbids:
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}
+  - "migrate {vmid}"
   - "{tool} migrate {vmid}"
   - "ha-manager migrate {guest}"
   - "ha-manager relocate {guest}"
@@ -77,3 +78,15 @@ examples:
   - name: no node was lost
     base: replicated-ha-guest
     expect: {repair: false}
+  - name: the backup is newer than the replica
+    base: recovered-onto-replica
+    lines:
+      alpha: |
+        Mar 14 00:40:00 alpha pvescheduler[900]: INFO: Starting Backup of VM 100 (qemu)
+        Mar 14 00:41:00 alpha pvescheduler[900]: INFO: Finished Backup of VM 100 (00:01:00)
+    files:
+      alpha/var/log/pve/replicate/100-0: |
+        2026-03-14 00:15:00 100-0: start replication job
+        2026-03-14 00:15:01 100-0: create snapshot '__replicate_100-0_1773447300__' on local-zfs:vm-100-disk-0
+        2026-03-14 00:15:05 100-0: end replication job
+    expect: {says: [Protect it from pruning]}

@@ -6,6 +6,7 @@ goal_many: Keep replication from overwriting the newest data of {subjects}.
 forbids:
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}
+  - "migrate {vmid}"
   - "{tool} migrate {vmid}"
   - "ha-manager migrate {guest}"
   - "ha-manager relocate {guest}"

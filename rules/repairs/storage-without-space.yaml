@@ -69,7 +69,7 @@ examples:
         INFO: zstd: error 70 : Write error : cannot write block : No space left on device
         ERROR: Backup of VM 200 failed - command 'tar cpf - ./ | zstd >/mnt/pve/nas/dump/vzdump-lxc-200.tar.dat' failed: exit code 70
         TASK ERROR: job errors
-    expect: {commands: [pvesm status --storage nas, vzdump 200 --storage nas --compress zstd --remove 0]}
+    expect: {commands: [pvesm status --storage nas, vzdump 200 --storage nas --compress zstd --prune-backups keep-all=1]}
   - name: the storage has room again
     files:
       alpha/var/log/pve/tasks/C/UPID:alpha:00000BB8:0001E240:69B4C42C:vzdump:200:root@pam:: |
