@@ -133,6 +133,7 @@ states:
     flagged: {fields: unit status vmid}
     stopped: {fields: closed_by}
     hung: {fields: sign stopped_by waiting, shown_by: collect_manifest process_waits}
+    suspended: {fields: unit, shown_by: process_waits}
     blocked: {fields: unit how sign count closed_by}
 
   modules:

@@ -11,7 +11,7 @@ from pveforensics.advice.states.ha_guests import find_failed_ha_guests
 from pveforensics.advice.states.locks import find_stale_locks
 from pveforensics.advice.states.nodes import find_lost_quorum, find_missing_nodes, find_stopped_corosync
 from pveforensics.advice.states.replicas import find_replica_needs
-from pveforensics.advice.states.services import find_failed_services
+from pveforensics.advice.states.services import find_failed_services, find_suspended_daemons
 from pveforensics.advice.states.shares import find_unavailable_shares
 from pveforensics.advice.states.volume_groups import find_duplicate_volume_groups
 
@@ -26,6 +26,7 @@ FINDERS: tuple[Callable[[StateContext], Iterable[Need]], ...] = (
     find_missing_nodes,
     find_lost_quorum,
     find_failed_services,
+    find_suspended_daemons,
     find_replica_needs,
     find_double_runs,
     find_stale_locks,

@@ -44,6 +44,14 @@ def find_failed_services(context: StateContext) -> Iterator[Need]:
             yield Need("services-down", subject=node, facts=facts, findings=tuple(of_node), nodes=(node,))
 
 
+def find_suspended_daemons(context: StateContext) -> Iterator[Need]:
+    """Yield a need for each node with daemons that a signal has stopped."""
+    findings = context.open_findings("daemon-suspended")
+    for node, of_node in group_by_key((node, each) for each in findings for node in each.nodes).items():
+        units = [unit for unit in _BOOT_ORDER if context.index.intervals(f"service:{unit}@{node}", "suspended")]
+        yield Need("resume-daemons", subject=node, facts={"node": node, "units": units}, findings=of_node)
+
+
 def _is_off(context: StateContext, node: str) -> bool:
     """Return whether a node must first come back, which also starts its services."""
     state = context.nodes.get(node)

@@ -27,6 +27,8 @@ _SYSTEM_MOUNT = re.compile(r"/etc/pve$|/var/lib/lxcfs$|/(?:proc|sys|run)/")
 
 _BACKUP_PROGRAMS = frozenset({"vzdump", "cstream", "tar", "rsync", "vma", "zstd", "lzop", "gzip", "pigz"})
 
+_MANAGEMENT_DAEMONS = ("pvedaemon", "pveproxy", "pvescheduler", "pvestatd")
+
 _SILENT_S = 60
 """pvestatd sends metrics every 10 s. If it has sent none for this long, it has not just begun to wait."""
 
@@ -63,13 +65,27 @@ class _Collection(NamedTuple):
 
 def track(view: TimelineIndex) -> list[Interval]:
     """Return the hangs that the collection of each node shows, and the logins that hung."""
-    return [*_hangs_on_node(view), *_hung_logins(view)]
+    return [*_hangs_on_node(view), *_suspended_daemons(view), *_hung_logins(view)]
 
 
 @for_every_node
 def _hangs_on_node(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield `service:pve-cluster@<n>` hung and `mount:<layer>@<n>` hung. Both start at the time of the collection."""
     yield from filter(None, (hung_pmxcfs(view, node), _hung_storage(view, node)))
+
+
+@for_every_node
+def _suspended_daemons(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield `service:<unit>@<n>` suspended for each daemon that a signal has stopped. systemd shows it as active."""
+    collection = _collection_of(view, node)
+    for unit in _MANAGEMENT_DAEMONS:
+        if stopped := _stopped_by_signal(collection, unit):
+            lines = collection.lines((), stopped)
+            yield Interval(f"service:{unit}@{node}", "suspended", collection.at, None, {"unit": unit}, lines)
+
+
+def _stopped_by_signal(collection: _Collection, name: str) -> list[_Row]:
+    return [row for row in collection.processes if (row["name"], row["waits_for"]) == (name, "signal")]
 
 
 def _hung_logins(view: TimelineIndex) -> Iterator[Interval]:
@@ -101,7 +117,7 @@ def _newest(dumps: Sequence[Snapshot]) -> Snapshot | None:
 def hung_pmxcfs(view: TimelineIndex, node: str) -> Interval | None:
     """Return the `hung` state of pmxcfs if its process is stopped or /etc/pve did not respond during the collection."""
     collection = _collection_of(view, node)
-    stopped = [row for row in collection.processes if (row["name"], row["waits_for"]) == ("pmxcfs", "signal")]
+    stopped = _stopped_by_signal(collection, "pmxcfs")
     accesses = [row for row in collection.commands if _reads_etc_pve(row)]
     timeouts = sorted((row for row in accesses if row["timed_out"]), key=lambda row: not row["on_etc_pve"])
     waiting = _waiting_for(collection, "fuse")
