@@ -162,7 +162,7 @@ class _OutageFinder:
 
     def _attribute(self, outage: GuestOutage, ends: Sequence[Finding], naming: SpanIndex[Finding]) -> GuestOutage:
         """Return a downtime with its cause and its incident. `naming` holds the failures that name the guest."""
-        blocker = self._find_blocker(outage, ends, naming)
+        blocker = self._find_blocker(outage, ends, naming) or self._failed_autostart(outage)
         if blocker is not None or any(map(has_failed_to_start, ends)):
             outage = replace(outage, planned=False)
         # If a planned shutdown became an outage, the cause is what kept the guest down.
@@ -199,6 +199,14 @@ class _OutageFinder:
             if _has_waited_for(loss, stop):
                 return loss
         return _failed_start_after_boot(self._index, stop, naming)
+
+    def _failed_autostart(self, stop: GuestOutage) -> Finding | None:
+        """Return the failure of the unit that should have started a guest at boot."""
+        if stop.planned or stop.stays_down != "start_at_boot_failed":
+            return None
+        unit = f"service:pve-guests@{stop.node_before}"
+        failures = self._blockers.touching(*open_span(stop.down_from, None))
+        return next((failure for failure in reversed(failures) if failure.subject == unit), None)
 
     def _quorum_loss_before_fence(self, outage: GuestOutage) -> Finding | None:
         """Return the loss of quorum that made HA give up the node of a guest, if no finding reports that node's end."""

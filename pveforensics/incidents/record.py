@@ -85,7 +85,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         """Return whether a risk played a part. One about guests did only if they stayed down or lost data."""
         if not risk.guests or risk.id in {cause.id for cause in find_ancestors(self.view)}:
             return True
-        harmed = {row.guest for row in self.impact if row.end is None or row.data_age_s}
+        can_lose_data = risk.rule != "no-disk-on-candidate"  # A missing disk only prevents a start.
+        harmed = {row.guest for row in self.impact if row.end is None or (row.data_age_s and can_lose_data)}
         return not harmed.isdisjoint(risk.guests)
 
     @property

@@ -11,14 +11,14 @@ steps:
     text: Check that the replica holds no data of its own, because the next run overwrites it.
     on: "{target}"
     command: "zfs list -t all -o name,written,creation[[ | grep -e NAME -e -{vmid}-disk-]]"
-    expect: each disk has a `WRITTEN` of 0, and the source also has its newest snapshot. Only then continue, and run the job again.
+    expect: each disk without the prefix `old-` has a `WRITTEN` of 0, and the source also has its newest snapshot. Only then continue, and run the job again.
     otherwise: Disable the job until you have saved the data of the replica.
   - role: check
     unless: target
     text: Check that the replica holds no data of its own, because the next run overwrites it.
     on: the replication target
     command: "zfs list -t all -o name,written,creation[[ | grep -e NAME -e -{vmid}-disk-]]"
-    expect: each disk has a `WRITTEN` of 0, and the source also has its newest snapshot. Only then continue, and run the job again.
+    expect: each disk without the prefix `old-` has a `WRITTEN` of 0, and the source also has its newest snapshot. Only then continue, and run the job again.
     otherwise: Disable the job until you have saved the data of the replica.
   - {include: replication-cause}
   - {include: verify-replication, when: [source, vmid]}
@@ -37,3 +37,18 @@ examples:
   - name: no job fails
     base: replicated-ha-guest
     expect: {repair: false}
+  - name: the target is back from a planned reboot, and the job has not been retried
+    base: replicated-ha-guest
+    lines:
+      alpha: |
+        Mar 14 02:30:05 alpha pvescheduler[4100]: 100-0: got unexpected replication job error - command '/usr/bin/ssh -o 'HostKeyAlias=beta' root@192.0.2.2 -- pvesr prepare-local-job 100-0' failed: exit code 255
+      beta: |
+        Mar 14 02:29:00 beta systemd-logind[700]: System is rebooting.
+        Mar 14 02:29:30 beta systemd-shutdown[1]: Rebooting.
+        Mar 14 02:31:00 beta kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP
+        Mar 14 02:31:20 beta corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+    files:
+      alpha/pvesr-status.txt: |
+        JobID      Enabled    Target                           LastSync             NextSync   Duration  FailCount State
+        100-0      Yes        local/beta            2026-03-14_02:15:00  2026-03-14_02:35:00   3.100000          1 command '/usr/bin/ssh -o 'HostKeyAlias=beta' root@192.0.2.2 -- pvesr prepare-local-job 100-0' failed: exit code 255
+    expect: {commands: [zfs list, pvesr status]}

@@ -60,7 +60,7 @@ steps:
     text: Verify that the Proxmox VE services have started.
     on: "{node}"
     command: systemctl is-active pve-cluster pvedaemon pvestatd
-    expect: "`active` for each service. Guests with the onboot option now start automatically."
+    expect: "`active` for each service. Guests with the onboot option now start automatically, so a manual start may report `already running`."
     otherwise: Stop, and collect again.
 examples:
   - name: HA recovered a guest whose storage is unknown

@@ -5,4 +5,4 @@ steps:
     on: "{source}"
     command: pvesr status --guest {vmid}
     expect: "the state is `OK`, `FailCount` is 0, and `LastSync` is recent."
-    otherwise: Wait while the job is `pending` or `SYNCING`. If it fails again, read its log in /var/log/pve/replicate/.
+    otherwise: Wait while the job is `pending` or `SYNCING`. An earlier error stays listed until the retry, for up to 30 minutes. If `FailCount` rises, read its log in /var/log/pve/replicate/.

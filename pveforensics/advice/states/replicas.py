@@ -171,7 +171,7 @@ class _ReplicaStates:
         cause = self._last_field(job, "cause")
         if any(finding.rule in _DIVERGED_RULES for finding in findings):
             procedure = "diverged-replica" if facts["disks"] else "diverged-replica-undecided"
-        elif self._is_down(route.target) or self._is_down(route.source) or cause == "target_stopped":
+        elif self._waits_for_node(route, cause):
             return
         else:
             is_same_replica = self._last_field(job, "target") == route.target
@@ -182,6 +182,13 @@ class _ReplicaStates:
             facts |= {"cause": cause, "needs_log": bool(job) and cause not in _CAUSES_WITH_A_STEP}
         guests = (route.guest,) if route.guest else ()
         yield Need(procedure, subject=job or route.guest, facts=facts, findings=tuple(findings), guests=guests)
+
+    def _waits_for_node(self, route: ReplicaRoute, cause: str) -> bool:
+        """Return whether a job cannot run yet. Once its target is back, its next retry can be 30 minutes away."""
+        if self._is_down(route.target) or self._is_down(route.source):
+            return True
+        target = self._context.nodes.get(route.target)
+        return cause == "target_stopped" and (target is None or target.state is not NodeState.ONLINE)
 
     def _route_of(self, job: str, finding: Finding) -> ReplicaRoute:
         """Return the direction of a job according to the configuration, or else to its failures."""

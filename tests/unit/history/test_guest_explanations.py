@@ -123,3 +123,13 @@ def test_actors_are_redacted(tmp_path, user):
     outputs = result.stdout + (tmp_path / "r.json").read_text() + (tmp_path / "r.html").read_text()
     assert " stopped VM 120" in outputs
     assert not [name for name in ("wendelin", "marzipan", "quokka", "support@", "@office") if name in outputs]
+
+
+@pytest.mark.parametrize("onboot", [0, 1])
+def test_a_planned_reboot_becomes_an_outage_if_the_start_at_boot_fails(tmp_path, onboot):
+    shutdown = [*task(9, "qmshutdown", 120, program="pve-guests"), (10, "systemd-shutdown[1]: Rebooting.")]
+    failure = (13, "systemd[1]: pve-guests.service: Failed with result 'exit-code'.")
+    write_node(tmp_path, [(0, BOOT), *task(2, "qmstart", 120), *shutdown, (12, BOOT), failure], onboot)
+    case = analyze([str(tmp_path)], load_pack(examples=False))
+    down = [guest.guest for guest in case.at_end.guests if guest.state == "down"]
+    assert down == (["vm:120"] if onboot else [])
