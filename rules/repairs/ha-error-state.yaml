@@ -32,6 +32,9 @@ steps:
     text: "Add {missing} to {host} (System > Network), and apply the configuration."
     when: [state=stopped, missing]
   - role: change
+    text: "Remove the cause of the failed start of {guest}: {failure}."
+    when: [state=stopped, failure]
+  - role: change
     text: "Disable {guest} in HA, which is the only request that the error state accepts."
     on: "{node}"
     command: "ha-manager set {guest} --state disabled"
@@ -43,7 +46,7 @@ steps:
     expect: "`disabled`, within about 20 seconds."
     when: state=stopped
   - role: change
-    text: "Set {guest} to `{request}` again.[[ First make sure that the cause of its failed start is gone: {failure}.]]"
+    text: "Set {guest} to `{request}` again."
     on: "{node}"
     command: "ha-manager set {guest} --state {request}"
     when: state=stopped
@@ -99,3 +102,11 @@ examples:
         2026-03-14T02:14:20+00:00 alpha pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'error'
         2026-03-14T02:20:20+00:00 alpha pve-ha-crm[2061]: service 'vm:100': state changed from 'error' to 'stopped'
     expect: {repair: false}
+  - name: only the failed start shows its cause
+    lines:
+      alpha: |
+        Mar 14 02:30:05 alpha pve-ha-lrm[900]: <root@pam> end task UPID:alpha:00000F00:00001000:69B4C82D:qmstart:100:root@pam: bridge 'vmbr7' does not exist
+        Mar 14 02:30:05 alpha pve-ha-lrm[900]: unable to start service vm:100
+        Mar 14 02:30:15 alpha pve-ha-crm[800]: recovery policy for service vm:100 failed, entering error state. Failed nodes: alpha
+        Mar 14 02:30:15 alpha pve-ha-crm[800]: service 'vm:100': state changed from 'started' to 'error'
+    expect: {commands: [--state disabled, --state started], says: [Remove the cause of the failed start]}
