@@ -6,10 +6,12 @@ from pathlib import Path
 
 from msgspec.structs import asdict
 
+from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.errors import UsageError
 from pveforensics.findings.counting import kind_of_rule
 from pveforensics.findings.manual import manual_section
 from pveforensics.model import Course, GuestEffect
+from pveforensics.resources import rules_folder
 from pveforensics.rulepack import RulePack, clauses, load_pack
 from pveforensics.rulepack.clauses import (
     Clause,
@@ -118,7 +120,7 @@ def _rule_page(rule: Rule, pack: RulePack) -> str:
         _section("Severity and confidence adjustments", _conditions(rule)),
         _section("Causes", _causes(rule, pack)),
         _section("Similar problems", [f"- {text}" for text in rule.not_to_confuse]),
-        _section("What to do", _remedies(rule)),
+        _section("What to do", [*_repairs(rule, pack), *_remedies(rule)]),
         _section("References", [f"- {text}" for text in rule.references]),
     ]
     return "\n\n".join(filter(None, parts))
@@ -256,6 +258,20 @@ def _hypothesis(row: Hypothesis) -> Iterator[str]:
         yield ""
     if row.decided_by:
         yield f"Evidence that would confirm it: {_command(row.decided_by)}\n"
+
+
+def _repairs(rule: Rule, pack: RulePack) -> Iterator[str]:
+    """Yield the procedures that answer the rule in its examples. They belong to states, so no rule names them."""
+    if not Path(rule.path).is_relative_to(rules_folder()):
+        return
+    procedures: set[str] = set()
+    for case in (case_of_example(example, pack) for example in rule.examples if example.fires):
+        findings = {finding.id for finding in case.findings if finding.rule == rule.id}
+        procedures.update(repair.procedure for repair in case.repairs if not findings.isdisjoint(repair.findings))
+    if procedures:
+        yield "**Repair**\n"
+        yield from (f"- See `pveforensics rules show {procedure}`." for procedure in sorted(procedures))
+        yield ""
 
 
 def _remedies(rule: Rule) -> Iterator[str]:
