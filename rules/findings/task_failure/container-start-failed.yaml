@@ -40,6 +40,7 @@ press:
   - text: "Check the container for a disk that cannot be mounted (`pct fsck`), a missing bind mount path or a missing bridge"
     haste: "off"
     explained: false
+    while: down
 why: |
   A failed container start is not retried automatically unless HA manages the container.
 not_to_confuse:

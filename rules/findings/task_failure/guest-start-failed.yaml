@@ -26,6 +26,7 @@ look:
     command: "pvenode task log {task.fields.upid}"
     where: {upid: {not: ""}}
     explained: false
+    while: down
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
