@@ -41,8 +41,8 @@ class StepWriter:
         self.afterward: dict[str, None] = {}
         self.unfinished: set[Need] = set()
         """The needs whose steps end before their state is repaired."""
-        self.templates: list[StepTemplate] = []
-        """The templates that applied. Subjects for which these are equal differ only in their names."""
+        self.template_ids: list[int] = []
+        """The identities of the templates that applied. Subjects for which these are equal differ only in their names."""
 
     def write(self, needs: Sequence[Need]) -> None:
         """Append the steps for needs that have the same procedure."""
@@ -66,7 +66,7 @@ class StepWriter:
         obstacles = {use.need: obstacle for use in uses if (obstacle := self._find_obstacle(template, use))}
         self.unfinished.update(obstacles)
         possible = _with_lists(template.text, self._continuing(uses))
-        self.templates += [template] * len(possible)
+        self.template_ids += [id(template)] * len(possible)
         steps = list(dict.fromkeys(step for use in possible for step in _fill_step(template, use.facts)))
         if len(steps) > MOST_NAMED and len(template.commands) == 1:
             steps = _join_commands(steps)

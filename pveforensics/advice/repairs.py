@@ -163,10 +163,10 @@ class _Plan:
             return [needs]
         return group_by_key((self._templates_for(need), need) for need in needs).values()
 
-    def _templates_for(self, need: Need) -> tuple[object, ...]:
+    def _templates_for(self, need: Need) -> tuple[int, ...]:
         writer = StepWriter(self._procedures, self._prohibitions)
         writer.write([need])
-        return tuple(writer.templates)
+        return tuple(writer.template_ids)
 
     def add_starts(self, starts: Iterable[Need]) -> None:
         """Append the start of each guest to the last repair that it depends on, or else add a repair for it."""
