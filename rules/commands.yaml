@@ -5,9 +5,9 @@ programs: >-
   apt apt-cache apt-get arcstat awk bridge cat ceph chmod chronyc corosync corosync-cfgtool corosync-cmapctl corosync-qdevice-tool
   corosync-quorumtool cp cut date df diff dmesg dmidecode dpkg du e2fsck echo ethtool fallocate false file find findmnt fstrim fuser getent
   grep gzip ha-manager head hostname hostnamectl id ifreload ip iscsiadm journalctl kill ls lsblk lscpu lslocks lsmod lspci
-  lvconvert lvextend lvresize lvchange lvs lxc-stop mkdir mount multipath multipathd mv nvme openssl pct ping pkill proxmox-boot-tool ps pve-efiboot-tool
+  lvconvert lvextend lvresize lvchange lvs lxc-stop mkdir mount multipath multipathd mv nvme openssl pct ping pkill printf proxmox-boot-tool ps pve-efiboot-tool
   pve-firewall pvecm pvenode pveperf pveproxy pvereport pvesh pvesm pvesr pveversion pvs qm readlink rm sed showmount smartctl sort
-  ss ssh stat sync sysctl systemctl systemd-analyze systemd-delta systemd-tmpfiles tail tar tee test timedatectl timeout touch tr
+  sqlite3 ss ssh stat sync sysctl systemctl systemd-analyze systemd-delta systemd-tmpfiles tail tar tee test timedatectl timeout touch tr
   true umount uname uniq update-initramfs uptime vgs vzdump wc xargs zfs zpool
 
 # These commands need a `caution` that explains the risk. In a user's pack, only the `strict` entries are errors.
@@ -70,7 +70,8 @@ refused:
     match: '\b(?:vm|subvol|base)-[^\s/-]+-(?:disk|state)-?[^\s/-]*-(?:old|bak|backup|save)\w*|-disk-\d+-\w+|\.volume\}-\w+'
     why: 'Proxmox VE treats any volume whose name begins like a guest disk name as a guest disk and may destroy it. Prefix the name with `old-`'
   - name: sequence
-    match: ';'
+    # `reset-failed` fails for a unit that is not loaded, which must not prevent its start.
+    match: '^(?!systemctl reset-failed [^;]*;[^;]*$).*;'
     why: 'the second step must not run if the first fails. Use `&&` instead'
     steps: [press]
     in_quotes: false

@@ -43,7 +43,7 @@ steps:
     otherwise: "Stop, and collect again."
     unless: is_split
   - role: check
-    text: "Check that {surplus} is still separated from {kept}."
+    text: "Check that {surplus} is still separated from the rest of the cluster."
     on: "{surplus}"
     command: "pvecm nodes"
     expect: "{kept} is not listed."

@@ -21,4 +21,8 @@ examples:
         Mar 14 02:12:00 alpha pve-ha-crm[1201]: fencing: acknowledged - got agent lock for node 'beta'
         Mar 14 02:12:00 alpha pve-ha-crm[1201]: recover service 'vm:103' from fenced node 'beta' to node 'gamma'
         Mar 14 02:20:00 alpha pve-ha-crm[1201]: node 'beta': state changed from 'unknown' => 'online'
+      beta: |
+        Mar 14 02:19:00 beta kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
+        Mar 14 02:19:50 beta corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:19:50 beta corosync[1532]:   [QUORUM] Members[3]: 1 2 3
     expect: {commands: [pvesh get /cluster/resources], never: [qm start]}

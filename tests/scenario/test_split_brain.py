@@ -53,9 +53,10 @@ def test_the_instances_on_the_forced_side_are_stopped_first(report, sides):
     case = report(forced_split(*sides))
     assert "split-brain" in case.summary.headline
     assert len(case.impact) == len(sides[0]) + len(sides[1])
-    stops = [step.remedy.requires.withheld for step in case.steps if step.remedy.requires]
-    assert case.steps[0].remedy.requires.withheld.startswith("Stop VM")
-    assert not any(f"on {node}, and keep" in stop for node in sides[0] for stop in stops)
+    changes = [step for step in case.repairs[0].steps if step.role == "change"]
+    assert changes[0].command.startswith("qm stop")
+    stopped_on = {step.node for step in changes if (step.command or "").startswith("qm stop")}
+    assert stopped_on == set(sides[1])
     assert "are running on two nodes at once" in case.at_end.statement
 
 

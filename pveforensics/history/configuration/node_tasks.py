@@ -233,10 +233,11 @@ def _holder(view: TimelineIndex, guest: Guest) -> _LockHolder:
     is_held = holder is not None and holder.is_held == "yes"
     if not is_held and _may_be_newer_than_tasks(view, guest, home):
         return _LockHolder("unknown", f"only another node shows the lock, and {home} was collected at a different time")
-    if holder:
-        return holder
-    last = _last_task_of(guest, setters)
-    # The lack of a running task proves a stale lock only if the bundle would show such a task.
+    return holder or _without_running_task(view, home, nodes, _last_task_of(guest, setters))
+
+
+def _without_running_task(view: TimelineIndex, home: str, nodes: Sequence[str], last: NodeTask | None) -> _LockHolder:
+    """Judge a lock for which no running task was found. It is stale only if the bundle would show such a task."""
     has_active_list = any(_has_active_list(view, node) for node in nodes)
     if not has_active_list and not _is_logged_since(view, home, last):
         why = f"the list of running tasks (/var/log/pve/tasks/active) of {home} is not in the bundle"

@@ -105,6 +105,13 @@ examples:
         Mar 14 02:02:45 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
         Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha]}}
+  - name: still waiting at the end
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:22 alpha corosync[1532]:   [QUORUM] Members[1]: 1
+        Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha]}}
   - name: quorum after twenty seconds
     lines:
       alpha: |

@@ -51,6 +51,12 @@ examples:
         Mar 14 02:13:07 alpha pvedaemon[1501]: VM 101 is locked (backup)
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha]}}
+  - name: the line does not name the guest
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pvedaemon[1501]: VM is locked (snapshot)
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha]}}
   - name: the cleanup after a failed mount meets its own lock
     files:
       alpha/setup.txt: |
