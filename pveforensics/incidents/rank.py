@@ -33,7 +33,7 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
     priorities = {}
     for standing, rivals in by_standing.items():
         # Among failures that are over and caused no outage, the worst says more than the newest.
-        latest = set(rivals) if standing <= Standing.REPAIRED else _find_latest(rivals)
+        latest = set(rivals) if standing <= Standing.REPAIRED else _find_latest(_without_overtaken(rivals))
         for incident in rivals:
             severity = incident.view.head.criticality.rank
             priorities[incident] = Priority(
@@ -155,6 +155,16 @@ def _can_go_unnoticed(incident: AssessedIncident) -> bool:
     """Return whether a fault can last for weeks before anybody notices. An outage or a hung service does not."""
     head = incident.view.head
     return head.course is Course.FAULT and head.class_ != "service_failure" and not incident.is_outage
+
+
+def _without_overtaken(rivals: Sequence[AssessedIncident]) -> Sequence[AssessedIncident]:
+    """Return the incidents except for recovered ones that are not clearly newer than a serious ongoing failure."""
+    serious = (rival for rival in rivals if rival.ongoing and rival.rating.level.rank >= ImpactLevel.MAJOR.rank)
+    onset_us = max(filter(None, map(_onset_us, serious)), default=None)
+    if onset_us is None:
+        return rivals
+    episode_end_us = onset_us + _SAME_EPISODE_US
+    return [rival for rival in rivals if rival.status is not Status.RECOVERED or rival.start_us > episode_end_us]
 
 
 def _find_latest(rivals: Sequence[AssessedIncident]) -> set[AssessedIncident]:

@@ -57,6 +57,13 @@ def test_what_leads(leader, other, is_other_listed):
     assert [problem.findings for problem in summary.other_problems] == [(other.id,)] * is_other_listed
 
 
+@pytest.mark.parametrize(("delay_s", "leads"), [(60, True), (-10, True), (-2 * DAY_S, False)])
+def test_an_ongoing_failure_leads_unless_a_recovered_outage_is_clearly_newer(delay_s, leads):
+    recovered = reset(start=NOW - 600, end=NOW - 480, criticality=Criticality.CATASTROPHIC)
+    ongoing = failure("beta", NOW - 600 + delay_s, None, "replication_failure", course=Course.FAULT, guests=("vm:101",))
+    assert weeks(recovered, ongoing).summary.findings[0] == (ongoing if leads else recovered).id
+
+
 def test_a_risk_alone_is_no_failure_and_has_no_cause():
     summary = weeks(RISK).summary
     assert summary.headline.startswith("Nothing failed in these logs. beta")
