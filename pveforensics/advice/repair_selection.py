@@ -12,7 +12,10 @@ _HASTES = {RepairStage.DATA: "overwritten", RepairStage.REDUNDANCY: "unprotected
 
 
 def select_repairs(repairs: Sequence[Repair], leading: Collection[str]) -> tuple[Repair, ...]:
-    """Mark all repairs that protect data, and those that end the outage of the `leading` findings or else the first."""
+    """Mark all repairs that protect data, and those that end the outage of the `leading` findings or else the first.
+
+    Repairs are carried out in order, so those that precede a marked one are marked too.
+    """
     own = [repair for repair in repairs if any(key in leading for key in repair.findings)]
     shown = [repair for repair in own if repair.stage is not RepairStage.REDUNDANCY] or own[:1] or repairs[:1]
     ids = {repair.id for repair in shown}
@@ -22,7 +25,8 @@ def select_repairs(repairs: Sequence[Repair], leading: Collection[str]) -> tuple
         is_for_same_guest = repair.stage is not RepairStage.REDUNDANCY and not guests.isdisjoint(repair.guests)
         return repair.id in ids or repair.stage is RepairStage.DATA or is_for_same_guest
 
-    return tuple(replace(repair, immediate=is_shown(repair)) for repair in repairs)
+    last = max((position for position, repair in enumerate(repairs) if is_shown(repair)), default=0)
+    return tuple(replace(repair, immediate=position <= last) for position, repair in enumerate(repairs))
 
 
 def find_answered(repairs: Sequence[Repair]) -> set[str]:

@@ -302,7 +302,7 @@ class _Postmortem:
         report = self.report
         yield from self._repairs()
         for group in report.all_actions:
-            yield f"### {group.title}"
+            yield f"### {group.title or 'Cautions'}"
             yield self._prose(group.note, report.end_of_logs)
             items = plan_action_items(group)
             yield _bullets(map(self._action_item, items))

@@ -89,7 +89,8 @@ class _Screen:
         report = self.report
         yield from PlainRepairs(report.clock, self.width).lines(report.first_repairs)
         for group in report.what_to_do:
-            yield self.wrap(f"{group.title}: {group.note}", near=report.end_of_logs)
+            if group.title:
+                yield self.wrap(f"{group.title}: {group.note}", near=report.end_of_logs)
             for number, action in enumerate(group.steps, group.first_number):
                 yield from self._action(number, action)
             for action in group.cautions:

@@ -162,7 +162,8 @@ class _Ticket:
 
     def _action_group(self, group: ActionGroup) -> Iterator[str]:
         """Yield the blocks of one purpose."""
-        yield self._labeled(group.title, self._prose(group.note, self.report.end_of_logs)).rstrip()
+        if group.title:
+            yield self._labeled(group.title, self._prose(group.note, self.report.end_of_logs)).rstrip()
         if group.steps:
             numbered = enumerate(group.steps, group.first_number)
             yield "\n".join(self.markup.numbered(number, self._action(step)) for number, step in numbered)

@@ -54,7 +54,8 @@ def action_of(
 class ActionGroup(NamedTuple):
     """The steps with one purpose. `note` replaces the steps for now if there are none.
 
-    `first_number` continues the numbering of the groups before it.
+    `first_number` continues the numbering of the groups before it. Cautions that directly follow the repairs have no
+    `title`.
     """
 
     purpose: str
@@ -90,6 +91,12 @@ def _without_repeated_conditions(steps: Sequence[Action]) -> list[Action]:
     return shortened
 
 
+def _title_of(purpose: Purpose, *, follows_repairs: bool, has_only_cautions: bool) -> str:
+    if purpose is not Purpose.NOW or not follows_repairs:
+        return _TITLES[purpose]
+    return "" if has_only_cautions else "In addition"
+
+
 def group_actions(
     actions: Iterable[Action], if_nothing_now: str = "", *, follows_repairs: bool = False
 ) -> list[ActionGroup]:
@@ -97,13 +104,13 @@ def group_actions(
     by_purpose = group_by_key((action.purpose, action) for action in actions)
     groups: list[ActionGroup] = []
     number = 1
-    titles = _TITLES | {Purpose.NOW: "In addition"} if follows_repairs else _TITLES
-    for purpose, title in titles.items():
+    for purpose in _TITLES:
         members = by_purpose.get(purpose, ())
         steps = _without_repeated_conditions([action for action in members if not action.is_caution])
         cautions = [action for action in members if action.is_caution]
         note = if_nothing_now if purpose is Purpose.NOW and not steps else ""
         if members or note:
+            title = _title_of(purpose, follows_repairs=follows_repairs, has_only_cautions=not (steps or note))
             groups.append(ActionGroup(purpose, title, note, steps, cautions, number))
         number += len(steps)
     return groups

@@ -100,9 +100,10 @@ def test_a_repair_that_protects_data_has_the_commands_for_all_of_many_subjects(p
     assert commands(repair)[-1].split("; ") == [f"touch {name}" for name in names]
 
 
-def test_the_leading_incident_selects_its_repair_and_all_that_protect_data():
+def test_the_leading_incident_selects_its_repair_and_all_that_precede_it():
     planned = [Repair(id=stage, goal="", stage=stage, findings=(stage,)) for stage in RepairStage]
-    assert [repair.id for repair in select_repairs(planned, {"guests"}) if repair.immediate] == ["data", "guests"]
+    shown = [repair.id for repair in select_repairs(planned, {"storage"}) if repair.immediate]
+    assert shown == ["data", "quorum", "storage"]
 
 
 def test_only_the_start_of_a_killed_guest_is_left_to_do_now():

@@ -50,3 +50,10 @@ def test_the_next_failure_is_shown_only_if_it_bears_on_the_incident(fail, offlin
     )
     line = describe_relevant_scenario(prediction, [SimpleNamespace(class_=class_)])
     assert line == ("Scenario." if is_shown else "")
+
+
+def test_a_caution_alone_has_no_heading_after_the_repairs():
+    caution = action()._replace(is_caution=True)
+    (alone,) = group_actions([caution], follows_repairs=True)
+    (with_step,) = group_actions([caution, action()], follows_repairs=True)
+    assert (alone.title, alone.cautions, with_step.title) == ("", [caution], "In addition")
