@@ -1214,6 +1214,13 @@ class ImpactRow(Struct, frozen=True):
     """How many separate downtimes the row joins."""
     observed: str = ""
     """What is known despite an unknown effect: `not_started`, `stopped`, or `spared` if only an operation failed."""
+    uptime_s: float = 0.0
+    """The part of `duration_s` in which the guest is known to have run between its downtimes."""
+
+    @property
+    def affected_s(self) -> float:
+        """The duration without the uptime within it, or 0 if it is unknown."""
+        return (self.duration_s or 0) - self.uptime_s
 
 
 class StoryRow(Struct, frozen=True, gc=False):

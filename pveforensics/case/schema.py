@@ -486,6 +486,7 @@ class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     stays_down: str = ""
     outage_count: int = 1
     observed: str = ""
+    uptime_s: float = 0.0
 
 
 class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):

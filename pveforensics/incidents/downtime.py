@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import uptime_between
 from pveforensics.model import Finding, GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
 from pveforensics.timebase import Instant, Meaning
 from pveforensics.wording import list_nodes
@@ -74,6 +75,8 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
     else:
         row = _with_start(index.look_up(first.ended_by), row, first.interval, has_gaps=has_gaps)
     row = _with_bound(row, has_gaps=has_gaps)
+    if has_gaps and row.start is not None:
+        row = replace(row, uptime_s=uptime_between([row_of_outages(index, [outage]) for outage in outages]))
     if row.restart == "unknown":
         return replace(row, text=_describe_unseen_restart(last.interval))
     row = replace(row, text=_describe_effect(row, outages, first))

@@ -1,6 +1,7 @@
 """Durations with the bounds that follow from the meaning of their edges."""
 
 from collections.abc import Sequence
+from itertools import pairwise
 
 from pveforensics.model import ImpactRow
 from pveforensics.timebase import (
@@ -44,13 +45,26 @@ def duration_between(start: Instant, end: Instant) -> str:
     return bounded_duration(seconds, "at_most" if start.meaning.is_earliest else "exact")
 
 
+def uptime_between(downtimes: Sequence[ImpactRow]) -> float:
+    """Return the seconds for which a guest is known to have run between consecutive downtimes."""
+    seconds = 0.0
+    for earlier, later in pairwise(downtimes):
+        if earlier.end is None or later.start is None:
+            continue
+        if earlier.end_bound == "earliest" or later.start_bound == "latest":
+            continue
+        margin_s = _DETECTION_S if later.start_bound == "detected" else 0
+        seconds += max(later.start.seconds_since(earlier.end) - margin_s, 0)
+    return seconds
+
+
 def duration_of(row: ImpactRow) -> str:
     """Return the one wording of a row's duration, such as `81 s` or `at least 2 h 3 min`; empty if unknown."""
     if row.duration_s is None:
         return ""
     if not _is_estimate(row):
-        return bounded_duration(row.duration_s, row.bound)
-    estimate = f"about {duration_words(row.duration_s)}"
+        return bounded_duration(row.affected_s, row.bound)
+    estimate = f"about {duration_words(row.affected_s)}"
     return f"{estimate} so far" if row.ongoing else estimate
 
 
@@ -79,7 +93,7 @@ def joint_duration(rows: Sequence[ImpactRow]) -> str:
         return ""
     if len({duration_of(row) for row in rows}) == 1:
         return duration_of(rows[0])
-    seconds = [row.duration_s or 0 for row in rows]
+    seconds = [row.affected_s for row in rows]
     bounds = {row.bound for row in rows}
     has_estimate = any(map(_is_estimate, rows))
     if has_estimate and max(seconds) - min(seconds) <= _ABOUT_S:

@@ -129,7 +129,7 @@ def _large_outage(outages: Sequence[ImpactRow]) -> str:
 def _describe_outages(outages: Sequence[ImpactRow]) -> str:
     """Return how many guests were unavailable and for how long. Without a common duration, the longest is given."""
     statement = f"{_count_guests(outages, 'was', 'were')} unavailable"
-    longest = duration_of(max(outages, key=lambda row: row.duration_s or 0))
+    longest = duration_of(max(outages, key=lambda row: row.affected_s))
     if len(outages) > 1 and len({row.guest for row in outages}) == 1:
         return f"{statement} {len(outages)} times{f', once for {longest}' if longest else ''}."
     if duration := joint_duration(outages):

@@ -35,6 +35,7 @@ def model_row(row: schema.ImpactRow) -> ImpactRow:
         row.guest,
         row.incident,
         duration_s=row.duration_s,
+        uptime_s=row.uptime_s,
         bound=row.bound,
         start_bound=row.start_bound,
         end_bound=row.end_bound,

@@ -103,7 +103,7 @@ def _count_periods(outages: Sequence[AssessedIncident]) -> int:
 
 def _harm(incident: AssessedIncident) -> tuple[int, float, int]:
     """Return a key that orders incidents by impact level, then by the total downtime of their guests."""
-    downtime_s = sum(row.duration_s or 0 for row in incident.impact)
+    downtime_s = sum(row.affected_s for row in incident.impact)
     return incident.rating.level.rank, downtime_s, incident.view.weight
 
 
@@ -153,7 +153,7 @@ def _remaining_failure(index: CaseIndex, incident: AssessedIncident) -> str:
 
 def _length(incident: AssessedIncident) -> OutageLength | None:
     """Return how long the main failure or the downtime of a guest lasted, whichever is longer; None if unknown."""
-    downtimes = [OutageLength(row.duration_s, duration_of(row)) for row in incident.impact if row.duration_s]
+    downtimes = [OutageLength(row.affected_s, duration_of(row)) for row in incident.impact if row.duration_s]
     return max(filter(None, (incident.length, *downtimes)), default=None)
 
 

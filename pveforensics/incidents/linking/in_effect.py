@@ -34,6 +34,8 @@ class CausePeriods:
 
         `doubt_us` is the error of the clocks. Only a path with `after_recovery` has a mechanism that acts later.
         """
+        if path.logged_late and not path.standing and _has_ended_before(effect, start_us(cause) - doubt_us):
+            return False
         over_us = self.over_us(cause) + GRACE_S * SECOND + doubt_us
         if start_us(effect) <= over_us + path.after_recovery * SECOND:
             return True
@@ -63,6 +65,12 @@ class CausePeriods:
         at_us = start_us(effect)
         indexes = (self._downtimes.get(f"guest:{guest}") for guest in effect.guests)
         return [down for index in indexes if index is not None for down in index.touching(at_us, at_us)]
+
+
+def _has_ended_before(effect: Finding, first_sign_us: float) -> bool:
+    """Return whether a fault ended before the first sign of a cause, which would have kept it going until then."""
+    end = effect.end or effect.recovered_by
+    return effect.course is Course.FAULT and end is not None and end.us + _REPEAT_US < first_sign_us
 
 
 def _next_time_us(times_by_node: Mapping[str, Sequence[int]], node: str, from_us: int) -> float:
