@@ -36,6 +36,7 @@ steps:
     on: "{node}"
     command: "df -h /; df -i /"
     expect: "`Use%` and `IUse%` are below 95%."
+    otherwise: A deleted file keeps its space while it is open. Find the process with `lsof +L1`, or move more files.
 examples:
   - name: df shows a full root file system
     files:

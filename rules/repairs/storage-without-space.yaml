@@ -70,6 +70,26 @@ examples:
         ERROR: Backup of VM 200 failed - command 'tar cpf - ./ | zstd >/mnt/pve/nas/dump/vzdump-lxc-200.tar.dat' failed: exit code 70
         TASK ERROR: job errors
     expect: {commands: [pvesm status --storage nas, vzdump 200 --storage nas --compress zstd --prune-backups keep-all=1]}
+  - name: an uncompressed backup did not fit, and one node shows outdated usage
+    files:
+      alpha/etc/pve/storage.cfg: |
+        nfs: nas
+            server 192.0.2.9
+            export /backup
+            content backup
+      alpha/pvesm-status.txt: |
+        Name  Type  Status  Total    Used    Available  %
+        nas   nfs   active  1000000  400000  600000     40.00%
+      beta/pvesm-status.txt: |
+        Name  Type  Status  Total    Used    Available  %
+        nas   nfs   active  1000000  980000  20000     98.00%
+      alpha/var/log/pve/tasks/C/UPID:alpha:00000BB8:0001E240:69B4C42C:vzdump:200:root@pam:: |
+        INFO: starting new backup job: vzdump 200 --storage nas
+        INFO: Starting Backup of VM 200 (lxc)
+        INFO: tar: -: Cannot write: No space left on device
+        ERROR: Backup of VM 200 failed - command 'tar cpf - ./ >/mnt/pve/nas/dump/vzdump-lxc-200.dat' failed: exit code 2
+        TASK ERROR: job errors
+    expect: {commands: [vzdump 200 --storage nas]}
   - name: the storage has room again
     files:
       alpha/var/log/pve/tasks/C/UPID:alpha:00000BB8:0001E240:69B4C42C:vzdump:200:root@pam:: |

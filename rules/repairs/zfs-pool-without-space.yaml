@@ -19,6 +19,7 @@ steps:
     on: "{node}"
     command: "zfs list -o name,used,avail[[ {pool}]]"
     expect: "`AVAIL` is at least a tenth of `USED`."
+    otherwise: ZFS frees space in the background, so check again in a minute. If the pool is still full, repeat the first check. Snapshots (`USEDSNAP`) keep deleted data.
 afterward:
   - Resume any VM that shows `io-error` with `qm resume`.
 examples:

@@ -143,8 +143,9 @@ def _may_be_full(context: StateContext, node: str, name: str) -> bool:
     storage = context.configuration.storage(name)
     nodes = context.view.nodes if storage and storage.shared else (node,)
     rows = (row for reporter in nodes for row in last_rows(context, reporter, "pvesm_status"))
-    usage = (row.get("percent") for row in rows if row["storage"] == name)
-    return all(_NEARLY_FULL.match(percent) for percent in usage if percent)
+    usage = [row["percent"] for row in rows if row["storage"] == name and row.get("percent")]
+    # Each node caches the usage, so one of them may still show the value from before the storage filled up.
+    return not usage or any(map(_NEARLY_FULL.match, usage))
 
 
 def _full_storage(

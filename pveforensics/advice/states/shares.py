@@ -5,7 +5,8 @@ from collections.abc import Iterator
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.storage_facts import guest_records, name_on_node, open_faults, running_guests
-from pveforensics.history.configuration import Storage, is_set, split_words
+from pveforensics.history.configuration import Storage, split_words
+from pveforensics.history.trackers.mount_tables import required_mount_point
 from pveforensics.model import Finding, Interval, join_names
 
 _PROTOCOLS = {"nfs": "NFS", "cifs": "SMB", "glusterfs": "GlusterFS"}
@@ -78,10 +79,7 @@ def _server_of(outage: Interval, storage: Storage | None) -> str:
 
 def _own_mount_point(storage: Storage | None) -> str:
     """Return the mount point of a directory storage, which Proxmox VE does not mount."""
-    if storage is None or not is_set(storage.options, "is_mountpoint"):
-        return ""
-    value = storage.options["is_mountpoint"]
-    return value if value.startswith("/") else storage.options.get("path", "")
+    return required_mount_point(storage.options) if storage else ""
 
 
 def _stale_mount(context: StateContext, outage: Interval, findings: tuple[Finding, ...], running: set[str]) -> Need:

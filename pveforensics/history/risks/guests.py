@@ -111,7 +111,11 @@ def _mounts(view: TimelineIndex, configuration: Configuration) -> Iterator[Inter
 
 
 def _full_storages(view: TimelineIndex, configuration: Configuration) -> Iterator[Interval]:
-    """Yield the active storages that `pvesm status` shows as nearly full, with the number of guests that use them."""
+    """Yield the active storages that `pvesm status` shows as nearly full, with the number of guests that use them.
+
+    A shared storage is reported only for the first node that shows it.
+    """
+    reported_shares = set()
     for dump in view.dumps_of_known_nodes("pvesm_status"):
         for row in dump.rows:
             percent = row.get("percent", "").rstrip("%")
@@ -119,6 +123,10 @@ def _full_storages(view: TimelineIndex, configuration: Configuration) -> Iterato
             if row.get("status") != "active" or row.get("available") == "0" or _number(percent) < FULL_PERCENT:
                 continue
             storage = row.get("storage", "")
+            if storage in reported_shares:
+                continue
+            if (configured := configuration.storage(storage)) and configured.shared:
+                reported_shares.add(storage)
             guests = sum(guest.node == dump.node and _uses(guest, storage) for guest in configuration.guests.values())
             lines = lines_of_rows(dump, row)
             yield make_risk(

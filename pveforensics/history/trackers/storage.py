@@ -21,6 +21,7 @@ from pveforensics.history.trackers.episodes import (
     is_starting,
     is_stopping,
 )
+from pveforensics.history.trackers.mount_tables import is_unmounted, mount_table, required_mount_point
 from pveforensics.history.trackers.pool_repairs import PoolRepairs, is_repaired_pool
 from pveforensics.history.trackers.storage_signs import (
     REFUSALS,
@@ -73,6 +74,14 @@ _NOT_MOUNTED = re.compile(
 @for_every_node
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield `storage:<s>@<n>` offline, slow, degraded and full. `closed_by` is `back`, `quiet` or `boot_end`."""
+    reported = _reported_troubles(view, node)
+    yield from reported
+    still_offline = {each.subject for each in reported if each.state == "offline" and each.end is None}
+    yield from (each for each in _unmounted_storages(view, node) if each.subject not in still_offline)
+
+
+def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return the storage problems that the logs and the command output of a node report."""
     troubles = (_add_unusable_devices(view, node, trouble) for trouble in _find_troubles(view, node))
     found = [_add_what_waited(view, node, _add_mount_error(trouble)) for trouble in troubles]
     for sign, lines in read_storage_reports(view, node):
@@ -86,7 +95,35 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     distinct = (
         each for each in found if each.fields["storage"] != "LVM" or each.fields["how"] not in faults_with_name - {""}
     )
-    return (each for each in distinct if each.start is not None or (each.subject, each.state) not in dated)
+    return [each for each in distinct if each.start is not None or (each.subject, each.state) not in dated]
+
+
+def _unmounted_storages(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield an undated outage for each storage whose required mount point is missing from the mount table."""
+    table = mount_table(view, node)
+    if table is None:
+        return
+    for name, options in _enabled_storages(view, node).items():
+        if is_unmounted(view, table, required_mount_point(options)):
+            sign = StorageSign(name=name, by="id", kind=options["type"], state="offline", source="dump")
+            fields = {**_describe_trouble(view, node, sign), "count": "1", "closed_by": ""}
+            yield Interval(f"storage:{name}@{node}", "offline", None, None, fields, table.evidence)
+
+
+def _end_outages_when_mounted(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:
+    """End the outages whose only fault was a missing mount that a later mount table shows."""
+    table = mount_table(view, node)
+    if table is None or table.saved is None:
+        return
+    mounted = {row["mount"] for row in table.rows if row["type"] != "autofs"}
+    for name, options in _enabled_storages(view, node).items():
+        episode = episodes.going_on.get(key := (f"storage:{name}@{node}", "offline", "dated"))
+        if episode is None or episode.last is None or episode.last.us >= table.saved.us:
+            continue
+        # A share that hangs is in the table too.
+        lacked_only_mount = all("but is not mounted" in line.text for line in episode.evidence)
+        if lacked_only_mount and required_mount_point(options) in mounted:
+            episodes.end(key, episode.last, ClosedBy.QUIET)
 
 
 def _confirm_degraded_pool(sign: StorageSign, lines: tuple[Evidence, ...], trouble: Interval) -> Interval:
@@ -125,6 +162,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
             outage.fields["refused"] = "yes" if outage.fields["how"] in REFUSALS else ""
             continue
         _end_with_recovery(episodes, subject, event)
+    _end_outages_when_mounted(view, node, episodes)
     _note_lapsed_shares(view, node, episodes)
     troubles = _resolve_multipath_sessions(view, node, episodes.close())
     return [_start_with_first_storage(each, troubles) for each in troubles]

@@ -461,7 +461,7 @@ def _missing_disk(error: str) -> dict[str, str]:
     return {"lacks": "disk" if _volume_in(error) else "unnamed_disk"}
 
 
-_ARCHIVE_WRITER = LazyPattern(r"\b(?:zstd|gzip|pigz|lzop|vma_queue_write): .*No space left")
+_ARCHIVE_WRITER = LazyPattern(r"\b(?:zstd|gzip|pigz|lzop|vma_queue_write|tar: -): .*No space left")
 
 
 def _full_backup_storage(task: NodeTask) -> str:

@@ -49,6 +49,20 @@ examples:
           data pve twi-aotz-- <1.67t             61.02  93.11
           root pve -wi-ao---- 96.00g
     expect: {fires: {nodes: [alpha]}}
+  - name: a shared storage is reported once
+    files:
+      alpha/etc/pve/storage.cfg: |
+        nfs: nas
+            server 192.0.2.9
+            export /backup
+            content backup
+      alpha/pvesm-status.txt: |
+        Name  Type  Status  Total    Used    Available  %
+        nas   nfs   active  1000000  980000  20000     98.00%
+      beta/pvesm-status.txt: |
+        Name  Type  Status  Total    Used    Available  %
+        nas   nfs   active  1000000  980000  20000     98.00%
+    expect: {fires: {count: 1}}
   - name: half full
     files:
       alpha/pvesm-status.txt: |

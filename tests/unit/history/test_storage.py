@@ -1,4 +1,5 @@
-from nodelog import boot, dump, log, told
+from msgspec.structs import replace
+from nodelog import at, boot, dump, log, told
 
 from pveforensics.history.trackers import storage
 
@@ -175,3 +176,33 @@ def test_suspended_pool_names_only_its_own_devices_that_failed_at_that_time():
     )
     [(_, _, fields)] = told(storage.track(log(*lines)), "storage:tank@alpha", "offline")
     assert fields["unusable"] == "sdc"
+
+
+DIRECTORY = dump("storage_cfg", rows=[{"_type": "dir", "_id": "nas", "path": "/mnt/nas", "is_mountpoint": "1"}])
+NOT_MOUNTED = (
+    "pvestatd: unable to activate storage 'nas' - "
+    "directory is expected to be a mount point but is not mounted: '/mnt/nas'"
+)
+
+
+def mount_table(node, mount):
+    table = dump("mounts", rows=[{"mount": mount, "type": "ext4"}], path=f"{node}/proc/self/mounts")
+    return replace(table, node=node, saved=at(105))
+
+
+def outages_of_directory(line, *tables):
+    view = log(line, until=110, snapshots=[DIRECTORY, *tables])
+    return [(start, end) for start, end, _ in told(storage.track(view), "storage:nas@alpha", "offline")]
+
+
+def test_a_later_mount_table_ends_only_the_outage_of_an_unmounted_storage():
+    table = mount_table("alpha", "/mnt/nas")
+    assert outages_of_directory((100, NOT_MOUNTED), table) == [(100, 100)]
+    assert outages_of_directory((108, NOT_MOUNTED), table) == [(108, None)]
+    assert outages_of_directory((100, OFFLINE), table) == [(100, None)]
+
+
+def test_the_mount_table_shows_an_outage_before_pvestatd_does():
+    table = mount_table("alpha", "/")
+    assert outages_of_directory((100, UP), table, mount_table("beta", "/mnt/nas")) == [(None, None)]
+    assert outages_of_directory((100, UP), table) == []
