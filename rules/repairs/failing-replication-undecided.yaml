@@ -33,7 +33,7 @@ examples:
         2026-03-14 02:30:04 100-0: start replication job
         2026-03-14 02:30:05 100-0: (remote_prepare_local_job) Host key verification failed.
         2026-03-14 02:30:05 100-0: end replication job with error: command '/usr/bin/ssh root@192.0.2.2 -- pvesr prepare-local-job 100-0' failed: exit code 255
-    expect: {commands: [zfs list, pvecm updatecerts], never: [schedule-now, pvesr enable]}
+    expect: {commands: [zfs list, is-active pve-cluster, pvecm updatecerts], never: [schedule-now, pvesr enable]}
   - name: no job fails
     base: replicated-ha-guest
     expect: {repair: false}

@@ -29,7 +29,7 @@ examples:
         NAME  WRITTEN  TYPE
         rpool/data/vm-100-disk-0  0  volume
         rpool/data/vm-100-disk-0@__replicate_100-0_1773453300__  0  snapshot
-    expect: {commands: [zfs list, pvecm updatecerts, pvesr schedule-now 100-0, pvesr status], never: [pvesr enable], says: [do not count]}
+    expect: {commands: [zfs list, is-active pve-cluster, pvecm updatecerts, pvesr schedule-now 100-0, pvesr status], never: [pvesr enable], says: [do not count]}
   - name: no job fails
     base: replicated-ha-guest
     expect: {repair: false}
