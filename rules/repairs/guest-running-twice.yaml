@@ -18,7 +18,7 @@ steps:
     text: "Check that {guest} is still running on two nodes."
     on: "{item}"
     each: hosts
-    command: "ps -eo args | grep -E '[k]vm -id|[l]xc-start' | cut -c 1-40 | grep -w {vmid}"
+    command: "ps -eo args | grep -owE '([k]vm -id|[l]xc-start.* -n) {vmid}'"
     expect: "both nodes list a process."
     otherwise: "Do not stop the guest, because it is the only instance."
   - role: protect
@@ -70,7 +70,7 @@ steps:
     text: "Verify that one instance of {guest} is left."
     on: "{item}"
     each: hosts
-    command: "ps -eo args | grep -E '[k]vm -id|[l]xc-start' | cut -c 1-40 | grep -w {vmid}"
+    command: "ps -eo args | grep -owE '([k]vm -id|[l]xc-start.* -n) {vmid}'"
     expect: "only {kept} lists a process."
 afterward:
   - "Check the file systems and databases of {guest} before you delete older backups."
@@ -101,7 +101,7 @@ examples:
         Mar 14 02:14:20 beta pve-ha-crm[1880]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
         Mar 14 02:14:25 beta pve-ha-lrm[1900]: service status vm:100 started
         Mar 14 02:20:01 beta CRON[2302]: (root) CMD (true)
-    expect: {commands: [ps -eo, ls /etc/pve, pkill -F, ps -eo], never: [qm stop], says: [only beta lists]}
+    expect: {commands: ["-n) 100'", ls /etc/pve, pkill -F, ps -eo], never: [qm stop], says: [only beta lists]}
   - name: the owner is unknown
     lines:
       alpha: |

@@ -16,7 +16,7 @@ steps:
   - role: check
     text: "Check whether {guest} is running. A guest whose stop failed keeps running in the error state."
     on: "{any_node}"
-    command: "pvesh get /cluster/resources --type vm | grep -w {vmid}"
+    command: "pvesh get /cluster/resources --type vm | grep -w -e qemu/{vmid} -e lxc/{vmid}"
     expect: "`stopped`. Only in that case, run `ha-manager set {guest} --state disabled`, and then `--state started` once `ha-manager status` shows `disabled`."
     otherwise: "Do not disable it, because that shuts it down. Note its HA settings and rules, run `ha-manager remove {guest}`, and add it again. On Proxmox VE 9, `--purge 0` keeps its rules."
     when: state=unknown
@@ -24,7 +24,7 @@ steps:
   - role: check
     text: "Check that {guest} is still stopped, because disabling it in HA shuts it down."
     on: "{node}"
-    command: "pvesh get /cluster/resources --type vm | grep -w {vmid}"
+    command: "pvesh get /cluster/resources --type vm | grep -w -e qemu/{vmid} -e lxc/{vmid}"
     expect: "`stopped`."
     otherwise: "Stop, and collect again."
     when: state=stopped
@@ -53,7 +53,7 @@ steps:
   - role: check
     text: "Check that {guest} is still running."
     on: "{node}"
-    command: "pvesh get /cluster/resources --type vm | grep -w {vmid}"
+    command: "pvesh get /cluster/resources --type vm | grep -w -e qemu/{vmid} -e lxc/{vmid}"
     expect: "`running`."
     otherwise: "Stop, and collect again."
     when: state=running
@@ -81,7 +81,7 @@ examples:
       alpha: |
         2026-03-14T02:14:10+00:00 alpha pve-ha-lrm[2300]: unable to start service vm:100
         2026-03-14T02:14:20+00:00 alpha pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'error'
-    expect: {commands: [/cluster/resources, --state disabled, ha-manager status, --state started], never: [ha-manager remove]}
+    expect: {commands: [grep -w -e qemu/100, --state disabled, ha-manager status, --state started], never: [ha-manager remove]}
   - name: a guest whose stop failed is not shut down
     base: ha-guest-on-nas
     files:

@@ -23,7 +23,7 @@ steps:
     text: "Check that the migration left no second instance of {guest}."
     on: "{item}"
     each: task_nodes
-    command: "ps -eo args | grep -E '[k]vm -id|[l]xc-start' | cut -c 1-40 | grep -w {vmid}"
+    command: "ps -eo args | grep -owE '([k]vm -id|[l]xc-start.* -n) {vmid}'"
     expect: "no node other than {node} lists a process."
     otherwise: "Keep the lock, and collect again."
     when: lock=migrate
