@@ -20,7 +20,8 @@ steps:
     text: Verify that the node has joined the cluster.
     on: "{node}"
     command: corosync-quorumtool -s
-    expect: "`Quorate: Yes`."
+    expect: "`Quorate: Yes` within 30 seconds."
+    otherwise: Collect again. The journal then shows why the node has not joined.
 examples:
   - name: corosync crashed
     lines:

@@ -35,7 +35,7 @@ steps:
     text: Verify the quorum.
     on: "{node}"
     command: corosync-quorumtool -s
-    expect: "`Quorate: Yes`, and all nodes are listed."
+    expect: "`Quorate: Yes`, and all nodes are listed, within 30 seconds."
 examples:
   - name: an isolated node
     lines:
