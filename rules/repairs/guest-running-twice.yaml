@@ -136,3 +136,82 @@ examples:
         Mar 14 01:15:00 beta pvedaemon[1600]: VM 100 started with PID 50211.
         Mar 14 01:30:00 beta CRON[2101]: (root) CMD (true)
     expect: {repair: false}
+  - name: its configuration was moved, and both nodes list its process
+    files:
+      beta/etc/pve/nodes/beta/qemu-server/100.conf: |
+        memory: 2048
+        scsi0: nas:100/a.qcow2
+      alpha/commands/processes.txt: |
+        ### [alpha] ps -eo pid,ppid,stat,etimes,wchan:32,comm ###
+        # began 2026-03-14T01:30:00+0000, limit 15 s
+          PID PPID STAT ELAPSED WCHAN       COMMAND
+        40211    1 Sl      1800 do_sys_poll kvm
+      beta/commands/processes.txt: |
+        ### [beta] ps -eo pid,ppid,stat,etimes,wchan:32,comm ###
+        # began 2026-03-14T01:30:00+0000, limit 15 s
+          PID PPID STAT ELAPSED WCHAN       COMMAND
+        50211    1 Sl       900 do_sys_poll kvm
+    lines:
+      alpha: |
+        Mar 14 01:00:00 alpha pvedaemon[1600]: VM 100 started with PID 40211.
+        Mar 14 01:10:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 01:20:00 alpha pvestatd[1501]: status update time (6.1 seconds)
+        Mar 14 01:30:00 alpha systemd[1]: Started x.service.
+      beta: |
+        Mar 14 01:00:00 beta CRON[2101]: (root) CMD (true)
+        Mar 14 01:15:00 beta pvedaemon[1600]: VM 100 started with PID 50211.
+        Mar 14 01:30:00 beta CRON[2101]: (root) CMD (true)
+    expect: {commands: [ps -eo, pkill -F], says: [only beta lists]}
+  - name: another VM has reused the PID
+    files:
+      beta/etc/pve/nodes/beta/qemu-server/100.conf: |
+        memory: 2048
+        scsi0: nas:100/a.qcow2
+      alpha/commands/processes.txt: |
+        ### [alpha] ps -eo pid,ppid,stat,etimes,wchan:32,comm ###
+        # began 2026-03-14T01:30:00+0000, limit 15 s
+          PID PPID STAT ELAPSED WCHAN       COMMAND
+        40211    1 Sl       100 do_sys_poll kvm
+      beta/commands/processes.txt: |
+        ### [beta] ps -eo pid,ppid,stat,etimes,wchan:32,comm ###
+        # began 2026-03-14T01:30:00+0000, limit 15 s
+          PID PPID STAT ELAPSED WCHAN       COMMAND
+        50211    1 Sl       900 do_sys_poll kvm
+    lines:
+      alpha: |
+        Mar 14 01:00:00 alpha pvedaemon[1600]: VM 100 started with PID 40211.
+        Mar 14 01:10:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 01:20:00 alpha pvestatd[1501]: status update time (6.1 seconds)
+        Mar 14 01:30:00 alpha systemd[1]: Started x.service.
+      beta: |
+        Mar 14 01:00:00 beta CRON[2101]: (root) CMD (true)
+        Mar 14 01:15:00 beta pvedaemon[1600]: VM 100 started with PID 50211.
+        Mar 14 01:30:00 beta CRON[2101]: (root) CMD (true)
+    expect: {repair: false}
+  - name: it is being migrated
+    files:
+      beta/etc/pve/nodes/beta/qemu-server/100.conf: |
+        memory: 2048
+        scsi0: nas:100/a.qcow2
+      alpha/commands/processes.txt: |
+        ### [alpha] ps -eo pid,ppid,stat,etimes,wchan:32,comm ###
+        # began 2026-03-14T01:30:00+0000, limit 15 s
+          PID PPID STAT ELAPSED WCHAN       COMMAND
+        40211    1 Sl      1800 do_sys_poll kvm
+      beta/commands/processes.txt: |
+        ### [beta] ps -eo pid,ppid,stat,etimes,wchan:32,comm ###
+        # began 2026-03-14T01:30:00+0000, limit 15 s
+          PID PPID STAT ELAPSED WCHAN       COMMAND
+        50211    1 Sl       900 do_sys_poll kvm
+    lines:
+      alpha: |
+        Mar 14 01:00:00 alpha pvedaemon[1600]: VM 100 started with PID 40211.
+        Mar 14 01:10:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 01:14:50 alpha pvedaemon[1600]: <root@pam> starting task UPID:alpha:00001000:00002000:69B4B69A:qmigrate:100:root@pam:
+        Mar 14 01:20:00 alpha pvestatd[1501]: status update time (6.1 seconds)
+        Mar 14 01:30:00 alpha systemd[1]: Started x.service.
+      beta: |
+        Mar 14 01:00:00 beta CRON[2101]: (root) CMD (true)
+        Mar 14 01:15:00 beta pvedaemon[1600]: VM 100 started with PID 50211.
+        Mar 14 01:30:00 beta CRON[2101]: (root) CMD (true)
+    expect: {repair: false}

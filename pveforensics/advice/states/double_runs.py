@@ -6,7 +6,7 @@ from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Finding, Interval
 
-_RULES = ("recovered-without-fence", "recovered-without-majority")
+_RULES = ("recovered-without-fence", "recovered-without-majority", "running-on-two-nodes")
 
 
 def find_double_runs(context: StateContext) -> Iterator[Need]:

@@ -13,6 +13,7 @@ from pveforensics.history.by_node import remembered
 from pveforensics.history.nodes import state_at, unproven_fence, was_up_when_lost, went_down
 from pveforensics.history.sorted_times import SortedTimes, TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.vm_processes import simultaneous_processes
 from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
 from pveforensics.sources.task_types import CONSOLE_TASKS, MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
@@ -255,11 +256,28 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
             for interval in _ran_twice(view, found)
             if interval.subject not in known
         ),
+        *(interval for interval in _running_twice(view) if interval.subject not in known),
     )
 
 
 _WITHOUT_NEW_PROCESS = STOPS | CONSOLE_TASKS
 _PROCESS_ENDED = frozenset({GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED})
+
+
+def _running_twice(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield an open period for each VM in the process lists of two nodes, unless it was migrating or has ended."""
+    for first, second in simultaneous_processes(view):
+        changes = changes_by_guest(view).get(first.guest, [])
+        moves = SortedTimes.build(change.at for change in changes if change.to == "move")
+        ends = SortedTimes.build(change.at for change in changes if change.what in _PROCESS_ENDED)
+        since_us = second.started.us
+        is_migrating = moves.any_between(first.started.us, first.listed.us)
+        has_ended = bool(changes) and ends.any_between(since_us + 1, changes[-1].at.us)
+        # A log with a gap could hide the request of a migration.
+        is_logged = view.covered(first.node, first.started, second.started)
+        if is_logged and not is_migrating and not has_ended:
+            start = GuestChange(second.started, second.guest, GuestChangeKind.STARTED, second.node)
+            yield _doubled_interval(start, first.node, None, "", (*first.evidence, *second.evidence))
 
 
 def _ran_twice(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Interval]:

@@ -10,6 +10,7 @@ from pveforensics.sources.readings import DocumentReading
 
 KIND = "processes"
 WAITS = "process_waits"
+VMS = "vm_processes"
 
 _HEADING = re.compile(r"^(?=.*\bPID\b)(?=.*\b(?:STAT|S)\b)(?=.*\bELAPSED\b)(?=.*\b(?:COMMAND|CMD)\b)[A-Z%\s]+$")
 _AGE = re.compile(r"(?:(?:(?P<days>\d+)-)?(?:(?P<hours>\d+):)?(?P<minutes>\d+):)?(?P<seconds>\d+)", re.ASCII)
@@ -44,6 +45,15 @@ def read_waits(page: DocumentPage) -> DocumentReading:
             is_overdue = _is_normally_quick(_name(process)) and _age_s(process) >= _OLD_S
             output.add({"name": _name(process), "waits_for": waits_for, "is_overdue": "yes" if is_overdue else ""})
     return output.reading(WAITS)
+
+
+def read_vms(page: DocumentPage) -> DocumentReading:
+    """Return one snapshot with the `pid` and age of each QEMU process that has not exited."""
+    output = CommandOutput(page)
+    for process in _processes(output):
+        if _name(process) == "kvm" and not process["STAT"].startswith("Z"):
+            output.add({"pid": process["PID"], "age_s": str(_age_s(process))})
+    return output.reading(VMS)
 
 
 def _what_it_waits_for(process: dict[str, str]) -> str:
@@ -134,4 +144,5 @@ def _reason_to_suspect_hang(names: list[str], count: int) -> str:
 READERS = (
     DocumentReader(KIND, score_by_lines(_HEADING), read, pasted=True),
     DocumentReader(WAITS, score_by_lines(_HEADING, sure=0.6), read_waits, pasted=True),
+    DocumentReader(VMS, score_by_lines(_HEADING, sure=0.6), read_vms, pasted=True),
 )
