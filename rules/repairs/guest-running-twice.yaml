@@ -71,7 +71,7 @@ steps:
     on: "{item}"
     each: hosts
     command: "ps -eo args | grep -owE '([k]vm -id|[l]xc-start.* -n) {vmid}'"
-    expect: "only {kept} lists a process."
+    expect: "only {kept} lists a process, within 30 seconds."
 afterward:
   - "Check the file systems and databases of {guest} before you delete older backups."
   - {text: "Save the disks of {guest} on both nodes before you enable its replication again.", when: jobs}
