@@ -10,6 +10,7 @@ from functools import cached_property
 from msgspec import Struct, field
 
 from pveforensics.grouping import group_by_key
+from pveforensics.history.options import is_set
 from pveforensics.model import NO_FIELDS, Evidence, join_names
 from pveforensics.timebase import Instant
 
@@ -28,11 +29,6 @@ RECOVERY_CLEARS = frozenset(
 OLD_RECOVERY_CLEARS = frozenset({"backup", "mounted"})  # Earlier versions removed only these.
 _REPLICATE = re.compile(r"__replicate_(?P<job>\d+-\d+)_(?P<epoch>\d{9,11})__", re.ASCII)
 _INNER_NUMBER = re.compile(r"(?<=\D)\d+(?=\D)")
-
-
-def is_set(row: Mapping[str, str], key: str) -> bool:
-    """Return whether a Boolean option of a configuration section is enabled."""
-    return row.get(key, "0") not in ("0", "no", "")
 
 
 def bridge_of(value: str) -> str:

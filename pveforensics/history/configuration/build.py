@@ -19,7 +19,6 @@ from pveforensics.history.configuration import (
     NodeDatasets,
     ReplicationJob,
     Storage,
-    is_set,
     replication_snapshot_time,
     split_words,
 )
@@ -35,6 +34,7 @@ from pveforensics.history.configuration.affinity import (
 from pveforensics.history.configuration.replication_runs import replication_states
 from pveforensics.history.copies_of_etc_pve import CopiesOfEtcPve
 from pveforensics.history.evidence import evidence_of_row, whole_number
+from pveforensics.history.options import is_set
 from pveforensics.history.outdated_copies import is_from_outdated_copy
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot

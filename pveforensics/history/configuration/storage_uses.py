@@ -5,8 +5,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import remembered
-from pveforensics.history.configuration import Configuration, Guest, Storage, is_set, name_guests, split_words
+from pveforensics.history.configuration import Configuration, Guest, Storage, name_guests, split_words
 from pveforensics.history.guests import GuestRecord, location_records
+from pveforensics.history.options import is_set
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Interval, join_names
 from pveforensics.timebase import HOUR, MINUTE

@@ -6,8 +6,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
-from pveforensics.history.configuration import Configuration, Guest, is_set, name_guests, split_words
+from pveforensics.history.configuration import Configuration, Guest, name_guests, split_words
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
+from pveforensics.history.options import is_set
 from pveforensics.history.risks import make_risk
 from pveforensics.history.risks.setting_lines import lines_of_options, lines_of_settings
 from pveforensics.history.timeline_index import TimelineIndex

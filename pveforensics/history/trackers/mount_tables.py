@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from pveforensics.history.by_node import remembered
-from pveforensics.history.configuration import is_set
+from pveforensics.history.options import is_set
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Snapshot
 
