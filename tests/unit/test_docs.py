@@ -117,7 +117,7 @@ def test_the_architecture_page_links_to_every_decision():
 
 def test_the_changelog_and_the_man_page_have_the_version_of_the_program():
     changelog = (ROOT / "CHANGELOG.md").read_text(encoding="utf-8")
-    assert re.findall(r"^## (.+)", changelog, re.MULTILINE)[0] == pveforensics.__version__
+    assert re.findall(r"^## (?!Unreleased$)(.+)", changelog, re.MULTILINE)[0] == pveforensics.__version__
     man_page = (ROOT / "docs" / "pveforensics.1").read_text(encoding="utf-8")
     assert f'"pveforensics {pveforensics.__version__}"' in man_page.splitlines()[0]
 

@@ -7,7 +7,7 @@ from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.pmxcfs import pmxcfs_facts
 from pveforensics.grouping import group_by_key
 from pveforensics.history.trackers.services import OWN, unit_of
-from pveforensics.model import Finding, GuestState, NodeState, RepairStage
+from pveforensics.model import Finding, GuestState, NodeState, Remedy, RepairStage
 
 _PMXCFS = "pve-cluster"
 _LRM = "pve-ha-lrm"
@@ -122,7 +122,12 @@ def _corrections(failures: _FindingsByUnit) -> list[str]:
     if _PMXCFS in failures:
         return []  # The other units only report that pmxcfs is missing.
     remedies = (remedy for findings in failures.values() for finding in findings for remedy in finding.remedies)
-    return [remedy.text for remedy in remedies if remedy.step == "press" and not remedy.command]
+    return [_describe_correction(remedy) for remedy in remedies if remedy.step == "press"]
+
+
+def _describe_correction(remedy: Remedy) -> str:
+    action = f"{remedy.text} (`{remedy.command}`)" if remedy.command else remedy.text
+    return f"{action}. {remedy.caution}".rstrip(". ")
 
 
 def _has_guests_down(context: StateContext, node: str) -> bool:

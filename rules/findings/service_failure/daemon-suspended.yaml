@@ -10,7 +10,7 @@ headline:
   says: "was suspended"
   since: "has been suspended"
   now: "is suspended"
-  because: "its process was stopped by a signal"
+  because: "a signal stopped its process"
 criticality: medium
 severity_reason: "a suspended daemon does no work, but running guests are not affected"
 confidence: 0.95

@@ -70,8 +70,9 @@ def test_a_lock_whose_task_is_running_is_not_stuck(lock):
     assert told(running)["held"] == "yes"
     assert told(over)["held"] == "no"
     assert "lock-without-task" not in fired(running)
-    (finding,) = [each for each in case(over).findings if each.rule == "lock-without-task"]
-    assert finding.remedies[-1].text not in ("", lock)
+    stale = case(over)
+    (finding,) = [each for each in stale.findings if each.rule == "lock-without-task"]
+    assert any(finding.id in repair.findings for repair in stale.repairs)
 
 
 @pytest.mark.parametrize("lock", ["fstrim", "mounted", "destroyed", "import", "restore"])

@@ -111,7 +111,9 @@ def test_a_guest_that_came_back_says_how_old_its_data_is_and_what_must_not_run()
     assert "keep the replication job 100-0 disabled, and do not let the guest migrate back to alpha" in came.summary
     assert ("fenced-by-peers-word", "came-back-with-old-data") in led_to(found)
     ticket = markdown_summary(case_document(found))
-    assert ticket.index("pvesr disable 100-0") < ticket.index("2. **")
+    first_action = next(step for step in found.repairs[0].steps if step.role != "check")
+    assert first_action.command == "pvesr disable 100-0"
+    assert first_action.command in ticket
 
 
 def test_each_disk_has_its_own_age():

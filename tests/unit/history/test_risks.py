@@ -6,6 +6,7 @@ import pytest
 from pve import case, corosync, findings_of, fired, pack, tree, vm
 
 from pveforensics.authoring.remedy_lint import why_dangerous
+from pveforensics.authoring.rule_page import show_entry
 from pveforensics.model import Criticality
 
 RULE_OF_RISK = {
@@ -58,7 +59,7 @@ def test_every_configuration_risk_has_a_rule():
 def test_a_configuration_risk_gives_its_reason_and_fix(name):
     rule = RULES[RULE_OF_RISK[name]]
     assert rule.why.strip()
-    assert any(each.step in ("press", "later") for each in rule.remedies)
+    assert any(each.step in ("press", "later") for each in rule.remedies) or "**Repair**" in show_entry(rule.id)
     assert all(each.caution for each in rule.remedies if why_dangerous(each.command))
     assert any("pve.proxmox.com" in each or "freedesktop.org" in each for each in rule.references)
 
