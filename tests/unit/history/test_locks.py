@@ -62,7 +62,7 @@ def test_events_that_remove_a_lock(lock):
 @pytest.mark.parametrize("lock", sorted(SETTERS))
 def test_a_lock_whose_task_is_running_is_not_stuck(lock):
     task = min(SETTERS[lock])
-    ct = task.startswith("vz") and lock != "backup"
+    ct = task.startswith(("vz", "move_volume")) and lock != "backup"
     running, over = (
         locked(lock, ct=ct) | {TASKS: QUIET + upid(task, "100", rest)}
         for rest in ("0", f"1 {EPOCH + 60:08X} interrupted by signal")
