@@ -1213,7 +1213,9 @@ class ImpactRow(Struct, frozen=True):
     outage_count: int = 1
     """How many separate downtimes the row joins."""
     observed: str = ""
-    """What is known despite an unknown effect: `not_started`, `stopped`, or `spared` if only an operation failed."""
+    """What is known despite an unknown effect: `not_started`, `stopped`, `on_storage` or `spared` (only a job failed)."""
+    disk_access: str = ""
+    """`blocked`, `unwritable` or `failing` if the guest counts as hung because its storage failed while it ran."""
     uptime_s: float = 0.0
     """The part of `duration_s` in which the guest is known to have run between its downtimes."""
 

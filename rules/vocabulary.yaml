@@ -186,7 +186,7 @@ states:
     placement: {fields: guest vmid name home nodes suitable row about verdict never_copied moved_there missing why disk storage first lower, shown_by: ha_resources}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up guest_io paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
@@ -205,10 +205,10 @@ states:
 
   filesystem:
     full: {fields: path count closed_by}
-    damaged: {fields: dev how condition count closed_by guests lying}
+    damaged: {fields: dev how condition count closed_by guests lying guest_io mount storages}
 
   disk:
-    failing: {fields: dev count lost remote phase pool together closed_by path port zfs_name osds}
+    failing: {fields: dev count lost remote phase pool together closed_by path port zfs_name osds guests lying guest_io mount storages}
     unhealthy: {fields: dev how detail serial count closed_by path port osds}
     failing_together: {fields: dev devs number count closed_by}
 

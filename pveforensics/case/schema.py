@@ -483,6 +483,7 @@ class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     actor: str | None = None
     presumed: bool = False
     lost_network_first: bool = False
+    disk_access: str = ""
     stays_down: str = ""
     outage_count: int = 1
     observed: str = ""

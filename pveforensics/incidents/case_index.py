@@ -12,6 +12,7 @@ from pveforensics.history.last_period import CURRENT_US
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.incidents.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
+from pveforensics.incidents.disk_losses import DiskLoss, find_disk_losses
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.involvement import Involvement, find_involvements
 from pveforensics.incidents.recovery import Recoveries
@@ -110,6 +111,15 @@ class CaseIndex:
         offline = (interval for interval in self.case.history.intervals if interval.state == "offline")
         lasting = (outage for outage in offline if outage.end is None)
         return frozenset(guest for outage in lasting for guest in outage.fields.get("paused", "").split())
+
+    def disk_losses(self, guest: str, findings: Iterable[Finding]) -> list[DiskLoss]:
+        """Return the periods in which these failures kept a running guest from using a disk, in order of time."""
+        losses = (loss for finding in findings for loss in self._disk_losses.get((finding.id, guest), ()))
+        return sorted(losses, key=lambda loss: loss.start.us)
+
+    @cached_property
+    def _disk_losses(self) -> Mapping[tuple[str, str], Sequence[DiskLoss]]:
+        return find_disk_losses(self.case.findings, self.case.history.intervals, self.guests)
 
     def findings_of_rules(self, rules: Iterable[str]) -> list[Finding]:
         """Return the findings of these rules."""

@@ -1,9 +1,10 @@
 """The state at the end of the logs of each guest that an incident affected."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from pveforensics.history.guests import EndOfLogs, GuestRecord
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.disk_losses import DiskLoss
 from pveforensics.incidents.failures import is_failure
 from pveforensics.model import Finding, GuestAtEnd, GuestState, NodeAtEnd
 from pveforensics.wording import sort_names
@@ -38,7 +39,24 @@ def find_guests_at_end(
         paused.get(guest) or _state_of_guest(index.record_of(guest), end, impaired.get(guest))
         for guest in sort_names(affected)
     )
+    ongoing_ids = {failure.id for failure in ongoing}
+    states = (_with_lost_disk(index, state, ongoing_ids) for state in states)
     return tuple(state for state in states if state.state is not GuestState.UNKNOWN or state.guest in in_doubt)
+
+
+def find_lasting_disk_loss(index: CaseIndex, guest: str, ongoing_ids: Collection[str]) -> DiskLoss | None:
+    """Return the first loss of a guest's disk that persists at the end of the logs."""
+    failures = (failure for failure in index.failures_naming(guest) if failure.id in ongoing_ids)
+    return next((loss for loss in index.disk_losses(guest, failures) if loss.end is None), None)
+
+
+def _with_lost_disk(index: CaseIndex, state: GuestAtEnd, ongoing_ids: Collection[str]) -> GuestAtEnd:
+    """Return `hung` for a running guest whose storage has failed. `qm list` shows only that its process exists."""
+    loss = find_lasting_disk_loss(index, state.guest, ongoing_ids)
+    if loss is None or state.state is not GuestState.RUNNING:
+        return state
+    lines = (*loss.finding.proof[:1], *state.evidence)
+    return GuestAtEnd(state.guest, GuestState.HUNG, state.node, loss.start, lines)
 
 
 def find_nodes_of_guests(index: CaseIndex, states: Iterable[GuestAtEnd]) -> dict[str, str]:

@@ -14,6 +14,7 @@ from pveforensics.wording import count_words
 LONG_OUTAGE_S = 15 * 60
 _MANY_GUESTS = 5
 _STATES = {"down": "down", "hung": "not responding", "unreachable": "unreachable"}
+_WITHOUT_STORAGE = "without working storage"
 _MEANINGS = read_table(__file__, "impact_level.toml")
 _OPERATIONS = ("task_failure", "stuck_lock", "replication_failure")
 
@@ -77,7 +78,7 @@ def _critical_guests(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> 
     lasting = [row for row in outage_rows(rows) if row.ongoing]
     if not lasting:
         return ""
-    states = {_STATES[row.effect] for row in lasting}
+    states = {_WITHOUT_STORAGE if row.disk_access else _STATES[row.effect] for row in lasting}
     state = states.pop() if len(states) == 1 else "unavailable"
     return f"{_count_guests(lasting, 'is', 'are')} {state} at the end of the logs."
 
@@ -128,7 +129,8 @@ def _large_outage(outages: Sequence[ImpactRow]) -> str:
 
 def _describe_outages(outages: Sequence[ImpactRow]) -> str:
     """Return how many guests were unavailable and for how long. Without a common duration, the longest is given."""
-    statement = f"{_count_guests(outages, 'was', 'were')} unavailable"
+    state = _WITHOUT_STORAGE if all(row.disk_access for row in outages) else "unavailable"
+    statement = f"{_count_guests(outages, 'was', 'were')} {state}"
     longest = duration_of(max(outages, key=lambda row: row.affected_s))
     if len(outages) > 1 and len({row.guest for row in outages}) == 1:
         return f"{statement} {len(outages)} times{f', once for {longest}' if longest else ''}."

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.disk_losses import DiskLoss
 from pveforensics.incidents.downtime import (
     row_of_outages,
 )
@@ -30,13 +31,20 @@ from pveforensics.model import (
     Interval,
 )
 from pveforensics.span_index import open_span
-from pveforensics.timebase import Instant, Meaning
+from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
 from pveforensics.wording import name_guests, sort_names
 
 _EFFECTS = ("down", "data_lost", "hung", "unreachable", "unknown")
 """The effects on a guest, the worst first."""
 
 _RULES_OF_SEVERAL_RUNS = ("backup-server-", "zfs-send-")
+
+_DISK_TEXTS = {
+    "blocked": "Running without access to its storage",
+    "unwritable": "Running, but unable to write new data",
+    "failing": "Running on a disk that failed writes",
+}
+"""The kinds of `disk_access`, the worst first."""
 
 _DEFAULT_TEXTS = {
     "down": "Down",
@@ -88,7 +96,8 @@ def are_operations(findings: Sequence[Finding]) -> bool:
 
 def _was_off_during(index: CaseIndex, guest: str, failure: Finding) -> bool:
     """Return whether a failure of a storage can only have stalled a guest, which was not running at that time."""
-    is_stall = failure.class_ == "storage_failure" and failure.impact.effect not in ("down", "data_lost")
+    is_below_disk = failure.class_ == "storage_failure" or failure.subject.startswith("disk:")
+    is_stall = is_below_disk and failure.impact.effect not in ("down", "data_lost")
     last = failure.end or index.end
     if not is_stall or failure.rule in RULES_ABOUT_COPIES or failure.start is None or last is None:
         return False
@@ -103,7 +112,10 @@ def _observe(index: CaseIndex, guest: str, failures: Sequence[Finding], *, is_sp
         return "not_started"
     if find_state_of_guest(index, guest).state is GuestState.STOPPED:
         return "stopped"
-    return "spared" if is_spared else ""
+    if is_spared:
+        return "spared"
+    failed = {name for failure in failures if failure.class_ == "storage_failure" for name in failure.storages}
+    return "on_storage" if failed.intersection(index.record_of(guest).storages or ()) else ""
 
 
 def complete_row(index: CaseIndex, row: ImpactRow) -> ImpactRow:
@@ -147,13 +159,49 @@ def _row_of_named_guest(
 ) -> ImpactRow:
     """Return the impact row of a guest that findings name, but that has no unplanned downtime of its own.
 
-    The effect comes from the findings. If they state none, it comes from the log of a failed task, or else from a
-    planned `stop` during the incident after which the guest was not started again.
+    The effect comes from the findings. If they state none, it comes from the log of a failed task, from the loss
+    of a disk, or else from a planned `stop` during the incident after which the guest was not started again.
     """
     row = _row_of_findings(index, view, guest, findings)
     if row.effect == "unknown":
         row = _with_downtime_in_task(index, row, findings)
+    if row.effect == "unknown" and (losses := index.disk_losses(guest, findings)):
+        return _with_disk_losses(index, row, losses)
     return row_of_outages(index, [stop]) if stop and row.effect == "unknown" else row
+
+
+def _with_disk_losses(index: CaseIndex, row: ImpactRow, losses: Sequence[DiskLoss]) -> ImpactRow:
+    """Return the row of a guest that ran while its storage failed. The kernel reports that only after a timeout."""
+    worst = min(losses, key=lambda loss: list(_DISK_TEXTS).index(loss.access))
+    last = max(losses, key=lambda loss: loss.end.us if loss.end else FOREVER_US)
+    is_lasting = last.end is None and last.finding.id in index.ongoing
+    pauses = _pauses_between(losses)
+    return replace(
+        row,
+        effect="hung",
+        disk_access=worst.access,
+        text=_DISK_TEXTS[worst.access],
+        start=losses[0].start,
+        start_bound="latest",
+        end=last.end,
+        end_bound="exact" if last.is_end_logged or last.end is None else "earliest",
+        bound="at_least",
+        ongoing=is_lasting and find_state_of_guest(index, row.guest).state is GuestState.HUNG,
+        outage_count=len(pauses) + 1,
+        uptime_s=sum(pauses, 0.0),
+        evidence=worst.finding.proof or worst.finding.evidence[:3],
+    )
+
+
+def _pauses_between(losses: Sequence[DiskLoss]) -> list[float]:
+    """Return the seconds of each period in which the disks worked between losses, which may overlap."""
+    pauses = []
+    until_us = losses[0].start.us
+    for loss in losses:
+        if loss.start.us > until_us:
+            pauses.append((loss.start.us - until_us) / SECOND)
+        until_us = max(until_us, loss.end.us if loss.end else FOREVER_US)
+    return pauses
 
 
 def _with_downtime_in_task(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding]) -> ImpactRow:

@@ -217,6 +217,7 @@ def write_headline(
     extras = list(_ha_failure(logs, view))
     extras += _other_second_sentences(view, incident.cause.reason, repeats, most_words - count_headline_words(full))
     extras += _failed_operation(logs, incident)
+    extras += _guests_on_storage(incident)
     options = [(*first, second) for first in forms for second in urgent]
     options += [(*full, second) for second in (*on_guests, *_absent_nodes(incident), *on_remainder)]
     extra_options = [(*full, second) for second in extras]
@@ -285,11 +286,28 @@ def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[P
     for described, most_names in ((rows, 3), (without_reasons, 3), (without_reasons, 1)):
         for sentence in describe_impact(described, most_names)[:1]:
             yield Phrase(f" {sentence}", strong=True)
+    yield from _affected_in_brief(rows)
     # The impact line below the headline gives the age, so a small one need not displace the cause.
     is_slightly_old = all(row.end and 0 < (row.data_age_s or 0) < _OLD_DATA_S for row in rows)
     if rows and is_slightly_old:
         source = "an older replica" if len(rows) == 1 else "older replicas"
         yield Phrase(f" {list_guests(row.guest for row in rows)} restarted from {source}.", strong=True)
+
+
+def _affected_in_brief(rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
+    """Yield the shortest sentences on guests that lost their storage, for a headline that has a long reason."""
+    if rows and all(row.disk_access for row in rows):
+        verb = "affects" if all(row.ongoing for row in rows) else "affected"
+        for most_names in (3, 1):
+            yield Phrase(f" This {verb} {list_guests((row.guest for row in rows), most_names)}.", strong=True)
+
+
+def _guests_on_storage(incident: AssessedIncident) -> Iterator[Phrase]:
+    """Yield the guests with disks on the failed storage, where the logs show no effect on them."""
+    head = incident.view.head
+    guests = {row.guest for row in incident.impact if row.observed == "on_storage"}.intersection(head.guests)
+    if guests and head.class_ == "storage_failure":
+        yield Phrase(f" {list_guests(guests, 3)} {'uses' if len(guests) == 1 else 'use'} this storage.")
 
 
 def _absent_nodes(incident: AssessedIncident) -> Iterator[Phrase]:
@@ -365,12 +383,18 @@ def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequen
     """
     about = view.head.headline.about
     named = {guest for finding in view.group for guest in finding.guests}
-    # A sentence about nodes, or about a thing that several guests share, is taken to name no guest.
-    if about == "nodes" or (about == "thing" and len(named) > 1):
+    # A sentence about nodes, a disk, or a thing that several guests share is taken to name no guest.
+    is_shared_thing = about == "thing" and len(named) > 1
+    if about == "nodes" or is_shared_thing or view.head.subject.startswith("disk:"):
         return rows
     if view.head.impact.effect == "data_lost":  # The first sentence has the age of the data.
         return [row for row in rows if row.guest not in named or not row.data_age_s]
-    return [row for row in rows if row.guest not in named or (row.end and row.effect == "down")]
+    return [row for row in rows if row.guest not in named or _adds_to_name(row)]
+
+
+def _adds_to_name(row: ImpactRow) -> bool:
+    """Return whether a row has a finished downtime, or a lost disk, whose finding speaks only of the storage."""
+    return bool(row.disk_access) or (row.end is not None and row.effect == "down")
 
 
 def _quote_log(detail: str, spare: int) -> Phrase:

@@ -55,12 +55,20 @@ _SENTENCES = {
     "stopped": ("{guests} was stopped on request.", "{guests} were stopped on request."),
     "removed": ("{guests} was removed.", "{guests} were removed."),
     "hung": ("{guests} stopped responding.", "{guests} stopped responding."),
+    "still_blocked": ("{guests} cannot access its storage.", "{guests} cannot access their storage."),
+    "still_unwritable": ("{guests} cannot write new data.", "{guests} cannot write new data."),
+    "still_failing": ("{guests} is running on a failing disk.", "{guests} are running on a failing disk."),
+    "blocked": ("{guests} could not access its storage.", "{guests} could not access their storage."),
+    "unwritable": ("{guests} could not write new data.", "{guests} could not write new data."),
+    "failing": ("{guests} was running on a failing disk.", "{guests} were running on a failing disk."),
     "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),
 }
 
 
 def _outcome(row: ImpactRow) -> str:
     """Return the key in `_SENTENCES` that describes a row, or `unknown`, for which there is no sentence."""
+    if row.disk_access:
+        return f"still_{row.disk_access}" if row.ongoing else row.disk_access
     if row.effect != "down":
         return "doubled" if row.restart == "doubled" else row.effect
     if row.end is not None:

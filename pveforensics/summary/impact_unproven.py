@@ -25,7 +25,9 @@ _SENTENCES = {
 def describe_unproven_effects(rows: Sequence[ImpactRow]) -> Iterator[str]:
     """Yield sentences on the guests whose rows have no effect. Doubt is left for failures that can stop a guest."""
     unproven = (row for row in rows if row.effect == "unknown" and row.restart != "doubled")
-    by_outcome = group_by_key((row.observed or "unknown", row.guest) for row in unproven)
+    by_outcome = group_by_key(
+        (row.observed if row.observed in _SENTENCES else "unknown", row.guest) for row in unproven
+    )
     for outcome, (singular, plural) in _SENTENCES.items():
         if named := by_outcome.get(outcome):
             yield (singular if len(named) == 1 else plural).format(list_guests(named))

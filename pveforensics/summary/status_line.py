@@ -1,7 +1,7 @@
 """The status line: what is wrong at the end of the logs, then what is known to work, then what is unknown."""
 
 from collections import defaultdict
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -9,6 +9,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import is_presumably_down
+from pveforensics.incidents.guests_at_end import find_lasting_disk_loss
 from pveforensics.incidents.incident_view import is_mirror, is_same_failure, is_same_job, weigh_finding
 from pveforensics.incidents.repeats import find_recurrence
 from pveforensics.incidents.status import rests_on_partial_export
@@ -50,6 +51,7 @@ _UNKNOWN_NODES = {"unknown": ("It is unknown whether {} is online.", "It is unkn
 _BAD_GUESTS = {
     "down": ("{} is down.", "{} are down."),
     "presumably_down": ("{} is presumably down.", "{} are presumably down."),
+    "without_storage": ("The storage of {} has failed.", "The storage of {} has failed."),
     "hung": ("{} is not responding.", "{} are not responding."),
 }
 _STOPPED_GUESTS = {"stopped": ("{} is stopped.", "{} are stopped.")}
@@ -68,8 +70,7 @@ def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Findin
     failures = _group_ongoing_failures(index, leading)
     bad = [*_ongoing_failures(failures, size), *_node_sentences(at_end, _BAD_NODES, size)]
     at_end = _without_described_guests(at_end, failures[:_MOST_FAILURES])
-    presumed = {state.guest for state in at_end.guests if is_presumably_down(index, state.guest)}
-    bad += _guest_sentences(at_end, _BAD_GUESTS, presumed)
+    bad += _guest_sentences(at_end, _BAD_GUESTS, dict(_qualified_states(index, at_end)))
     at_end = _without_cut_off_nodes(at_end, failures[:_MOST_FAILURES])
     good = [
         *_node_sentences(at_end, _GOOD_NODES, size),
@@ -245,13 +246,19 @@ def _node_sentences(at_end: AtEnd, patterns: _Patterns, cluster_size: int) -> It
             yield as_sentence(start_with_nodes(sentence))
 
 
-def _guest_sentences(at_end: AtEnd, patterns: _Patterns, presumed: Container[str] = ()) -> Iterator[str]:
-    """Yield a sentence for each state in `patterns` that some guest is in. The `presumed` ones are not proven down."""
+def _qualified_states(index: CaseIndex, at_end: AtEnd) -> Iterator[tuple[str, str]]:
+    """Yield each guest whose plain state would claim more than the logs show, with the key of its sentence."""
+    for guest in at_end.guests:
+        if guest.state is GuestState.DOWN and is_presumably_down(index, guest.guest):
+            yield guest.guest, "presumably_down"
+        elif guest.state is GuestState.HUNG and find_lasting_disk_loss(index, guest.guest, index.ongoing):
+            yield guest.guest, "without_storage"
 
-    def label(guest: GuestAtEnd) -> str:
-        return "presumably_down" if guest.state is GuestState.DOWN and guest.guest in presumed else guest.state.value
 
-    by_state = group_by_key((label(guest), guest.guest) for guest in at_end.guests)
+def _guest_sentences(at_end: AtEnd, patterns: _Patterns, qualified: dict[str, str] | None = None) -> Iterator[str]:
+    """Yield a sentence for each state in `patterns` that some guest is in. `qualified` overrides states by guest."""
+    labels = qualified or {}
+    by_state = group_by_key((labels.get(guest.guest, guest.state.value), guest.guest) for guest in at_end.guests)
     for state, (singular, plural) in patterns.items():
         if names := by_state.get(state):
             yield (singular if len(names) == 1 else plural).format(_name_guests(names))

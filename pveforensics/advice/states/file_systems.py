@@ -5,6 +5,8 @@ from collections.abc import Iterator, Mapping
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.storage_facts import guest_records, name_on_node, open_faults, running_guests
+from pveforensics.history.block_devices import device_path
+from pveforensics.model import Interval
 
 _SYSTEM_MOUNTS = frozenset({"/", "/usr", "/var", "/var/log"})
 
@@ -15,7 +17,7 @@ def find_read_only_file_systems(context: StateContext) -> Iterator[Need]:
     for fault, findings in open_faults(context, "damaged", "filesystem-damaged"):
         if fault.fields["how"] not in ("readonly", "stopped"):
             continue
-        device = f"/dev/{fault.fields['dev']}"
+        device = _path_of(context, fault)
         mount = _mount_of(context, fault.node, device)
         users = fault.fields.get("guests", "").split()
         facts: RepairFacts = {
@@ -28,6 +30,12 @@ def find_read_only_file_systems(context: StateContext) -> Iterator[Need]:
             "running": guest_records(context, running.intersection(users)),
         }
         yield Need("file-system-read-only", subject=name_on_node(device, fault.node), facts=facts, findings=findings)
+
+
+def _path_of(context: StateContext, fault: Interval) -> str:
+    """Return the path of the device. The field `mount` is set only if command output is from the boot of the fault."""
+    name = fault.fields["dev"]
+    return device_path(context.view, fault.node, name) if fault.fields.get("mount") else f"/dev/{name}"
 
 
 def _mount_of(context: StateContext, node: str, device: str) -> Mapping[str, str]:

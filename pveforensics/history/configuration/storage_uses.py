@@ -4,17 +4,24 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from pveforensics.grouping import group_by_key
+from pveforensics.history.block_devices import mount_points_of, storages_on_device
 from pveforensics.history.by_node import remembered
 from pveforensics.history.configuration import Configuration, Guest, Storage, name_guests, split_words
 from pveforensics.history.guests import GuestRecord, location_records
 from pveforensics.history.options import is_set
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.disks import count_failed_writes
+from pveforensics.history.trackers.episodes import boot_end_after
+from pveforensics.history.trackers.storage import SURE_SOURCES
 from pveforensics.model import Interval, join_names
 from pveforensics.timebase import HOUR, MINUTE
 
 USED = frozenset({"disk", "efi", "tpm", "rootfs", "mount", "vmstate"})
 """The kinds of disks that a running guest depends on. A CD/DVD image is not one of them."""
 
+_IO_OF_FILE_SYSTEM = {"readonly": "unwritable", "stopped": "blocked"}
+_BLOCKING_KINDS = frozenset({"nfs", "cifs", "iscsi", "multipath", "fc", "raid"})
+_MANY_FAILED_WRITES = 5
 _MAINTENANCE_US = 12 * HOUR  # An outage this soon after the last guest was shut down counts as maintenance.
 
 
@@ -23,8 +30,8 @@ def find_uses(
 ) -> Iterator[tuple[int, dict[str, str]]]:
     """Yield additional fields for intervals, each with the index of its interval.
 
-    Storage outages and damaged file systems get the affected guests and other content. Replication jobs get the `sid`
-    of their guest.
+    Storage outages, failing disks and damaged file systems get the affected guests and other content. Replication
+    jobs get the `sid` of their guest.
     """
     backup_targets = _backup_targets(view)
     users = _guests_by_storage(configuration)
@@ -37,9 +44,8 @@ def find_uses(
         elif each.subject.startswith("storage:"):
             for fields in _impact_of_outage(view, configuration, each, users, records, shutdowns, backup_targets):
                 yield index, fields
-        elif each.state == "damaged" and each.fields.get("how") in ("readonly", "stopped"):
-            ids = _storages_on_device(view, configuration, each.node, each.fields["dev"])
-            yield index, _guests_of_node(_users_of(ids, users), records, each)
+        elif (each.subject.partition(":")[0], each.state) in (("filesystem", "damaged"), ("disk", "failing")):
+            yield index, _impact_of_device(view, configuration, each, users, records)
 
 
 def storages_of(guest: Guest) -> tuple[str, ...]:
@@ -97,7 +103,7 @@ def _impact_of_outage(
     if ids and configuration.guests:
         guests = _users_of(ids, users)
         off = {sid: since for sid in guests if (since := _off_since(shutdowns.get(sid, ()), outage))}
-        yield _guests_on_storages(configuration, guests, records, outage, off)
+        yield _guests_on_storages(configuration, guests, records, outage, off) | {"guest_io": _io_on_storage(outage)}
     if serves := _other_uses(enabled, backup_targets):
         yield {"serves": serves}
     yield _server_that_was_off(view, configuration, enabled, outage)
@@ -164,19 +170,47 @@ def _guests_by_address(view: TimelineIndex) -> Mapping[str, list[str]]:
     )
 
 
-def _storages_on_device(view: TimelineIndex, configuration: Configuration, node: str, device: str) -> list[str]:
-    """Return the storages whose directory is on the device, according to the node's mounts."""
-    rows = (row for dump in view.snapshots_of(node, "mounts", "df") for row in dump.rows)
-    # An entry of fstab such as `UUID=...` does not show the device, and must not hide a line that does.
-    mounts = {row["mount"].rstrip("/"): row["device"] for row in rows if "=" not in row["device"]}
-    found = []
-    for storage in (configuration.storages or {}).values():
-        path = storage.options.get("path", "").rstrip("/")
-        # Of all mount points above the path, the longest one holds the directory.
-        parent_mounts = [mount for mount in mounts if path and f"{path}/".startswith(f"{mount}/")]
-        if parent_mounts and mounts[max(parent_mounts, key=len)] == f"/dev/{device}" and storage.is_usable_on(node):
-            found.append(storage.id)
-    return found
+def _impact_of_device(
+    view: TimelineIndex,
+    configuration: Configuration,
+    fault: Interval,
+    users: Mapping[str, Mapping[str, Guest]],
+    records: Mapping[str, GuestRecord],
+) -> dict[str, str]:
+    """Return the fields that name the mount point, storages and guests on a failing disk or damaged file system."""
+    device = fault.fields["dev"]
+    # Command output shows the names of the current boot. An earlier boot may have given them to other disks.
+    is_current = boot_end_after(view, fault.node, fault.start) is None
+    if not is_current and fault.fields.get("how") not in _IO_OF_FILE_SYSTEM:
+        return {}
+    ids = storages_on_device(view, fault.node, device, (configuration.storages or {}).values())
+    guests = _guests_of_node(_users_of(ids, users), records, fault)
+    if not is_current:
+        return guests
+    mounts = mount_points_of(view, fault.node, device)
+    return guests | {
+        "mount": min(mounts, key=len, default=""),
+        "storages": f"{'storage' if len(ids) == 1 else 'storages'} {join_names(sorted(ids), 3)}" if ids else "",
+        "guest_io": _io_on_device(view, fault),
+    }
+
+
+def _io_on_device(view: TimelineIndex, fault: Interval) -> str:
+    """Return what a device fault does to the I/O of guests. A bad sector or a retried command is no outage."""
+    if fault.state == "damaged":
+        return _IO_OF_FILE_SYSTEM.get(fault.fields["how"], "")
+    return "failing" if count_failed_writes(view, fault) >= _MANY_FAILED_WRITES else ""
+
+
+def _io_on_storage(outage: Interval) -> str:
+    """Return what an outage does to the I/O of guests. A failed status check of pvestatd does not show that."""
+    fields = outage.fields
+    is_in_use = not fields.get("refused") and not fields.get("phase")
+    if outage.state != "offline" or fields.get("source") not in SURE_SOURCES or not is_in_use:
+        return ""
+    if fields["kind"] == "lvmthin":
+        return "unwritable" if fields["how"] in ("full", "metadata", "readonly") else ""
+    return "blocked" if fields["kind"] in _BLOCKING_KINDS or fields["how"] == "suspended" else ""
 
 
 def _guests_of_node(users: Mapping[str, Guest], records: Mapping[str, GuestRecord], outage: Interval) -> dict[str, str]:

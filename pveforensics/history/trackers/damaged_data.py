@@ -228,7 +228,8 @@ def _damaged_filesystems(view: TimelineIndex, node: str) -> list[Interval]:
             line = event.evidence[0].text if event.evidence else ""
             how = meaning_of("filesystem", line, "readonly" if event.kind == "filesystem_readonly" else "errors")
             how = "unrepaired" if event.kind == "storage.fs_unrepaired" else how
-            fields = episodes.add(at, event, f"filesystem:{dev}@{node}", "damaged", {"dev": dev, "how": how}).fields
+            initial = {"dev": dev, "how": how, "mount": ""}
+            fields = episodes.add(at, event, f"filesystem:{dev}@{node}", "damaged", initial).fields
             fields["how"] = min(fields["how"], how, key=WORST_FIRST.index)
             fields["condition"] = fields["how"]  # A rule words the event and the lasting state separately.
     return episodes.close()

@@ -23,7 +23,7 @@ from pveforensics.history.trackers.undated_lines import uptime_us
 from pveforensics.history.trackers.usb_hubs import losses_by_hub
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import ClosedBy, Event, Interval, Snapshot, join_names
-from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 KINDS = (
     "disk_io_error",
@@ -75,6 +75,15 @@ def name_pool_member(view: TimelineIndex, node: str, vdev: str, at: Instant | No
         if disk.fields.get("zfs_name") == name and _is_failing_at(disk, at):
             return f"disk {disk.fields['dev']} ({name})"
     return name
+
+
+def count_failed_writes(view: TimelineIndex, disk: Interval) -> int:
+    """Return how many writes the block layer gave up on during a period of disk errors."""
+    if disk.start is None:
+        return 0
+    errors = view.events_between(disk.node, disk.start.us, disk.end.us if disk.end else FOREVER_US, *KINDS)
+    own = (event for _, event in errors if _failed_disk(event) == disk.fields["dev"])
+    return sum(event.count for event in own if any(":(WRITE)" in line.text for line in event.evidence))
 
 
 def _is_failing_at(disk: Interval, at: Instant | None) -> bool:

@@ -90,12 +90,19 @@ def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))
     # An undated sign adds nothing if the same problem is known with its time.
     dated = {(each.subject, each.state) for each in found if each.start is not None and not is_repaired_pool(each)}
+    dated |= _full_thin_pools(found)
     # LVM reports a missing disk in one line, and names its volume group in another.
     faults_with_name = {each.fields["how"] for each in found if each.fields["storage"] != "LVM"}
     distinct = (
         each for each in found if each.fields["storage"] != "LVM" or each.fields["how"] not in faults_with_name - {""}
     )
     return [each for each in distinct if each.start is not None or (each.subject, each.state) not in dated]
+
+
+def _full_thin_pools(troubles: Iterable[Interval]) -> set[tuple[str, str]]:
+    """Return the subject and state under which the storage status repeats each thin pool that is still full."""
+    outages = (trouble for trouble in troubles if trouble.state == "offline" and trouble.end is None)
+    return {(outage.subject, "full") for outage in outages if outage.fields["how"] == "full"}
 
 
 def _unmounted_storages(view: TimelineIndex, node: str) -> Iterator[Interval]:

@@ -463,7 +463,7 @@ commands() {
     run df-local 10 df -lT ${pve_hangs:+-x fuse} # /etc/pve has this type.
     run lvs 20 lvs
     run pvs 20 pvs
-    run lsblk 10 lsblk --ascii -o NAME,TYPE,SIZE,FSTYPE,MOUNTPOINT,MODEL
+    run lsblk 10 lsblk --ascii -o NAME,MAJ:MIN,TYPE,SIZE,FSTYPE,MOUNTPOINT,MODEL
     run multipath 20 multipath -ll
     run iscsi-sessions 10 iscsiadm -m session -P 1
     ceph_commands

@@ -325,8 +325,11 @@ def _describe_effect(row: ImpactRow) -> str:
     if row.effect not in _STATES:
         return "lost data"
     duration = f" for {duration_of(row)}" if row.duration_s else ""
+    state = "without working storage" if row.disk_access else _STATES[row.effect]
     if row.ongoing:
-        return f"{'has been' if duration else 'is'} {_STATES[row.effect]}{duration}"
+        return f"{'has been' if duration else 'is'} {state}{duration}"
+    if row.disk_access:
+        return f"was {state}{duration}"
     if row.effect == "down" and row.end is None and not duration:
         return "went down"  # `was down` would imply that it is back.
     return _PAST_EFFECTS[row.effect] + duration

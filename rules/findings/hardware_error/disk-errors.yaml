@@ -1,9 +1,9 @@
 id: disk-errors
 class: hardware_error
 title: "Disk {disk.fields.dev} on {node} had I/O errors"
-summary: '{node} logged errors for disk {disk.fields.dev}[[, starting at {disk.start}]][[: "{disk.quote}"]].[[ The disk belongs to ZFS pool {disk.fields.pool}.]][[ Its name in that pool is {disk.fields.zfs_name}.]][[ Ceph uses the disk for {disk.fields.osds}.]][[ SMART warnings for a disk of this name date back to {smart.start}.]]'
+summary: '{node} logged errors for disk {disk.fields.dev}[[, starting at {disk.start}]][[: "{disk.quote}"]].[[ The disk belongs to ZFS pool {disk.fields.pool}.]][[ Its name in that pool is {disk.fields.zfs_name}.]][[ Ceph uses the disk for {disk.fields.osds}.]][[ The disk holds {disk.fields.storages}.]][[ SMART warnings for a disk of this name date back to {smart.start}.]]'
 headline:
-  subject: "Disk {disk.fields.dev}[[ ({disk.fields.osds})]][[ of ZFS pool {disk.fields.pool}]][[ on {node}]]"
+  subject: "Disk {disk.fields.dev}[[ ({disk.fields.storages})]][[ ({disk.fields.osds})]][[ of ZFS pool {disk.fields.pool}]][[ on {node}]]"
   says: "had I/O errors"
   since: "has had I/O errors"
   now: "has I/O errors"
@@ -21,6 +21,8 @@ merge: 1h
 find:
   - {as: disk, state: disk.failing, where: {remote: "", phase: "", together: "", lost: ""}, on: same}
   - {as: smart, state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [failing, sectors, self_test, errors]}, on: same, between: [disk.start - 30d, disk.start - 1m], optional: true}
+guests: "{disk.fields.guests}"
+impact: {effect: unknown, text: "Stored on the disk that had errors"}
 look:
   - text: "Check the state and the redundancy of pool {disk.fields.pool}"
     on: "{node}"

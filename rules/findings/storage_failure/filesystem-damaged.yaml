@@ -4,12 +4,16 @@ title: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}"
 summary: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}.[[ The problem was detected at {fs.start}.]][[ Message: “{fs.quote}”.]][[ Guests with disks on this file system: {fs.fields.lying}.]]"
 course: fault
 headline:
-  subject: "The file system on {fs.fields.dev}[[ of {node}]]"
+  subject: "{fs.fields.mount}"
   says: "{fs.fields.how}"
   since: "has been {fs.fields.condition}"
   now: "is {fs.fields.condition}"
   reason: "the file system on {fs.fields.dev}[[ of {elsewhere}]] reported errors"
 phrases:
+  fs.fields.mount:
+    "": "The file system on {fs.fields.dev}[[ of {node}]]"
+    "/": "The root file system[[ of {node}]]"
+    "*": "File system {fs.fields.mount}[[ ({fs.fields.storages})]][[ on {node}]]"
   fs.fields.condition: {stopped: "shut down", readonly: "read-only", errors: "reporting errors", unrepaired: "in need of repair"}
   fs.fields.how:
     stopped: "shut down after an error"
@@ -46,7 +50,7 @@ look:
   - text: "Identify the mount point of the device and the guest that it belongs to"
     on: "{node}"
     command: "lsblk -o NAME,KNAME,FSTYPE,MOUNTPOINT; dmesg --level=emerg,alert,crit,err | tail -n 50"
-    where: {how: [errors, unrepaired]}
+    where: {how: [errors, unrepaired], mount: ""}
     expect: "the device is listed. A name such as `vm-105-disk-0` is a guest disk, and the mount point `/` is the root file system of the node."
 hold:
   - text: "Do not repair the file system while it is mounted or before you have copied important data"

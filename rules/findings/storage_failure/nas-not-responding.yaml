@@ -54,7 +54,7 @@ causes:
     prior: 0.5
     for:
       - {weight: 1.0, because: "no link errors were detected on the node around that time", absence: {event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], on: same, between: [store.start - 5m, store.start + 2m]}, coverage: best_effort}
-    decided_by: "the log of the file server for a reboot, disk standby or a full pool, and whether the network path to it runs through a guest of this cluster"
+    decided_by: "the log of the file server for a reboot, disk standby or a full pool, and whether the network path to it runs through a guest"
   - name: server-off
     cause: server_off
     prior: -3.0

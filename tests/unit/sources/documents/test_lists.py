@@ -121,6 +121,7 @@ EVERY = {
     "pveversion": VERSIONS,
     "zfs_list": ZFS,
     "lvs": LVS,
+    "lsblk": "NAME       MAJ:MIN TYPE SIZE\nsda          8:0   disk   8G\n`-pve-root 252:1   lvm    6G\n",
     "pvs": "  PV         VG  Fmt  Attr PSize    PFree\n  /dev/sda3  pve lvm2 a--  <446.13g <16.00g\n",
     "df": DF,
     "mounts": FSTAB,

@@ -1,0 +1,101 @@
+"""The periods in which a running guest could not use a disk, because the storage or device below it had failed."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.guests import GuestRecord
+from pveforensics.model import LAPSED_AT, ClosedBy, Finding, Interval
+from pveforensics.timebase import SECOND, Instant
+
+_TOLERATED_US = 30 * SECOND
+"""A disk can stall this long without an error, which is the SCSI command timeout of Linux."""
+
+
+class DiskLoss(NamedTuple):
+    """One such period. `access` is `blocked`, `unwritable` or `failing`."""
+
+    finding: Finding
+    access: str
+    start: Instant
+    end: Instant | None
+    is_end_logged: bool
+
+
+def find_disk_losses(
+    findings: Iterable[Finding], intervals: Iterable[Interval], records: Mapping[str, GuestRecord]
+) -> Mapping[tuple[str, str], Sequence[DiskLoss]]:
+    """Return the losses by finding ID and guest. They come from the intervals with `guest_io` that a finding cites."""
+    faults = [interval for interval in intervals if interval.fields.get("guest_io")]
+    by_line = group_by_key(
+        ((line.path, line.line), position) for position, fault in enumerate(faults) for line in fault.evidence
+    )
+    losses = []
+    for finding in findings:
+        if finding.class_ in ("storage_failure", "hardware_error"):
+            cited = {position for line in finding.evidence for position in by_line.get((line.path, line.line), ())}
+            losses += _losses_of_finding(finding, [faults[position] for position in sorted(cited)], records)
+    return group_by_key(((loss.finding.id, guest), loss) for guest, loss in losses)
+
+
+def _losses_of_finding(
+    finding: Finding, faults: Iterable[Interval], records: Mapping[str, GuestRecord]
+) -> list[tuple[str, DiskLoss]]:
+    named = {guest for guest in finding.guests if guest in records}
+    return [
+        (guest, loss)
+        for fault in faults
+        for guest in fault.fields.get("guests", "").split()
+        if guest in named and (loss := _loss_of_guest(finding, fault, records[guest]))
+    ]
+
+
+def _loss_of_guest(finding: Finding, fault: Interval, record: GuestRecord) -> DiskLoss | None:
+    """Return the part of a fault during which the guest ran on the storage, unless that was too short to matter."""
+    start = fault.start
+    if start is None or not _was_running_on(record, fault, start):
+        return None
+    end = _last_sign(finding, fault, start)
+    is_end_logged = fault.fields.get("closed_by") == ClosedBy.BACK
+    left = _left_at(record, fault, start)
+    if left is not None and (end is None or left < end):
+        end, is_end_logged = left, True
+    if end is not None and end.us - start.us <= _TOLERATED_US:
+        return None
+    return DiskLoss(finding, fault.fields["guest_io"], start, end, is_end_logged)
+
+
+def _last_sign(finding: Finding, fault: Interval, start: Instant) -> Instant | None:
+    """Return until when a fault is known to have lasted, or None if nothing suggests that it is over."""
+    if fault.end is not None:
+        return fault.end
+    if fault.fields.get(LAPSED_AT):
+        return Instant(int(fault.fields[LAPSED_AT]))
+    if finding.recovered_by is None:
+        return finding.end
+    # The lines have the time of their node, so only their distance applies to the common clock.
+    written = [line.at for line in fault.evidence if line.at] or [start]
+    return start.plus(max(written).seconds_since(min(written)))
+
+
+def _is_cluster_wide(fault: Interval) -> bool:
+    return fault.subject.startswith("ceph:")
+
+
+def _was_running_on(record: GuestRecord, fault: Interval, start: Instant) -> bool:
+    """Return whether the guest was running where the fault began."""
+    if not _is_cluster_wide(fault) and record.node_at(start) != fault.node:
+        return False
+    was_running = record.was_running_at(start)
+    if was_running is not None:
+        return was_running
+    # A guest that is listed as running, and that no log shows starting or stopping, has run all along.
+    has_changed = bool(record.downtimes) or any(run.fields.get("basis") != "listed" for run in record.runs)
+    return not has_changed and any(listing.fields.get("status") != "stopped" for listing in record.listings)
+
+
+def _left_at(record: GuestRecord, fault: Interval, start: Instant) -> Instant | None:
+    """Return when the guest first stopped or escaped to another node after the fault began."""
+    moves = () if _is_cluster_wide(fault) else (stay.end for stay in record.stays)
+    stops = (down.start for down in record.downtimes)
+    return min((at for at in (*moves, *stops) if at is not None and at >= start), default=None)
