@@ -105,7 +105,11 @@ everyday:
   - because: the guest agent does not respond while a guest is starting or stopping, or if it is not installed
     match: 'guest-ping|guest agent|guest-fsfreeze'
   - because: the Ceph monitors mark an OSD as down if enough of its peers report it as failed
-    match: 'osd\.\d+ reported failed by osd'
+    match: 'osd\.\d+ reported (?:immediately )?failed by osd'
+  - because: Ceph logs its maps every few seconds, and reports any problem in them with a health check
+    match: '\[DBG\][ :]+(?:pg|osd|mon|mgr|fs)map\b'
+  - because: the line is a detail of the Ceph health summary that precedes it
+    match: '(?:cluster|log) \[(?:WRN|ERR)\][ :]+(?:\[(?:WRN|ERR)\] (?:OSD_(?:\w+_)?DOWN|MON_DOWN|PG_(?:DEGRADED|AVAILABILITY)|SLOW_OPS|RECENT_CRASH): |pg \d+\.[0-9a-f]+ is |host \S+ \(.* osds\) is down)'
   - because: the line is an explanation that journalctl adds to the preceding message
     match: '░'
 weighty: [kernel, pmxcfs, corosync, watchdog-mux, pve, vzdump, qm, kvm, lxc, lvm, dmeventd, multipathd, iscsi, smartd, zed, zfs, mdadm, systemd, ceph, mount,

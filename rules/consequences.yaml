@@ -589,6 +589,16 @@
   within: 5m
   because: any Ceph monitors and OSDs on a node are unavailable while that node is down or unreachable
 
+# The monitors can notice the loss of a node before corosync does.
+- causes: node_lost
+  effects: storage_failure
+  effect_rules: ceph-unhealthy
+  except_rules: [corosync-stopped, removed-while]
+  shared: other
+  within: 1m
+  logged_late: 30s
+  because: any Ceph monitors and OSDs on a node are unavailable while that node is down or unreachable
+
 - causes: storage_failure
   effects: [task_failure, replication_failure]
   shared: storage

@@ -129,7 +129,7 @@ states:
 
   service:
     running: {fields: unit ended version}
-    down: {fields: unit ended version restarted restarts own reason further_reason status result count closed_by}
+    down: {fields: unit ended began version restarted restarts own reason further_reason status result count closed_by}
     flagged: {fields: unit status vmid}
     stopped: {fields: closed_by}
     hung: {fields: sign stopped_by waiting, shown_by: collect_manifest process_waits}
@@ -226,7 +226,7 @@ states:
     data_lost: {fields: pool guests files}
 
   ceph:
-    unhealthy: {fields: how detail who lost lost_unit flags noout_of only_noout_of ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum osds osds_down hosts_down mons_down mons episode spells guests lying}
+    unhealthy: {fields: how detail who effect is_serving stopped absent_monitors lost lost_names lost_unit flags noout_of only_noout_of ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum osds osds_down hosts_down mons_down mons episode spells guests lying}
     blocked: {fields: episode closed_by}
     nearfull: {fields: episode}
     without_spare: {fields: pool size type, shown_by: ceph_pools pveceph_pools}

@@ -304,6 +304,15 @@ def _can_start_be_bound(clause: Clause, questions: Mapping[str, Question]) -> bo
             return False
 
 
+def _check_verbs(pack: LintedPack) -> Iterator[LintProblem]:
+    """Check that the verb of a headline, which begins each of these parts, is never omitted."""
+    for rule in pack.rules:
+        for key in ("says", "many", "since", "since_many", "now", "now_many", "recovered"):
+            if getattr(rule.headline, key).lstrip().startswith("[["):
+                message = f"headline: '{key}' can lose its verb. Begin it with a verb outside of [[ ]]"
+                yield LintProblem(rule.path, rule.line, message, advice=True)
+
+
 def _check_names(pack: LintedPack) -> Iterator[LintProblem]:
     """Check that the name of a check has no placeholder, because it is shown when the rule matched nothing."""
     for rule in pack.rules:
@@ -448,6 +457,7 @@ CHECKS: tuple[Check, ...] = (
     _check_clauses,
     _check_placeholders,
     _check_times,
+    _check_verbs,
     _check_names,
     _check_remedies,
     _check_todo,

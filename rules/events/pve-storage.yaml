@@ -1267,6 +1267,24 @@
         osd: 'osd.4'
   not:
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [INF] osd.4 marked itself down'
+- id: ceph-daemon-down
+  kind: storage.ceph_daemon_down
+  says: The Ceph monitors named an OSD or a monitor that is down.
+  program: "*"
+  match: '\[(?:WRN|ERR|INF)\][ :]+(?P<daemon>osd\.\d+|mon\.[\w-]+) (?:\((?:[^)]*host=(?P<host>[\w.-]+))?[^)]*\) (?:addr \S+ )?)?(?:is down|marked itself down)'
+  versions: all
+  source: 'ceph/ceph:src/mon/HealthMonitor.cc; src/mon/OSDMonitor.cc (prepare_mark_me_down)'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [WRN]     osd.4 (root=default,host=beta) is down'
+      fields: {daemon: 'osd.4', host: 'beta'}
+    - line: 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [WRN]     mon.beta (rank 1) addr [v2:192.0.2.2:3300/0] is down (out of quorum)'
+      fields: {daemon: 'mon.beta'}
+    - line: 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [INF] osd.4 marked itself down and dead'
+      fields: {daemon: 'osd.4'}
+  not:
+    - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [WRN]     host beta (root=default) (1 osds) is down'
+
 - id: ceph-healthy-again
   kind: storage.ceph_healthy
   says: The Ceph monitors reported that the cluster is healthy.

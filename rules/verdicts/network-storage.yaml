@@ -90,9 +90,9 @@
   verdict: depends
   when: It also occurs in normal operation. It matters only if Ceph is unhealthy or a storage is offline at that time.
   look: [ceph]
-- kinds: [storage.ceph_osd_away]
+- kinds: [storage.ceph_osd_away, storage.ceph_daemon_down]
   verdict: depends
-  when: It is expected while the OSD or its node is restarted intentionally. Otherwise, the OSD or its network failed.
+  when: It is expected while the daemon or its node is restarted intentionally. Otherwise, the daemon or its network failed.
   look: [ceph, osds]
   rules: [ceph-unhealthy]
 - kinds: [storage.ceph_flags_of_part]

@@ -2,20 +2,23 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import partial
 
 from msgspec.structs import replace
 
 from pveforensics.history.by_node import group_neighbours
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
-from pveforensics.history.meanings import MEANINGS, meaning_of
+from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.ceph_absences import name_absent_daemons
+from pveforensics.history.trackers.ceph_accounts import WORST_FIRST, HealthAccount, reconcile_accounts
 from pveforensics.history.trackers.ceph_flags import find_noout_holders
 from pveforensics.history.trackers.ceph_maintenance import find_maintenance
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.storage import configured_storages
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot, join_names
-from pveforensics.timebase import FOREVER_US, MINUTE, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _CLOCKS = LazyPattern(r"clock skew")
 """Clock skew is the only warning that is not a fault of Ceph. Monitors require clocks within 0.05 s of each other."""
@@ -26,6 +29,8 @@ _QUOTA = LazyPattern(
     r"pool '(?P<pool>[^']+)' is full \((?:reached|running out of) quota(?:'s max_\w+: (?P<size>[^)]+))?\)"
 )
 _LOST_OSD = LazyPattern(r"^(?P<osd>osd\.\d+) (?:\((?:[^)]*\bhost=(?P<host>[\w.-]+))?[^)]*\) )?is down")
+_CRASH = LazyPattern(r"(\S+) crashed on host (\S+)")
+_MONITORS_LOW_ON_SPACE = LazyPattern(r"\bmons? (\S+) (?:is|are) (?:very )?low on available space")
 _FLAGS = LazyPattern(r"([\w,-]+) flag\(s\) set")
 _COUNTS = {
     # `3 osds down` omits the OSDs that are already out, unlike `2 hosts (6 osds) down` and the totals of the OSD map.
@@ -46,11 +51,15 @@ _LOGGED = (
 )
 _ALL = "ALL"
 """The code of a line that summarizes all health checks."""
-_EARLY = frozenset({"filling", "crashed"})
+_EARLY = frozenset({"filling", "monitor_space", "crashed"})
 """Early warnings, during which everything still works."""
 _OF_LOST_OSDS = frozenset({"osd", "inactive"})
 """The kinds of complaint that OSDs cause by being down."""
 _SLOW_OSD_QUIET_US = 15 * MINUTE
+_BETWEEN_CHECKS_US = 10 * SECOND
+"""One health check can clear this long before the next one of the same problem fails."""
+_RELAPSE_US = 10 * MINUTE
+_SAME_COLLECTION_US = 5 * MINUTE
 _TRANSIENT_US = MINUTE
 _TRANSIENT = frozenset({"inactive", "manager"})
 """Ceph reports these for a few seconds whenever an OSD or manager starts or stops, until another takes over."""
@@ -58,8 +67,6 @@ _TRANSIENT = frozenset({"inactive", "manager"})
 
 FULL_PERCENT = 95.0
 """The default `mon_osd_full_ratio`, at which an OSD stops accepting writes."""
-
-WORST_FIRST = tuple(MEANINGS["ceph"])
 
 BLOCKING = frozenset({"silent", "full", "inactive"})
 """The kinds of complaint that block guest I/O."""
@@ -73,48 +80,64 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     `how` is the kind of complaint from `meanings.toml`, and `who` names the daemons or nodes. The states blocked and
     nearfull share the field `episode` with the unhealthy state to which they belong.
     """
-    health = (each for node in view.nodes for each in _health_of(view, node))
+    health = reconcile_accounts([account for node in view.nodes for account in _health_of(view, node)])
     return (*health, *(each for node in view.nodes for each in _clocks_of(view, node)))
 
 
-def _health_of(view: TimelineIndex, node: str) -> Iterator[Interval]:
+def _health_of(view: TimelineIndex, node: str) -> Iterator[HealthAccount]:
     """Yield each period in which Ceph was unhealthy, according to one node's log and `ceph status`.
 
-    A spell is an uninterrupted stretch of one kind of health complaint, such as `full`. If the period contains spells
-    that block I/O, a `blocked` interval from the first to the last of them follows, and then the `nearfull` warnings
-    that led up to it. The field `episode` links these intervals to their period.
+    A spell is an uninterrupted stretch of one kind of health complaint, such as `full`.
     """
     status, spells = _from_status(view, node), _spells_of_complaints(view, node)
     logged = _from_log(view, node) or _from_slow_osds(view, node)
-    for number, found in enumerate(_join_sources(logged, status)):
-        health = _add_context(view, found)
-        blocking_spells = _spells_during(health, spells)
+    for period in _join_sources(logged, status):
+        blocking_spells = _spells_during(period, spells)
         # The log cleared the complaint, but `ceph status` still shows it. The log must have missed its return, so
         # the logged spells are incomplete and are not used.
         if (
             blocking_spells
             and blocking_spells[-1].end
-            and health.end is None
+            and period.end is None
             and status
-            and status.fields["how"] == health.fields["how"]
+            and status.fields["how"] == period.fields["how"]
         ):
             blocking_spells = []
+        blocked_at = blocking_spells[0].start if blocking_spells else None
+        health = _add_context(view, name_absent_daemons(view, period, blocked_at))
         is_over = (blocking_spells[-1] if blocking_spells else health).end is not None
-        episode = {"episode": str(number)}
-        fields = {
-            **health.fields,
-            **episode,
-            **_describe_effect(health, is_over=is_over),
-            "spells": str(len(blocking_spells)),
-        }
-        yield replace(health, fields=fields)
-        if blocking_spells:
-            ending = {"closed_by": blocking_spells[-1].fields["closed_by"]}
-            lines = distinct_lines(*(line for spell in blocking_spells for line in spell.evidence))
-            yield Interval(
-                health.subject, "blocked", blocking_spells[0].start, blocking_spells[-1].end, episode | ending, lines
-            )
-            yield from _warnings_before(blocking_spells[0], spells, episode)
+        effect = _describe_effect(health, is_over=is_over)
+        effect["effect"] = effect.get("blocks", health.fields["how"])
+        effect["is_serving"] = "yes" if _has_kept_serving(view, health) else ""
+        fields = {**health.fields, **effect, "spells": str(len(blocking_spells))}
+        yield HealthAccount(replace(health, fields=fields), _phases_of(blocking_spells, spells))
+
+
+def _phases_of(blocking_spells: Sequence[Interval], spells: Sequence[Interval]) -> tuple[Interval, ...]:
+    """Return a `blocked` interval from the first to the last blocking spell, and the warnings that led up to it."""
+    if not blocking_spells:
+        return ()
+    first, last = blocking_spells[0], blocking_spells[-1]
+    lines = distinct_lines(*(line for spell in blocking_spells for line in spell.evidence))
+    blocked = Interval(first.subject, "blocked", first.start, last.end, {"closed_by": last.fields["closed_by"]}, lines)
+    return (blocked, *_warnings_before(first, spells))
+
+
+def _has_kept_serving(view: TimelineIndex, health: Interval) -> bool:
+    """Return whether Ceph was only degraded, according to a source that would also show inactive placement groups.
+
+    Such a report lags behind the loss of a second host, and is missing without a manager.
+    """
+    fields = health.fields
+    if fields["how"] != "osd" or int(fields["hosts_down"] or 0) > 1:
+        return False
+    statuses = _answered_statuses(view)
+    lacks_manager = any("no active mgr" in row["what"] for dump in statuses for row in dump.rows)
+    return health.end is not None or (bool(statuses) and not lacks_manager)
+
+
+def _answered_statuses(view: TimelineIndex) -> list[Snapshot]:
+    return [dump for dump in view.dumps("ceph_status") if dump.fields["health"].startswith("HEALTH_")]
 
 
 def _spells_during(health: Interval, spells: Sequence[Interval]) -> list[Interval]:
@@ -131,18 +154,18 @@ def _spells_during(health: Interval, spells: Sequence[Interval]) -> list[Interva
     return [spell for spell in alike if spell.start and start <= spell.start and (end is None or spell.start <= end)]
 
 
-def _warnings_before(blocked: Interval, spells: Sequence[Interval], episode: dict[str, str]) -> Iterator[Interval]:
+def _warnings_before(blocked: Interval, spells: Sequence[Interval]) -> Iterator[Interval]:
     """Yield the `nearfull` warning periods that were still active when Ceph became full, cut off at that time.
 
     `blocked` is the first stretch in which I/O was blocked. Nothing is yielded if it was blocked for another reason.
-    `spells` are the periods of all complaints, and `episode` holds the fields that link the result to its outage.
+    `spells` are the periods of all complaints.
     """
     if blocked.state != "full" or blocked.start is None:
         return
     for spell in spells:
         is_earlier = spell.state == "nearfull" and spell.start is not None and spell.start < blocked.start
         if is_earlier and (spell.end is None or spell.end >= blocked.start):
-            yield replace(spell, end=blocked.start, fields=episode)
+            yield replace(spell, end=blocked.start, fields={})
 
 
 def _spells_of_complaints(view: TimelineIndex, node: str) -> list[Interval]:
@@ -154,7 +177,9 @@ def _spells_of_complaints(view: TimelineIndex, node: str) -> list[Interval]:
     subject = f"ceph:health@{node}"
     episodes = NodeEpisodes(view, node, FOREVER_US, outlives_boot=True)
     active: set[tuple[str, str]] = set()
-    for at, event in view.dated_events(node, *_LOGGED):
+    for at, event in _health_events(view, node):
+        if at is None:
+            continue
         code, what = _read_complaint(event)
         kinds = {_kind_of_spell(text, how) for text, how in _complaints_of_event(event).items()} - {""}
         if _is_transient(view, node, event, _describe_event(view, event)):
@@ -210,6 +235,7 @@ def _describe_effect(health: Interval, *, is_over: bool) -> dict[str, str]:
     if how == "inactive":
         return {**known, "blocks": "some_io", "cause": lost}
     if how == "silent":  # A command that times out does not show why the monitors did not respond.
+        known |= {"mons_down": "", "hosts_down": ""}  # The last counts date from before the monitors fell silent.
         return {**known, "condition": how, "cause": "no_quorum" if fields["mon_quorum"] == "lost" else ""}
     if how != "full":
         return {**known, "condition": how, "cause": lost}
@@ -260,6 +286,7 @@ def _add_context(view: TimelineIndex, health: Interval) -> Interval:
     planned = {"planned": "yes" if maintenance else "no", "maintenance": maintenance}
     fields = {**health.fields, "who": who, "lost": ", ".join(lost), "lost_unit": _unit_of_lost_osd(health), **planned}
     fields |= {
+        "lost_names": join_names(lost, None),
         "noout_of": join_names(tuple(holders), None),
         "only_noout_of": "".join(holders) if len(holders) == 1 else "",
     }
@@ -359,7 +386,7 @@ def _describe_complaints(view: TimelineIndex, kinds: Mapping[str, str]) -> dict[
     by_rank = sorted(ranks, key=lambda text: ranks[text])
     lost_osds = [" on ".join(filter(None, found.groups())) for found in map(_LOST_OSD.match, by_rank) if found]
     pool, quota = _exceeded_quota(by_rank)
-    daemons = (name for text in by_rank if ranks[text] == worst for name in _DAEMON.findall(text))
+    daemons = (name for text in by_rank if ranks[text] == worst for name in _names_in(text))
     return {
         "how": WORST_FIRST[worst],
         "detail": "; ".join(by_rank[:4]),
@@ -372,6 +399,15 @@ def _describe_complaints(view: TimelineIndex, kinds: Mapping[str, str]) -> dict[
         "flags": next((found[1] for found in map(_FLAGS.search, kinds) if found), ""),
         "ids": " ".join(name for name, keys in configured_storages(view).items() if keys["type"] in ("rbd", "cephfs")),
     }
+
+
+def _names_in(complaint: str) -> list[str]:
+    """Return the daemons that a complaint is about."""
+    if crash := _CRASH.search(complaint):
+        return [" on ".join(crash.groups())]
+    if monitors := _MONITORS_LOW_ON_SPACE.search(complaint):
+        return [f"mon.{name}" for name in monitors[1].split(",")]
+    return _DAEMON.findall(complaint)
 
 
 def _read_counts(text: str) -> dict[str, str]:
@@ -391,20 +427,35 @@ def _exceeded_quota(texts: Iterable[str]) -> tuple[str, str]:
 
 
 def _join_daemons(names: Iterable[str]) -> str:
-    """Return `osd.1, osd.4`; a long list ends with the number of the others."""
+    """Return `osd.1 and osd.4`; a long list ends with the number of the others."""
     every = list(dict.fromkeys(names))
-    return join_names(every, _MOST_DAEMONS) if len(every) > _MOST_DAEMONS else ", ".join(every)
+    return join_names(every, _MOST_DAEMONS)
+
+
+def _health_events(view: TimelineIndex, node: str) -> list[tuple[Instant | None, Event]]:
+    """Return a node's health messages, followed by the recoveries that its peers logged after its own log broke off."""
+    own = list(events_of_kinds(view, node, *_LOGGED))
+    last = own[-1][0] if own else None
+    if last is None:
+        return own
+    witnesses = (peer for peer in view.nodes if peer != node and view.times_of(peer, *_LOGGED).any_between(0, last.us))
+    recoveries = (
+        dated
+        for peer in witnesses
+        for dated in view.events_between(peer, last.us + _BETWEEN_CHECKS_US, FOREVER_US, "storage.ceph_healthy")
+    )
+    return [*own, *sorted(recoveries, key=lambda dated: dated[0].us)]
 
 
 def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the unhealthy periods in the log, each from the first serious complaint until the last is cleared.
 
     A period has the fields of its worst complaint, the highest count of each kind of daemon that was down, and all lost
-    OSDs. Periods that are at most ten minutes apart are merged.
+    OSDs. A relapse within ten minutes belongs to the same period.
     """
     subject, failing_checks = f"ceph:health@{node}", set[str]()
     episodes = NodeEpisodes(view, node, FOREVER_US, outlives_boot=True)
-    for at, event in events_of_kinds(view, node, *_LOGGED):
+    for at, event in _health_events(view, node):
         code, what = _read_complaint(event)
         details = _describe_event(view, event)
         if _is_transient(view, node, event, details):
@@ -427,7 +478,7 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
             failing_checks = set() if code == _ALL else failing_checks - {code, _ALL}
             if not failing_checks:
                 episodes.end((subject, "unhealthy"), at, ClosedBy.BACK)
-    return [_merge_periods(group) for group in group_neighbours(episodes.leave_open(), _is_soon_after)]
+    return [_merge_periods(group) for group in group_neighbours(episodes.leave_open(), partial(_continues, view))]
 
 
 def _from_slow_osds(view: TimelineIndex, node: str) -> list[Interval]:
@@ -470,9 +521,17 @@ def _read_complaint(event: Event) -> tuple[str, str]:
     return fields.get("code") or _ALL, fields.get("what", "")
 
 
-def _is_soon_after(group: Sequence[Interval], each: Interval) -> bool:
-    """Return whether a period begins within ten minutes of the end of the previous one."""
-    return group[-1].end is not None and each.start is not None and each.start.seconds_since(group[-1].end) <= 600
+def _continues(view: TimelineIndex, group: Sequence[Interval], period: Interval) -> bool:
+    """Return whether a period follows the previous one without a real recovery, or soon repeats the same problem."""
+    previous = group[-1]
+    if previous.end is None or period.start is None:
+        return False
+    pause_us = period.start.us - previous.end.us
+    if pause_us <= _BETWEEN_CHECKS_US:
+        return True
+    if pause_us > _RELAPSE_US or any(previous.fields[key] != period.fields[key] for key in ("how", "lost")):
+        return False
+    return find_maintenance(view, previous) == find_maintenance(view, period)
 
 
 def _merge_periods(group: Sequence[Interval]) -> Interval:
@@ -511,10 +570,18 @@ def _latest_statuses(view: TimelineIndex, node: str) -> list[Snapshot]:
 
     `ceph osd tree` covers only the OSDs, so it supplements the last status and does not replace it.
     """
-    dumps = view.snapshots_of(node, "ceph_status")
+    dumps = [dump for dump in view.snapshots_of(node, "ceph_status") if not _is_local_timeout(view, dump)]
     with_health = [dump for dump in dumps if dump.fields["health"]]
     without_health = [dump for dump in dumps if not dump.fields["health"]]
     return with_health[-1:] + without_health[-1:]
+
+
+def _is_local_timeout(view: TimelineIndex, dump: Snapshot) -> bool:
+    """Return whether a command timed out although the monitors answered another one at about that time."""
+    if dump.fields["health"] != "silent" or dump.at is None:
+        return False
+    answers = (answer.at for answer in _answered_statuses(view) if answer.at)
+    return any(abs(answer.us - dump.at.us) <= _SAME_COLLECTION_US for answer in answers)
 
 
 def _without_monitor_since(view: TimelineIndex, node: str) -> Instant | None:

@@ -2,7 +2,7 @@
 
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Event, Interval
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _STOP_US = 3 * MINUTE
 """Ceph reports an OSD as down within this time of the order to stop it."""
@@ -19,12 +19,12 @@ def find_maintenance(view: TimelineIndex, health: Interval) -> str:
     an OSD reported as failed, and needs either `noout` and an order to stop an OSD, or a restart task.
     """
     start, end = health.start, health.end
-    if health.fields["how"] != "osd" or start is None:
+    if health.fields["how"] not in ("osd", "monitor", "manager") or start is None:
         return ""
     has_noout = _is_noout_set(view, start)
     if has_noout and _is_node_shut_down(view, start):
-        return "shutdown"
-    if end is None or _has_osd_failed(view, start, end):
+        return "" if _has_lost_other_host(view, health, start) else "shutdown"
+    if end is None or health.fields["how"] != "osd" or _has_osd_failed(view, start, end):
         return ""
     if has_noout and _is_osd_stopped(view, start):
         return "restart"
@@ -52,6 +52,16 @@ def _is_node_shut_down(view: TimelineIndex, moment: Instant) -> bool:
     """Return whether any node was shut down cleanly around that time."""
     first, last = moment.us - _STOP_US, moment.us + _STOP_US
     return any(view.ends_of_boots(node, BootManner.CLEAN).any_between(first, last) for node in view.nodes)
+
+
+def _has_lost_other_host(view: TimelineIndex, health: Interval, start: Instant) -> bool:
+    """Return whether an OSD failed during the period on a node whose log shows no shutdown."""
+    last = health.end.us if health.end else FOREVER_US
+    failures = view.events_between(health.node, start.us, last, "storage.ceph_osd_failed")
+    hosts = {event.fields.get("host", "") for _, event in failures}
+    logged = (host for host in view.nodes if host in hosts and view.boots_of(host))
+    first = start.us - _STOP_US
+    return not all(view.ends_of_boots(host, BootManner.CLEAN).any_between(first, last) for host in logged)
 
 
 def _has_osd_failed(view: TimelineIndex, start: Instant, end: Instant) -> bool:

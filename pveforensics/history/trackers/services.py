@@ -244,6 +244,7 @@ def _new_outage(node: str, failure: _UnitFailure, at: Instant | None) -> Episode
     fields = {
         "unit": failure.unit,
         "ended": failure.ended,
+        "began": failure.ended,
         "restarted": "no",
         "restarts": "0",
         "own": "yes" if failure.unit in OWN else "",

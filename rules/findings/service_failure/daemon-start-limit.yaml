@@ -6,15 +6,16 @@ check: "Start limits of Proxmox VE and core system services"
 course: outage
 headline:
   subject: "{svc.fields.unit}[[ on {node}]]"
-  says: "failed to start"
+  says: "{svc.fields.began}"
   since: "has been in a failed state"
   now: "is in a failed state"
   recovered: "was running again"
   consequence: "systemd refused to start it again after repeated attempts."
   detail: "[[{svc.fields.reason}]]"
-  reason: "{svc.fields.unit}[[ on {elsewhere}]] failed to start"
+  reason: "{svc.fields.unit}[[ on {elsewhere}]] {svc.fields.began}"
 proof: [limit, svc]
 phrases:
+  svc.fields.began: {crash: "crashed", "*": "failed to start", "": "failed to start"}
   svc.fields.closed_by:
     started: "It was started again[[ at {svc.end}]]."
     alive: "It was running again[[ by {svc.end}]]."
@@ -51,6 +52,11 @@ causes:
     for:
       - {weight: 3.0, because: "pmxcfs could not use its database", event: pmxcfs_db_error, on: same}
     decided_by: "a copy of /var/lib/pve-cluster/config.db with `sqlite3 config.db 'PRAGMA integrity_check'`"
+  - name: crash
+    cause: daemon_crash
+    where: {began: crash}
+    prior: 0.0
+    decided_by: "the backtrace in the journal of {svc.fields.unit}"
   - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the last message of the service before each exit"}
   - name: disk-full
     cause: disk_full

@@ -17,6 +17,7 @@ merge: {within: 10m, on: any}
 find:
   - {as: osd, event: storage.ceph_osd_unheard, on: same}
   - {as: planned, absence: {any: [{state: node.ended, where: {manner: [clean, unclean]}, on: any, between: [osd.start - 10m, osd.start + 10m]}, {state: node.unreachable, on: any, between: [osd.start - 10m, osd.start + 10m]}]}, coverage: best_effort}
+  - {as: isolated, absence: {event: storage.ceph_osd_unheard, where: {by: "{osd.fields.by}", osd: {not: "{osd.fields.osd}"}, addr: {not: "{osd.fields.addr}"}}, on: same, between: [osd.start - 10s, osd.end + 10s]}, coverage: best_effort}
 causes:
   - name: network
     cause: network

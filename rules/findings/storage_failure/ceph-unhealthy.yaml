@@ -1,25 +1,25 @@
 id: ceph-unhealthy
 class: storage_failure
-title: "Ceph [[blocked {health.fields.blocks}]][[was {health.fields.condition}]][[ because {health.fields.cause}]]"
+title: "Ceph was {health.fields.effect}[[ because {health.fields.cause}]]"
 summary: "Ceph was unhealthy and reported: {health.fields.detail}.[[ The problem was detected at {blocked.start}.]][[ Ceph warned of low space at {early.start}, {early.duration} before it reported being full.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]][[ Pool {pool.fields.pool} has size {pool.fields.size} and min_size {pool.fields.size}, so the loss of one OSD blocks its I/O.]][[ Guests with disks on Ceph: {health.fields.lying}.]]"
 course: outage
 intermittent: {spells: {above: 1}}
 headline:
   subject: "Ceph"
-  says: "[[blocked {health.fields.blocks}]][[was {health.fields.condition}]]"
-  since: "[[has blocked {health.fields.blocks}]][[has been {health.fields.condition}]]"
-  now: "[[is blocking {health.fields.blocks}]][[is {health.fields.condition}]]"
-  recovered: "[[stopped blocking {health.fields.blocks}]][[was no longer {health.fields.condition}]]"
+  says: "was {health.fields.effect}"
+  since: "has been {health.fields.effect}"
+  now: "is {health.fields.effect}"
+  recovered: "was no longer {health.fields.effect}"
   because: "[[{health.fields.cause}]]"
-  consequence: "[[Ceph had warned of low space {early.duration} earlier.]][[ Ceph reported all OSDs on {health.fields.hosts_down} hosts as down.]][[ Ceph lost {health.fields.mons_down} of its {health.fields.mons} monitors.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]]"
-  reason: "Ceph [[blocked {health.fields.blocks}]][[was {health.fields.condition}]]"
+  consequence: "[[Ceph had warned of low space {early.duration} earlier.]][[ {health.fields.is_serving}]][[ A stop of {health.fields.stopped} had been requested.]][[ Ceph had reported {health.fields.absent_monitors} as down.]][[ Ceph reported all OSDs on {health.fields.hosts_down} hosts as down.]][[ Ceph lost {health.fields.mons_down} of its {health.fields.mons} monitors.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]]"
+  reason: "Ceph was {health.fields.effect}"
 phrases:
-  health.fields.blocks:
-    all_writes: "writes"
-    writes: "writes"
-    pool_writes: "writes to pool {health.fields.quota_pool}"
-    some_io: "I/O to its inactive placement groups"
-  health.fields.condition:
+  health.fields.is_serving: {"yes": "Ceph continued to serve I/O."}
+  health.fields.effect:
+    all_writes: "blocking writes"
+    writes: "blocking writes"
+    pool_writes: "blocking writes to pool {health.fields.quota_pool}"
+    some_io: "blocking I/O to its inactive placement groups"
     silent: "unresponsive"
     damaged: "reporting damaged data"
     files: "reporting a CephFS failure"
@@ -28,14 +28,15 @@ phrases:
     manager: "without an active manager (mgr)"
     monitor: "missing a monitor[[ ({health.fields.who})]]"
     filling: "low on space[[ ({health.fields.who})]]"
-    crashed: "reporting a recent daemon crash"
+    crashed: "reporting a recent daemon crash[[ ({health.fields.who})]]"
+    monitor_space: "low on disk space for its monitor data[[ ({health.fields.who})]]"
   health.fields.cause:
     osd_is_full: "{health.fields.who} is full"
     osds_filled: "{health.fields.who} reached the full ratio"
     osd_filled: "at least one OSD reached the full ratio"
     pool_filled: "at least one pool filled up"
     quota: "the pool reached its quota[[ of {health.fields.quota}]]"
-    osds_down: "{health.fields.lost} went down"
+    osds_down: "{health.fields.lost_names} went down"
     one_osd_down: "an OSD was down"
     several_osds_down: "{health.fields.osds_down}[[ of {health.fields.osds}]] OSDs were down"
     no_quorum: "its monitors had no quorum"
@@ -48,10 +49,10 @@ severity_reason: "slow operations, damaged data and CephFS failures can stall gu
 criticality_when:
   - {to: catastrophic, because: "guests that use the affected data cannot complete their I/O", when: {state: ceph.unhealthy, where: {io: blocked, how: "{health.fields.how}"}, on: same}}
   - {to: medium, because: "the OSDs of several hosts, or several monitors, were down", when: {any: [{state: ceph.unhealthy, where: {condition: [osd, manager, monitor], episode: "{health.fields.episode}", hosts_down: {above: 1}}, on: same}, {state: ceph.unhealthy, where: {condition: [osd, manager, monitor], episode: "{health.fields.episode}", mons_down: {above: 1}}, on: same}]}}
-  - {to: low, because: "no blocked or slow I/O was detected", when: {state: ceph.unhealthy, where: {condition: [osd, manager, monitor, filling, crashed], how: "{health.fields.how}"}, on: same}}
+  - {to: low, because: "no blocked or slow I/O was detected", when: {state: ceph.unhealthy, where: {condition: [osd, manager, monitor, filling, monitor_space, crashed], how: "{health.fields.how}"}, on: same}}
 confidence: 0.95
 per: node
-merge: {within: 10m, on: any, edges: gap}
+merge: {within: 10m, on: any, edges: gap, by: [episode]}
 find:
   - {as: health, state: ceph.unhealthy, where: {planned: "no"}, on: same}
   - {as: blocked, state: ceph.blocked, where: {episode: "{health.fields.episode}"}, on: same, optional: true}
@@ -72,9 +73,22 @@ look:
     on: "any node"
     command: "timeout -k 5 20 ceph health detail; timeout -k 5 20 ceph osd df tree"
     expect: "`HEALTH_OK`. Any other status is followed by the remaining problems."
+    where: {how: {not: [silent, monitor_space, crashed]}}
 hold:
   - text: "Do not stop any other node or OSD until all placement groups are `active+clean`"
+    where: {how: {not: [monitor_space, crashed]}}
 press:
+  - text: "Free up space on the file system that holds the monitor data, usually the root file system"
+    on: "the node of the monitor"
+    command: "df -h /var/lib/ceph; du -xh --max-depth=2 /var | sort -h | tail -n 20"
+    caution: "Do not delete anything in /var/lib/ceph."
+    where: {how: monitor_space}
+    while: lasting
+  - text: "Read each crash report with `ceph crash info`, and then clear the warning with `ceph crash archive`"
+    on: "any node"
+    command: "timeout -k 5 20 ceph crash ls"
+    where: {how: crashed}
+    while: lasting
   - text: "Add OSDs, or delete unused disks and snapshots on Ceph"
     where: {how: filling}
     while: lasting

@@ -2,9 +2,10 @@
 
 import re
 from collections.abc import Mapping
+from itertools import pairwise
 from typing import Any
 
-from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
+from pveforensics.sources.documents.dumps.command_output import CommandOutput, prompt_command, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
@@ -19,6 +20,7 @@ _OSD_TOTALS = re.compile(r"\b(?P<osds>\d{1,6}) (?:osds?:|total,) (?P<up>\d{1,6})
 _MONITORS_UNREACHABLE = re.compile(
     r"RADOS timed out|monclient\(hunting\): authenticate timed out|error connecting to the cluster"
 )
+_score_by_content = score_by_lines(_HEALTH, _MONITORS_UNREACHABLE, _OSD_TREE_ROW, least=1)
 
 
 def read(page: DocumentPage) -> DocumentReading:
@@ -30,6 +32,7 @@ def read(page: DocumentPage) -> DocumentReading:
     output = CommandOutput(page)
     dump = output.begin(health="")
     is_in_health_section, host = False, ""
+    timeouts = _find_timeouts(page)
     for text in output:
         problem = ""
         if totals := _OSD_TOTALS.search(text):
@@ -46,7 +49,7 @@ def read(page: DocumentPage) -> DocumentReading:
             dump.text = dump.text or text
             host = found["host"] or host
             problem = f"{found['osd']} (host={host}) is down" if found["state"] == "down" else ""
-        elif _MONITORS_UNREACHABLE.search(text):
+        elif _MONITORS_UNREACHABLE.search(text) or output.number in timeouts:
             if not dump.text:
                 dump.line, dump.text = output.number, text
                 dump.fields["health"] = "silent"
@@ -57,6 +60,19 @@ def read(page: DocumentPage) -> DocumentReading:
             output.add({"what": problem[:300]})
     dump.node = output.node
     return output.reading(KIND)
+
+
+def _find_timeouts(page: DocumentPage) -> set[int]:
+    """Return the numbers of the lines in which `ceph --connect-timeout` gave up. Only the command identifies them."""
+    if b"timed out" not in page.data:
+        return set()
+    pairs = pairwise(page.filled())
+    prompts = {number: prompt_command(above) for (_, above), (number, line) in pairs if line == "timed out"}
+    return {number for number, prompt in prompts.items() if prompt and "ceph" in prompt[1].split()}
+
+
+def _score(page: DocumentPage) -> float:
+    return 0.9 if _find_timeouts(page) else _score_by_content(page)
 
 
 def _osds_not_up(osds: int, up: int) -> str:
@@ -101,6 +117,6 @@ def read_json(page: DocumentPage) -> DocumentReading:
 
 
 READERS = (
-    DocumentReader(KIND, score_by_lines(_HEALTH, _MONITORS_UNREACHABLE, _OSD_TREE_ROW, least=1), read, pasted=True),
+    DocumentReader(KIND, _score, read, pasted=True),
     DocumentReader("ceph_json", lambda page: 0.95 if _health(page) else 0.0, read_json),
 )

@@ -3,6 +3,7 @@
 import contextlib
 import ipaddress
 import re
+from itertools import takewhile
 
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -205,6 +206,22 @@ def read_assignments(page: DocumentPage) -> DocumentReading:
     return DocumentReading(settings=tuple(settings), snapshots=(snapshot,) if kind else ())
 
 
+_CEPH_KEY = LazyPattern(r"\s*(?:fsid|mon[ _]host|(?:public|cluster)[ _]network)\s*=")
+_INI_LINE = LazyPattern(r"\s*(?:$|[#;]|\[[\w. -]+\]\s*$|[A-Za-z_][\w ]{0,60}=)")
+
+
+def _embedded_ceph_conf(page: DocumentPage) -> DocumentPage | None:
+    """Return the page of a ceph.conf that stands among other output, unless a path or a command already names it."""
+    if "[global]" not in page.lines or page.name == "ceph.conf":
+        return None
+    first = page.lines.index("[global]")
+    is_introduced = any("ceph.conf" in line for line in page.lines[max(first - 2, 0) : first])
+    lines = tuple(takewhile(_INI_LINE.match, page.lines[first:]))
+    if is_introduced or not any(map(_CEPH_KEY.match, lines)):
+        return None
+    return DocumentPage(f"{page.path}/ceph.conf", page.data, ("",) * first + lines)
+
+
 READERS = (
     # The file name decides, because the content could be any word.
     DocumentReader("hostname", score_hostname, lambda page: DocumentReading(hostname=_content(page)[0])),
@@ -221,4 +238,10 @@ READERS = (
     ),
     DocumentReader("interfaces", score_interfaces, read_interfaces),
     DocumentReader("assignments", score_assignments, read_assignments),
+    DocumentReader(
+        "ceph_conf",
+        lambda page: 0.6 if _embedded_ceph_conf(page) else 0.0,
+        lambda page: read_assignments(_embedded_ceph_conf(page) or page),
+        pasted=True,
+    ),
 )

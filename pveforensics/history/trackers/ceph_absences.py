@@ -1,0 +1,74 @@
+"""Names the Ceph daemons that were missing during an unhealthy period, and those that were stopped on request."""
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from pveforensics.history.ceph_daemons import daemon_of_unit
+from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import Event, Interval, join_names
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.wording import sort_names
+
+_CHECK_DELAY_US = 5 * SECOND
+"""A health check fails within this time after an OSD was marked as down."""
+_STOP_DELAY_US = 2 * MINUTE
+"""Ceph reports the effect of a stopped daemon within this time."""
+_TYPE_OF_COMPLAINT = {"silent": "mon.", "monitor": "mon.", "inactive": "osd.", "osd": "osd."}
+
+
+def name_absent_daemons(view: TimelineIndex, health: Interval, blocked_at: Instant | None) -> Interval:
+    """Return the period with a completed list `lost` of OSDs, and with the fields `stopped` and `absent_monitors`."""
+    fields = {**health.fields, "stopped": "", "absent_monitors": ""}
+    prefix = _TYPE_OF_COMPLAINT.get(fields["how"])
+    if health.start is None or prefix is None:
+        return replace(health, fields=fields)
+    onset_us = (blocked_at or health.start).us
+    stops = _find_stops(view, prefix, health.start.us - _STOP_DELAY_US, onset_us)
+    fields["stopped"] = join_names([_with_host(daemon, stop.node) for daemon, stop in stops.items()], 3)
+    end_us = health.end.us if health.end else FOREVER_US
+    reports = _find_reports(view, prefix, health.start.us - _CHECK_DELAY_US, onset_us if blocked_at else end_us)
+    if prefix == "osd.":
+        fields["lost"] = _complete_lost_osds(fields["lost"], reports, stops)
+    else:
+        fields["absent_monitors"] = join_names(sort_names(reports.keys() - stops.keys()), 3)
+    lines = [line for event in (*stops.values(), *reports.values()) for line in event.evidence[:1]]
+    evidence = distinct_lines(*health.evidence[:1], *lines[:4], *health.evidence[1:])
+    return replace(health, fields=fields, evidence=evidence)
+
+
+def _events(view: TimelineIndex, first_us: int, last_us: int, *kinds: str) -> Iterator[Event]:
+    return (event for node in view.nodes for _, event in view.events_between(node, first_us, last_us, *kinds))
+
+
+def _find_reports(view: TimelineIndex, prefix: str, first_us: int, last_us: int) -> dict[str, Event]:
+    """Return a line for each daemon of one type that the monitors named as down."""
+    events = _events(view, first_us, last_us, "storage.ceph_daemon_down")
+    return {event.fields["daemon"]: event for event in events if event.fields["daemon"].startswith(prefix)}
+
+
+def _find_stops(view: TimelineIndex, prefix: str, first_us: int, last_us: int) -> dict[str, Event]:
+    """Return the order to stop each daemon of one type that had not been started again by `last_us`."""
+    stops: dict[str, Event] = {}
+    for event in _events(view, first_us, last_us, "service.started", "service.stopped"):
+        daemon = daemon_of_unit(event.fields.get("unit", ""))
+        if event.kind == "service.started":
+            stops.pop(daemon, None)
+        # systemd also logs "Stopped" before it restarts a unit that crashed.
+        elif daemon.startswith(prefix) and event.fields.get("what") == "Stopping":
+            stops[daemon] = event
+    return stops
+
+
+def _complete_lost_osds(lost: str, reports: dict[str, Event], stops: dict[str, Event]) -> str:
+    """Add the OSDs that no peer reported as failed, such as those that marked themselves down."""
+    names = {name.partition(" on ")[0]: name for name in lost.split(", ") if name}
+    for osd, report in reports.items():
+        host = stops[osd].node if osd in stops else report.fields.get("host", "")
+        names.setdefault(osd, _with_host(osd, host))
+    return ", ".join(names.values())
+
+
+def _with_host(daemon: str, host: str) -> str:
+    return f"{daemon} on {host}" if host and daemon != f"mon.{host}" else daemon
