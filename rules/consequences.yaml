@@ -491,7 +491,7 @@
   effects: service_failure
   effect_rules: [pmxcfs, corosync, daemon]
   except_rules:
-    [boot-loader, ceph-bluestore, ceph-told, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-, snapshot-over,
+    [boot-loader, ceph-, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-, snapshot-over,
      path-failed, data-, nas-, share-, storage-offline, storage-refuses, backup-server, pmxcfs-stopped]
   shared: same
   within: 5m
@@ -1171,6 +1171,7 @@
   effect_rules: ceph-unhealthy
   shared: line
   within: 15m
+  logged_late: 5s
   undated: true
   because: an OSD is down while its service is not running
 

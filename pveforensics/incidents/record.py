@@ -11,6 +11,7 @@ from pveforensics.incidents.causal_chain import CausalChain, trace_chain
 from pveforensics.incidents.fences import FenceFacts
 from pveforensics.incidents.impact_level import ImpactRating
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.incidents.lost_uplinks import LostUplink
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutageLength
@@ -83,8 +84,12 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
 
     def has_contributed(self, risk: Finding) -> bool:
         """Return whether a risk played a part. One about guests did only if they stayed down or lost data."""
-        if not risk.guests or risk.id in {cause.id for cause in find_ancestors(self.view)}:
+        if risk.id in {cause.id for cause in find_ancestors(self.view)}:
             return True
+        if not risk.guests:
+            # Storage does not depend on corosync, so a spare link would not have kept it available.
+            is_about_links = risk.rule in CLASSES["network_failure"]["repeated_by"]
+            return not (is_about_links and self.view.head.class_ == "storage_failure")
         can_lose_data = risk.rule != "no-disk-on-candidate"  # A missing disk only prevents a start.
         harmed = {row.guest for row in self.impact if row.end is None or (row.data_age_s and can_lose_data)}
         return not harmed.isdisjoint(risk.guests)

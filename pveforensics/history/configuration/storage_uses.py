@@ -116,13 +116,30 @@ def find_ceph_users(
 
     The field `guests` holds their service IDs for the rules, and `lying` names up to nine of them for the reader.
     """
+    blocked_indexes = {
+        (interval.subject, interval.fields.get("episode")): index
+        for index, interval in enumerate(intervals)
+        if interval.state == "blocked"
+    }
     for index, health in enumerate(intervals):
         delays_io = health.fields.get("io") == "blocked" or health.fields.get("how") == "slow"
         if health.subject.startswith("ceph:health@") and delays_io:
             storages = filter(None, map(configuration.storage, health.fields["ids"].split()))
             ids = {storage.id for storage in storages if _is_blocked_by(health, storage)}
             users = [guest for guest in configuration.guests.values() if _has_disk_on(guest, ids)]
-            yield index, {"guests": " ".join(guest.sid for guest in users), "lying": name_guests(users, 9)}
+            sids = " ".join(guest.sid for guest in users)
+            yield index, {"guests": sids, "lying": name_guests(users, 9)}
+            if _stops_all_writes(health, ids):
+                blocked_index = blocked_indexes[health.subject, health.fields["episode"]]
+                yield blocked_index, {"guests": sids, "guest_io": "unwritable"}
+
+
+def _stops_all_writes(health: Interval, storage_ids: set[str]) -> bool:
+    """Return whether no guest on these storages could write during one logged stretch of time.
+
+    A full OSD spares the pools that do not use it. Inactive placement groups and a lost monitor quorum spare some I/O.
+    """
+    return health.fields["how"] == "full" and health.fields["spells"] == "1" and len(storage_ids) == 1
 
 
 def _is_blocked_by(health: Interval, storage: Storage) -> bool:

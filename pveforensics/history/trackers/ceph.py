@@ -10,7 +10,7 @@ from pveforensics.history.by_node import group_neighbours
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.ceph_absences import name_absent_daemons
+from pveforensics.history.trackers.ceph_absences import MOST_DAEMONS, name_absent_daemons
 from pveforensics.history.trackers.ceph_accounts import WORST_FIRST, HealthAccount, reconcile_accounts
 from pveforensics.history.trackers.ceph_flags import find_noout_holders
 from pveforensics.history.trackers.ceph_maintenance import find_maintenance
@@ -40,7 +40,6 @@ _COUNTS = {
     "mons_down": re.compile(r"\b(\d+)/\d+ mons? down"),
     "mons": re.compile(r"\b\d+/(\d+) mons? down"),
 }
-_MOST_DAEMONS = 3
 _FIELDS_OF_WORST = ("how", "detail", "who", "lost", "flags", "quota_pool", "quota", "mon_quorum")
 _LOGGED = (
     "storage.ceph_health",
@@ -272,13 +271,13 @@ def _add_context(view: TimelineIndex, health: Interval) -> Interval:
     if health.fields["how"] == "full" and not who:
         full = _full_osds(view)
         who = _join_daemons(osd for osd, _ in full)
-        lines = distinct_lines(*lines, *(line for _, line in full[:_MOST_DAEMONS]))
+        lines = distinct_lines(*lines, *(line for _, line in full[:MOST_DAEMONS]))
     holders = find_noout_holders(view, health, lost)
     if holders:
-        lines = distinct_lines(*lines[:1], *list(holders.values())[:_MOST_DAEMONS], *lines[1:])
+        lines = distinct_lines(*lines[:1], *list(holders.values())[:MOST_DAEMONS], *lines[1:])
     if int(health.fields["osds_down"] or 0) > len(lost) and health.fields["how"] in _OF_LOST_OSDS:
         lost = []  # Only some of the OSDs are named, so their number is stated instead.
-    elif len(lost) > _MOST_DAEMONS:
+    elif len(lost) > MOST_DAEMONS:
         hosts = [each.partition(" on ")[2] for each in lost]
         location = f" on {join_names(tuple(dict.fromkeys(hosts)))}" if all(hosts) else ""
         lost = [f"{len(lost)} OSDs{location}"]
@@ -429,7 +428,7 @@ def _exceeded_quota(texts: Iterable[str]) -> tuple[str, str]:
 def _join_daemons(names: Iterable[str]) -> str:
     """Return `osd.1 and osd.4`; a long list ends with the number of the others."""
     every = list(dict.fromkeys(names))
-    return join_names(every, _MOST_DAEMONS)
+    return join_names(every, MOST_DAEMONS)
 
 
 def _health_events(view: TimelineIndex, node: str) -> list[tuple[Instant | None, Event]]:

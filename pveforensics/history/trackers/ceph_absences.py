@@ -11,6 +11,8 @@ from pveforensics.model import Event, Interval, join_names
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 from pveforensics.wording import sort_names
 
+MOST_DAEMONS = 3
+"""A sentence names at most this many daemons."""
 _CHECK_DELAY_US = 5 * SECOND
 """A health check fails within this time after an OSD was marked as down."""
 _STOP_DELAY_US = 2 * MINUTE
@@ -26,14 +28,15 @@ def name_absent_daemons(view: TimelineIndex, health: Interval, blocked_at: Insta
         return replace(health, fields=fields)
     onset_us = (blocked_at or health.start).us
     stops = _find_stops(view, prefix, health.start.us - _STOP_DELAY_US, onset_us)
-    fields["stopped"] = join_names([_with_host(daemon, stop.node) for daemon, stop in stops.items()], 3)
+    fields["stopped"] = join_names([_with_host(daemon, stop.node) for daemon, stop in stops.items()], MOST_DAEMONS)
     end_us = health.end.us if health.end else FOREVER_US
     reports = _find_reports(view, prefix, health.start.us - _CHECK_DELAY_US, onset_us if blocked_at else end_us)
     if prefix == "osd.":
         fields["lost"] = _complete_lost_osds(fields["lost"], reports, stops)
     else:
-        fields["absent_monitors"] = join_names(sort_names(reports.keys() - stops.keys()), 3)
-    lines = [line for event in (*stops.values(), *reports.values()) for line in event.evidence[:1]]
+        fields["absent_monitors"] = join_names(sort_names(reports.keys() - stops.keys()), MOST_DAEMONS)
+    exits = _find_exits(view, fields["lost"], health.start.us - _STOP_DELAY_US, onset_us + _CHECK_DELAY_US)
+    lines = [line for event in (*exits.values(), *stops.values(), *reports.values()) for line in event.evidence[:1]]
     evidence = distinct_lines(*health.evidence[:1], *lines[:4], *health.evidence[1:])
     return replace(health, fields=fields, evidence=evidence)
 
@@ -61,13 +64,25 @@ def _find_stops(view: TimelineIndex, prefix: str, first_us: int, last_us: int) -
     return stops
 
 
+def _find_exits(view: TimelineIndex, lost: str, first_us: int, last_us: int) -> dict[str, Event]:
+    """Return the first abnormal exit of each lost OSD. The shared line links the failure of its unit to the period."""
+    osds = {name.partition(" on ")[0] for name in lost.split(", ") if name}
+    exits: dict[str, Event] = {}
+    for event in _events(view, first_us, last_us, "service.exited"):
+        daemon = daemon_of_unit(event.fields.get("unit", ""))
+        if daemon in osds:
+            exits.setdefault(daemon, event)
+    return exits
+
+
 def _complete_lost_osds(lost: str, reports: dict[str, Event], stops: dict[str, Event]) -> str:
     """Add the OSDs that no peer reported as failed, such as those that marked themselves down."""
     names = {name.partition(" on ")[0]: name for name in lost.split(", ") if name}
     for osd, report in reports.items():
         host = stops[osd].node if osd in stops else report.fields.get("host", "")
         names.setdefault(osd, _with_host(osd, host))
-    return ", ".join(names.values())
+    # For a long list, the count in the health check says more.
+    return ", ".join(names.values()) if len(names) <= MOST_DAEMONS else lost
 
 
 def _with_host(daemon: str, host: str) -> str:

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.history.by_node import group_neighbours
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.meanings import MEANINGS
-from pveforensics.model import Interval
+from pveforensics.model import ClosedBy, Interval
 from pveforensics.timebase import FOREVER_US
 
 WORST_FIRST = tuple(MEANINGS["ceph"])
@@ -28,12 +28,32 @@ def reconcile_accounts(accounts: Sequence[HealthAccount]) -> Iterator[Interval]:
     """
     by_period = {id(account.health): account for account in accounts}
     periods = sorted((account.health for account in accounts), key=_start_us)
-    ended = [period for period in periods if period.fields["closed_by"]]
-    ongoing = [period for period in periods if not period.fields["closed_by"]]
-    groups = filter(None, (*group_neighbours(ended, _overlaps), ongoing))
-    for number, group in enumerate(groups):
+    for number, group in enumerate(_group_periods(periods)):
         fullest = min((by_period[id(period)] for period in group), key=_fullest_first)
-        yield from _copy_to_nodes(fullest, group, str(number))
+        yield from _copy_to_nodes(_with_latest_end(fullest, group), group, str(number))
+
+
+def _group_periods(periods: Sequence[Interval]) -> Iterator[Sequence[Interval]]:
+    """Yield the periods that overlap. One with a logged recovery is never a part of an ongoing one."""
+    since_us = min((_start_us(period) for period in periods if not period.fields["closed_by"]), default=FOREVER_US)
+
+    def is_current(period: Interval) -> bool:
+        if period.end is None:
+            return not period.fields["closed_by"]
+        return period.fields["closed_by"] != ClosedBy.BACK and period.end.us >= since_us
+
+    yield from group_neighbours([period for period in periods if not is_current(period)], _overlaps)
+    if current := list(filter(is_current, periods)):
+        yield current
+
+
+def _with_latest_end(account: HealthAccount, periods: Sequence[Interval]) -> HealthAccount:
+    """Extend an account that ends only because the messages of its own node stopped."""
+    if account.health.end is None or account.health.fields["closed_by"] == ClosedBy.BACK:
+        return account
+    last = max(periods, key=lambda period: period.end.us if period.end else FOREVER_US)
+    fields = {**account.health.fields, "closed_by": last.fields["closed_by"]}
+    return HealthAccount(replace(account.health, end=last.end, fields=fields), account.phases)
 
 
 def _copy_to_nodes(account: HealthAccount, periods: Sequence[Interval], episode: str) -> Iterator[Interval]:

@@ -230,10 +230,16 @@ def _same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
     for finding in findings:
         for storage in finding.storages if finding.class_ == "storage_failure" and finding.start is not None else ():
             before = latest.get(storage, finding)
-            if start_us(finding) <= end_us(before) + OUTAGE_S * SECOND:
+            if start_us(finding) <= end_us(before) + OUTAGE_S * SECOND and not _is_new_problem(before, finding):
                 yield before.id, finding.id
             if end_us(finding) >= end_us(before):
                 latest[storage] = finding
+
+
+def _is_new_problem(before: Finding, finding: Finding) -> bool:
+    """Return whether one source logged a recovery and then a failure that its rule does not count as a relapse."""
+    is_same_source = before.rule == finding.rule and set(before.nodes) == set(finding.nodes)
+    return is_same_source and before.ending is Ending.RECOVERY and end_us(before) < start_us(finding)
 
 
 def _undated_on_same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:

@@ -1,20 +1,19 @@
 id: ceph-unhealthy
 class: storage_failure
-title: "Ceph was {health.fields.effect}[[ because {health.fields.cause}]]"
-summary: "Ceph was unhealthy and reported: {health.fields.detail}.[[ The problem was detected at {blocked.start}.]][[ Ceph warned of low space at {early.start}, {early.duration} before it reported being full.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]][[ Pool {pool.fields.pool} has size {pool.fields.size} and min_size {pool.fields.size}, so the loss of one OSD blocks its I/O.]][[ Guests with disks on Ceph: {health.fields.lying}.]]"
+title: "Ceph was {health.fields.effect}[[ ({health.fields.is_serving})]][[ because {health.fields.cause}]]"
+summary: "Ceph was unhealthy and reported: {health.fields.detail}.[[ A stop of {health.fields.stopped} had been requested.]][[ The problem was detected at {blocked.start}.]][[ Ceph warned of low space at {early.start}, {early.duration} before it reported being full.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]][[ Pool {pool.fields.pool} has size {pool.fields.size} and min_size {pool.fields.size}, so the loss of one OSD blocks its I/O.]][[ Guests with disks on Ceph: {health.fields.lying}.]]"
 course: outage
 intermittent: {spells: {above: 1}}
 headline:
   subject: "Ceph"
-  says: "was {health.fields.effect}"
-  since: "has been {health.fields.effect}"
-  now: "is {health.fields.effect}"
+  says: "was {health.fields.effect}[[ ({health.fields.is_serving})]]"
+  since: "has been {health.fields.effect}[[ ({health.fields.is_serving})]]"
+  now: "is {health.fields.effect}[[ ({health.fields.is_serving})]]"
   recovered: "was no longer {health.fields.effect}"
   because: "[[{health.fields.cause}]]"
-  consequence: "[[Ceph had warned of low space {early.duration} earlier.]][[ {health.fields.is_serving}]][[ A stop of {health.fields.stopped} had been requested.]][[ Ceph had reported {health.fields.absent_monitors} as down.]][[ Ceph reported all OSDs on {health.fields.hosts_down} hosts as down.]][[ Ceph lost {health.fields.mons_down} of its {health.fields.mons} monitors.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]]"
+  consequence: "[[Ceph had warned of low space {early.duration} earlier.]][[ A stop of {health.fields.stopped} had been requested.]][[ Ceph had reported {health.fields.absent_monitors} as down.]][[ Ceph reported all OSDs on {health.fields.hosts_down} hosts as down.]][[ Ceph lost {health.fields.mons_down} of its {health.fields.mons} monitors.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]]"
   reason: "Ceph was {health.fields.effect}"
 phrases:
-  health.fields.is_serving: {"yes": "Ceph continued to serve I/O."}
   health.fields.effect:
     all_writes: "blocking writes"
     writes: "blocking writes"
@@ -30,6 +29,7 @@ phrases:
     filling: "low on space[[ ({health.fields.who})]]"
     crashed: "reporting a recent daemon crash[[ ({health.fields.who})]]"
     monitor_space: "low on disk space for its monitor data[[ ({health.fields.who})]]"
+  health.fields.is_serving: {"yes": "but serving I/O"}
   health.fields.cause:
     osd_is_full: "{health.fields.who} is full"
     osds_filled: "{health.fields.who} reached the full ratio"
@@ -59,6 +59,7 @@ find:
   - {as: early, state: ceph.nearfull, where: {episode: "{health.fields.episode}"}, on: same, optional: true}
   - {as: gone, event: storage.ceph_mon_no_space, on: any, between: [health.start - 7d, health.end], optional: true}
   - {as: broken, event: storage.ceph_mon_damaged, on: any, between: [health.start - 7d, health.end], optional: true}
+  - {as: unheard, event: storage.ceph_osd_unheard, on: same, between: [health.start - 1m, health.end], pick: first, optional: true}
   - as: pool
     all:
       - {state: ceph.without_spare, on: any}
@@ -80,7 +81,7 @@ hold:
 press:
   - text: "Free up space on the file system that holds the monitor data, usually the root file system"
     on: "the node of the monitor"
-    command: "df -h /var/lib/ceph; du -xh --max-depth=2 /var | sort -h | tail -n 20"
+    command: "df -h /var/lib/ceph && du -xh --max-depth=2 /var | sort -h | tail -n 20"
     caution: "Do not delete anything in /var/lib/ceph."
     where: {how: monitor_space}
     while: lasting

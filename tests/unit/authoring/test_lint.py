@@ -130,3 +130,9 @@ def test_a_broken_file_does_not_hide_the_others(tmp_path):
 def test_a_caution_or_a_harmless_command_is_enough(tmp_path):
     remedies = 'press: [{text: go, command: "rm x", caution: "gone", on: "{node}"}, {text: look, command: "pvecm status", on: any node}]\nwhy:'
     assert problems(tmp_path, GOOD.replace("why:", remedies)) == []
+
+
+@pytest.mark.parametrize(("says", "is_reported"), [("[[left {node}]]", True), ("left[[ {node}]]", False)])
+def test_the_verb_of_a_headline_cannot_be_optional(tmp_path, says, is_reported):
+    text = GOOD.replace("why:", f'headline: {{says: "{says}"}}\nwhy:')
+    assert any("can lose its verb" in message for message in problems(tmp_path, text)) is is_reported

@@ -85,7 +85,7 @@ def test_ceph_blocks_writes_only_while_an_osd_is_full():
 def test_the_full_osd_is_the_cause_in_the_headline():
     detail = {"alpha/ceph-health.txt": "HEALTH_ERR 1 full osd(s)\n[ERR] OSD_FULL: 1 full osd(s)\n    osd.4 is full\n"}
     (ceph,) = found(case(detail | syslog("alpha", (40, FULL))), "ceph-unhealthy")
-    assert (ceph.headline.since, ceph.headline.because) == ("has blocked writes", "osd.4 is full")
+    assert (ceph.headline.since, ceph.headline.because) == ("has been blocking writes", "osd.4 is full")
 
 
 @pytest.mark.parametrize(("finished", "expected"), [(20, True), (8, False)])

@@ -103,3 +103,62 @@ def test_the_crash_of_an_osd_joins_the_health_output_that_names_it(tmp_path):
     (incident,) = case.incidents
     assert len(incident.links) == 1
     assert case.summary.headline.startswith("Ceph is blocking")
+
+
+def log_of(node, *lines):
+    return {f"{node}/syslog": "".join(f"2026-03-14T{line[:8]}+00:00 {node}{line[8:]}\n" for line in lines)}
+
+
+OSDS_DOWN = HEALTH.format("1 osds down (OSD_DOWN)")
+HEALTHY = "ceph-mon[70]: cluster [INF] Cluster is now healthy"
+
+
+def test_a_recovery_separates_different_outages():
+    inactive = HEALTH.format("Reduced data availability: 9 pgs inactive (PG_AVAILABILITY)")
+    full = HEALTH.format("1 full osd(s) (OSD_FULL)")
+    log = log_of("alpha", f"02:10:00 {inactive}", f"02:14:00 {HEALTHY}", f"02:14:30 {full}")
+    first, second = findings_of("ceph-unhealthy", log)
+    assert first.end.seconds_since(first.start) == 240
+    assert second.headline.now == "is blocking writes"
+
+
+def test_a_peer_shows_the_recovery_that_a_shorter_log_misses():
+    logs = log_of("alpha", f"02:10:00 {OSDS_DOWN}", f"02:14:00 {HEALTHY}") | log_of("beta", f"02:10:00 {OSDS_DOWN}")
+    (finding,) = findings_of("ceph-unhealthy", logs)
+    assert finding.end.seconds_since(finding.start) == 240
+    assert "but serving I/O" in finding.title
+    assert finding.headline.recovered == "was no longer degraded"
+
+
+def test_a_lost_monitor_quorum_outranks_the_account_of_the_stopped_monitor():
+    alone = "02:12:40 ceph-mon[70]: mon.beta@0(probing) e1 get_health_metrics reporting 6 slow ops"
+    stop = "02:12:00 systemd[1]: Stopping ceph-mon@alpha.service - Ceph cluster monitor daemon..."
+    logs = log_of("alpha", f"02:10:00 {OSDS_DOWN}", stop) | log_of("beta", f"02:10:00 {OSDS_DOWN}", alone)
+    (finding,) = findings_of("ceph-unhealthy", logs)
+    assert finding.title == "Ceph was unresponsive because its monitors had no quorum"
+    assert "A stop of mon.alpha" in finding.summary
+
+
+def status_of(node, output):
+    heading = f"### [{node}] ceph --connect-timeout 10 status ###\n# began 2026-03-14T02:10:00+0000, limit 20 s"
+    return {f"{node}/commands/ceph-status.txt": f"{heading}\n{output}\n# ended 2026-03-14T02:10:11+0000, ok, exit 0\n"}
+
+
+@pytest.mark.parametrize(("of_peer", "titles"), [("timed out", ["Ceph was unresponsive"]), ("health: HEALTH_OK", [])])
+def test_a_timeout_counts_unless_the_monitors_answered_a_peer(tmp_path, of_peer, titles):
+    case = case_of(tmp_path, status_of("alpha", "timed out") | status_of("beta", of_peer))
+    assert [finding.title for finding in case.findings if finding.rule == "ceph-unhealthy"] == titles
+
+
+@pytest.mark.parametrize(
+    ("complaint", "name", "command"),
+    [
+        ("mon beta is low on available space", "mon.beta", "df -h /var/lib/ceph"),
+        ("1 daemons have recently crashed\n osd.3 crashed on host beta at 2026-03-14", "osd.3 on beta", "ceph crash"),
+    ],
+)
+def test_a_warning_names_its_daemon_and_has_its_own_step(complaint, name, command):
+    (finding,) = findings_of("ceph-unhealthy", {"alpha/health.txt": f"HEALTH_WARN {complaint}\n"})
+    (step,) = finding.remedies
+    assert name in finding.title
+    assert command in step.command

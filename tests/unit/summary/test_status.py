@@ -43,7 +43,7 @@ def test_online_nodes_do_not_hide_an_ongoing_failure():
 
 
 def test_a_failure_that_persists_leads_over_one_that_recovered():
-    headline = Headline(subject="Ceph", about="thing", says="blocked writes", since="has blocked writes")
+    headline = Headline(subject="Ceph", about="thing", says="blocked writes", since="has been blocking writes")
     full = finding("beta", 3000, None, class_="storage_failure", headline=headline, criticality=Criticality.MEDIUM)
     case = account(reset(), full, nodes=[rebooted("alpha")])
     assert (case.summary.status, case.at_end.ongoing) == ("ongoing", (full.id,))

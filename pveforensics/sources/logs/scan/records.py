@@ -174,8 +174,8 @@ class LogRecords:
             # A storm is folded whatever its text. Other lines are folded only into a record with the same message.
             message = () if is_storm else (line.message,)
             widths_in_minutes = (1, 10) if message and earlier_records >= 2 * HABIT else (1,)
-            # Folding the errors of different pool members would hide all but the first failed disk.
-            member = match["vdev"] if "vdev" in match.re.groupindex else ""
+            # Folding the errors of different pool members or peers would hide all but the first.
+            member = _member_of(match)
             keys = [
                 (signature.id, line.host, line.program, boot, member, _minutes_of_stamp(line.stamp, width), *message)
                 for width in widths_in_minutes
@@ -251,6 +251,11 @@ def is_leveled(program: str, message: str) -> bool:
     """Return whether a line is the copy with a log level that corosync 2 writes to stderr in addition to syslog."""
     found = _TWIN.match(message.lstrip()) if program == "corosync" else None
     return found is not None and found["level"] is not None
+
+
+def _member_of(match: re.Match[str]) -> tuple[str, ...]:
+    """Return the pool member or the peer address that a line is about."""
+    return tuple(match[name] for name in ("vdev", "addr") if name in match.re.groupindex)
 
 
 def _minutes_of_stamp(stamp: WrittenStamp | None, width: int) -> tuple[str, int] | None:
