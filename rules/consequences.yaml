@@ -560,6 +560,15 @@
   effect_rules: guest-not
   shared: same
   within: 1m
+  because: during a backup without fleecing, guest writes wait for the backup server
+
+# An error that follows the hang explains it only if the guest was being backed up. Its finding then cites that error.
+- causes: storage_failure
+  effects: service_failure
+  cause_rules: backup-server
+  effect_rules: guest-not
+  shared: line
+  within: 1m
   logged_late: 2m
   because: during a backup without fleecing, guest writes wait for the backup server
 

@@ -387,6 +387,16 @@
   press:
     - text: "Check the address, port and user of the storage, and the log of the server or its proxy for the rejected request"
 
+- id: api-slow
+  means: timeout
+  general: true
+  match: '\b500 (?:SSL )?(?:read|write) timeout|error fetching datastores - (?:408|504)\b|\bhttp (?:upgrade )?request timed out'
+  because: "the server did not respond in time"
+  sample: "error fetching datastores - 500 read timeout"
+  press:
+    - text: "Check the CPU and disk load of the server at that time, and the network path to it for packet loss"
+    - text: "If the backup server was overloaded, schedule its backup, verification and garbage collection jobs so that they do not overlap"
+
 - id: backup-key
   means: missing
   match: 'missing key - |wrong key - |wrong signature in manifest'
@@ -541,6 +551,27 @@
   press:
     - text: "Check that volume {error.fields.volume} exists, then recreate the device links with `udevadm trigger`"
       acts: ["retry start of {vmid}"]
+
+# vzdump removes an old snapshot itself if the configuration lists it, so these exist only on the storage.
+- id: backup-snapshot-left
+  means: exists
+  match: 'snapshot ''(?P<snapshot>[^''\s]+/snap_[^''\s]+_vzdump|[^''\s]+@vzdump)''.*already exists|"(?P<snapshot_>snap_[^"\s]+_vzdump)" already exists'
+  because: "the temporary snapshot of an earlier backup still existed"
+  sample: "zfs error: cannot create snapshot 'tank/subvol-101-disk-0@vzdump': dataset already exists"
+  press:
+    - text: "Check that no backup is running[[ on {node}]]"
+      on: "{node}"
+      command: "pvenode task list --source active --typefilter vzdump"
+    - text: "If no backup is running, remove the leftover snapshot {error.fields.snapshot} from the storage. Use exactly this name, because the volume without `vzdump` in its name is the guest's disk"
+
+- id: rbd-snapshot-left
+  means: exists
+  match: 'rbd snapshot ''(?P<volume>[^''\s]+)'' error: .*File exists'
+  because: "volume {error.fields.volume} already had a snapshot of the same name"
+  sample: "rbd snapshot 'vm-101-disk-0' error: rbd: failed to create snapshot: (17) File exists"
+  press:
+    - text: "Check that no backup is running, then remove only the leftover snapshot `vzdump` of the RBD image {error.fields.volume}"
+      where: {during: backup}
 
 - id: volume-exists
   means: exists

@@ -19,6 +19,7 @@ files:  # Display names of files, keyed by the type of command output or configu
   ha_resources: /etc/pve/ha/resources.cfg
   guest_config: configuration of any guest
   replication_state: pve-replication-state.json
+  zsync_state: /var/lib/pve-zsync/sync_state
   pvesr_status: 'output of `pvesr status`'
   zfs_list: 'output of `zfs list` or `zfs list -t snapshot`'
   lvs: 'output of `lvs`'
@@ -293,7 +294,7 @@ states:
 
   datastore:
     full: {fields: server store guests closed_by}
-    damaged: {fields: server store job how snapshots guests closed_by}
+    damaged: {fields: server store job how error snapshots guests closed_by}
     job_failed: {fields: server store job error guests closed_by}
     backup_failed: {fields: server store guests likely error full_since}
 

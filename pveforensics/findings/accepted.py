@@ -106,7 +106,11 @@ def _names(entry: AcceptEntry, subject: str) -> bool:
     """Return whether an entry names a subject, with or without its kind and its node, in any letter case."""
     full = subject.lower()
     thing = full.partition("@")[0]
-    spellings = {full, thing, full.partition(":")[2], thing.partition(":")[2]}
+    forms = {full, thing}
+    if full.count("@") > 1:  # The name of a template unit, such as `ceph-osd`, covers all its instances.
+        instance, _, node = full.rpartition("@")
+        forms |= {instance, f"{thing}@{node}"}
+    spellings = forms | {form.partition(":")[2] for form in forms}
     if guest := re.fullmatch(r"guest:(?P<type>vm|ct):(?P<vmid>\d+)", thing):
         spellings |= {guest["vmid"], f"{guest['type']} {guest['vmid']}"}
     return any(name.strip().lower() in spellings for name in entry.subjects)

@@ -18,7 +18,7 @@ from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.stated_errors import StatedError, find_stated_error, tell_stated_error, write_steps
-from pveforensics.findings.subjects import subject_of_group, subjects_of_members
+from pveforensics.findings.subjects import exclusive_thing, subject_of_group, subjects_of_members
 from pveforensics.findings.time_order import time_order
 from pveforensics.grouping import group_by_key
 from pveforensics.model import Course, Ending, Finding, join_names
@@ -48,12 +48,21 @@ def write_findings(
     ordered = sorted(drafts, key=lambda draft: (time_order(draft.finding)[:2], draft.bound[first_step].node))
     by_id: dict[str, FindingDraft] = {}
     for draft in _merge_drafts(ordered, rule.merge, first_step):
-        by_id.setdefault(draft.finding.id, _led_by_worst(rule, draft))
+        distinct = _with_own_id(draft, by_id.get(draft.finding.id))
+        by_id.setdefault(distinct.finding.id, _led_by_worst(rule, distinct))
     chosen = _newest_and_worst(list(by_id.values()), most)
     findings = (_write_finding(rule, draft, index) for draft in chosen)
     if omitted := len(by_id) - len(chosen):
         findings = (replace(finding, omitted_repeats=omitted) for finding in findings)
     return list(_share_equal_parts(findings)), len(by_id)
+
+
+def _with_own_id(draft: FindingDraft, namesake: FindingDraft | None) -> FindingDraft:
+    """Return a draft with a new id if another thing failed at the same time, and its finding has the same id."""
+    thing = exclusive_thing(draft.finding)
+    if namesake is None or thing in ("", exclusive_thing(namesake.finding)):
+        return draft
+    return replace(draft, finding=replace(draft.finding, devices=(*draft.finding.devices, thing)))
 
 
 def _share_equal_parts(findings: Iterable[Finding]) -> Iterator[Finding]:
@@ -93,6 +102,8 @@ class _FindingGroup(Struct):
     """Drafts that form one finding, and their latest end. `end` is None if one of them has no known end."""
 
     end: Instant | None
+    thing: str = ""
+    """The unit, OSD, NIC or other exclusive thing that the members name, if any of them does."""
     drafts: list[FindingDraft] = []
     guest_lists: set[tuple[str, ...]] = set()
     interrupted_at: dict[tuple[str, ...], Instant] = {}
@@ -102,10 +113,26 @@ class _FindingGroup(Struct):
         """Make a draft the last member."""
         finding = draft.finding
         self.drafts.append(draft)
+        self.thing = self.thing or exclusive_thing(finding)
         self.end = max(self.end, finding.end) if self.end and finding.end else None
         self.guest_lists.add(finding.guests)
         if finding.jobs and finding.end and any("failed_again" in match.fields for match in draft.bound.values()):
             self.interrupted_at[finding.jobs] = min(self.interrupted_at.get(finding.jobs, finding.end), finding.end)
+
+
+class _OpenGroups(Struct):
+    """The groups that a later draft can join, in order of time, and the latest group about each thing."""
+
+    groups: list[_FindingGroup] = []
+    by_thing: dict[str, _FindingGroup] = {}
+
+    def candidates(self, thing: str) -> Iterator[_FindingGroup]:
+        """Yield the groups that are not about another thing. A line that names none can belong to any of them."""
+        if thing and thing in self.by_thing:
+            yield self.by_thing[thing]
+        for group in reversed(self.groups[-_GROUPS_OPEN:]):
+            if not thing or group.thing in ("", thing):
+                yield group
 
 
 def _merge_drafts(drafts: list[FindingDraft], merge: MergeRule | None, first: str) -> list[FindingDraft]:
@@ -113,20 +140,22 @@ def _merge_drafts(drafts: list[FindingDraft], merge: MergeRule | None, first: st
     if merge is None:
         return drafts
     groups: list[_FindingGroup] = []
-    newest: dict[tuple[object, ...], list[_FindingGroup]] = {}
+    newest: dict[tuple[object, ...], _OpenGroups] = {}
     for draft in drafts:
         # What happened to two storages, disks, file systems, devices or HA rules is never one finding.
         own_values = tuple(draft.bound[first].fields.get(name, "") for name in merge.by)
         things = (frozenset(draft.finding.storages), draft.finding.devices, own_values)
-        near = newest.setdefault((draft.bound[first].node if merge.on == "same" else "", *things), [])
+        near = newest.setdefault((draft.bound[first].node if merge.on == "same" else "", *things), _OpenGroups())
+        candidates = near.candidates(exclusive_thing(draft.finding))
         group = next(
-            (each for each in reversed(near[-_GROUPS_OPEN:]) if _is_close_to_group(draft.finding, each, merge)), None
+            (candidate for candidate in candidates if _is_close_to_group(draft.finding, candidate, merge)), None
         )
         if group is None:
             group = _FindingGroup(draft.finding.end)
-            near.append(group)
+            near.groups.append(group)
             groups.append(group)
         group.add(draft)
+        near.by_thing[group.thing] = group
     return [
         _join_drafts(group.drafts, group.end, first) if len(group.drafts) > 1 else group.drafts[0] for group in groups
     ]

@@ -23,6 +23,11 @@ _THINGS_OF_A_NODE = frozenset(
 _THINGS_OF_THE_CLUSTER = frozenset({"address", "ceph", "guest", "job", "osd"})
 """These keep their identity on any node, so their subjects name none."""
 
+_UNLISTED_THINGS = frozenset(
+    {"address", "card", "certificate", "controller", "disk", "osd", "pool", "service", "volume"}
+)
+"""A finding has lists for its guests, jobs and nodes, but can name only one thing of these kinds."""
+
 _UNNAMED = frozenset({"", "several", "unknown"})
 
 _KIND_OF_FIELD = {
@@ -85,10 +90,16 @@ def subject_of_match(rule: Rule, finding: Finding, bound: Mapping[str, FactMatch
     return f"node:{node}" if node else CLUSTER
 
 
+def exclusive_thing(finding: Finding) -> str:
+    """Return the thing that would be lost if a finding were merged into one about another thing, or an empty string."""
+    thing = _without_node(finding.subject)
+    return thing if thing.partition(":")[0] in _UNLISTED_THINGS else ""
+
+
 def subject_of_group(members: Sequence[Finding]) -> str:
     """Return what merged findings have in common: their subject, the same thing on several nodes, or their node."""
     subjects = {member.subject for member in members}
-    things = {subject.partition("@")[0] for subject in subjects}
+    things = {_without_node(subject) for subject in subjects}
     if len(subjects) == 1 or len(things) == 1:
         return min(subjects if len(subjects) == 1 else things)
     nodes = {node for member in members for node in member.nodes[:1]}
@@ -122,7 +133,7 @@ def guests_in_state(primary: FactMatch) -> tuple[str, ...]:
 
 def _thing_in_state(primary: FactMatch) -> Iterator[str]:
     """Yield the thing whose state a match is. The network trouble of a node can be that of a single link."""
-    thing = primary.subject.partition("@")[0]
+    thing = _without_node(primary.subject)
     kind, _, name = thing.partition(":")
     fields = primary.fields
     if kind in _THINGS_OF_A_NODE | _THINGS_OF_THE_CLUSTER:
@@ -185,3 +196,8 @@ def _guest_subject(name: str, containers: frozenset[str]) -> str:
 
 def _on_node(thing: str, node: str) -> str:
     return f"{thing}@{node}" if node else thing
+
+
+def _without_node(subject: str) -> str:
+    """Return the thing of a subject. The name of a unit such as `ceph-osd@7` has an `@` of its own."""
+    return subject.rsplit("@", 1)[0]

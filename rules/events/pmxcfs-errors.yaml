@@ -138,12 +138,12 @@
   kind: pmxcfs_call_failed
   says: The pmxcfs service could not receive a notification from corosync, so it may have missed a message or a change of quorum.
   program: [pmxcfs]
-  match: '\[(?:main|dcdb|quorum|loop)\] crit: (?:cpg_context_get error|quorum_context_get error|qb_loop_poll_add failed).*'
+  match: '\[(?:main|dcdb|quorum|loop)\] crit: (?:cpg_context_get error|quorum_context_get error|(?P<call>qb_loop_poll_add) failed).*'
   source: 'proxmox/pve-cluster:src/pmxcfs/dfsm.c, quorum.c, loop.c'
   severity: crit
   samples:
     - line: 'Mar 14 02:13:07 alpha pmxcfs[1532]: [loop] crit: qb_loop_poll_add failed: Bad file descriptor - disabling service'
-      fields: {}
+      fields: {call: qb_loop_poll_add}
   not:
     - 'Mar 14 02:13:07 alpha pmxcfs[1532]: [confdb] crit: cmap_track_delete nodelist failed: CS_ERR_BAD_HANDLE'
 - id: pmxcfs.cleanup_failed
@@ -318,7 +318,7 @@
     - 'Mar 14 02:13:07 alpha pmxcfs[1532]: [status] notice: could not create directory /var/lib/rrdcached/db/pve-vm-9.0: Permission denied'
 - id: pmxcfs.rrd_directory
   kind: rrd_update_error
-  says: The pmxcfs service could not create a directory for statistics files.
+  says: The pmxcfs service created a directory for statistics files. Because of an inverted check, it logs this message when the call succeeds.
   program: [pmxcfs]
   match: '\[status\] notice: could not create directory (?P<file>\S+): (?P<error>.+)'
   storm: true

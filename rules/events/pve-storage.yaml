@@ -137,7 +137,7 @@
   kind: storage.pbs_error
   says: The list of datastores could not be retrieved from the Proxmox Backup Server.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
-  match: '(?:(?P<storage>[A-Za-z][\w.-]*): )?error fetching datastores - (?P<reason>.+)'
+  match: '(?:Backup of VM (?P<vmid>\d+) failed - (?:could not activate storage \S+ )?)?(?:(?P<storage>[A-Za-z][\w.-]*): )?error fetching datastores - (?P<reason>.+)'
   versions: PVE 6.2-9
   source: 'proxmox/pve-storage:src/PVE/Storage/PBSPlugin.pm'
   severity: warning

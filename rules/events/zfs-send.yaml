@@ -43,6 +43,28 @@
       fields: {reason: 'ssh connection echo test failed for root@vault with exit code 255', host: 'root@vault'}
   not:
     - 'Mar 14 02:00:01 alpha syncoid[4101]: WARN: mbuffer not available on target - sync will continue without target buffering.'
+- id: syncoid.target-busy
+  kind: zfs_send.failed
+  says: The syncoid tool skipped a dataset because an earlier transfer to it was still running.
+  match: 'Cannot sync now: (?P<reason>(?P<target>\S+) is already target of a zfs receive process)'
+  source: 'jimsalterjrs/sanoid:syncoid'
+  severity: warning
+  samples:
+    - line: 'Mar 14 02:00:01 alpha syncoid[4101]: WARNING: Cannot sync now: cold/a is already target of a zfs receive process.'
+      fields: {reason: 'cold/a is already target of a zfs receive process', target: 'cold/a'}
+  not:
+    - 'Mar 14 02:00:01 alpha syncoid[4101]: NEWEST SNAPSHOT: hourly_2'
+- id: syncoid.no-source-snapshot
+  kind: zfs_send.failed
+  says: The syncoid tool skipped a dataset because it has no snapshot, and syncoid was not allowed to create one.
+  match: 'CRITICAL: (?P<reason>no snapshots exist on source(?: (?P<source>[^\s,]+))?), and you asked for'
+  source: 'jimsalterjrs/sanoid:syncoid'
+  severity: warning
+  samples:
+    - line: 'Mar 14 02:00:01 alpha syncoid[4101]: WARNING: CRITICAL: no snapshots exist on source tank/a, and you asked for --no-sync-snap.'
+      fields: {reason: 'no snapshots exist on source tank/a', source: 'tank/a'}
+  not:
+    - 'Mar 14 02:00:01 alpha syncoid[4101]: INFO: no snapshots on source newer than hourly_2 on target. Nothing to do, not syncing.'
 - id: znapzend.sending
   kind: zfs_send.started
   says: The znapzend daemon started to send the snapshots of a dataset.

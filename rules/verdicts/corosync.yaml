@@ -229,6 +229,10 @@
 - kinds: [corosync_incompatible_packet]
   verdict: trouble
   look: [versions, corosync-conf]
+- signatures: [voteq.not_distributed]
+  verdict: depends
+  when: Corosync does not repeat the message. It is harmless only if all nodes show the same votes and configuration version.
+  look: [quorum, corosync-conf]
 - kinds: [corosync_message_dropped]
   verdict: depends
   when: A single message has no lasting effect. If it repeats, the node is overloaded or the network damages packets.

@@ -70,6 +70,8 @@
 - kinds: [pmxcfs_duplicate_vmid]
   verdict: trouble
   look: [guest-configs]
+- signatures: [pmxcfs.rrd_directory]
+  verdict: harmless
 - kinds: [rrd_file_unreadable, rrd_update_error]
   verdict: depends
   when: >-
@@ -127,6 +129,11 @@
 - kinds: [pmxcfs_sync_failed]
   verdict: trouble
   look: [corosync-log, versions]
+- signatures: [pmxcfs.callback_failed]
+  where: {call: qb_loop_poll_add}
+  verdict: trouble
+  means: The pmxcfs service disabled one of its connections to corosync. It stays disabled until pve-cluster is restarted.
+  look: [cluster-services, corosync-log]
 - kinds: [pmxcfs_call_failed]
   verdict: depends
   when: It is expected while corosync is stopped or restarted. Otherwise, pmxcfs may be using outdated cluster data.

@@ -3,6 +3,11 @@
   verdict: trouble
   look: [snapshots]
   rules: [zfs-send-diverged]
+- signatures: [syncoid.target-busy]
+  verdict: depends
+  when: It is harmless if a later run updates the replica.
+  look: [snapshots]
+  rules: [zfs-send-failed]
 - kinds: [zfs_send.failed, zfs_send.run_failed]
   verdict: trouble
   look: [snapshots]

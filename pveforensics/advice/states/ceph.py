@@ -64,8 +64,7 @@ def _stage_of(facts: RepairFacts) -> RepairStage:
 
 
 def _findings_of_units(context: StateContext, units: Sequence[Interval]) -> list[Finding]:
-    # The subject of a finding omits the instance of a unit.
-    subjects = {f"service:{unit.fields['unit'].partition('@')[0]}@{unit.node}" for unit in units}
+    subjects = {unit.subject for unit in units}
     named = (finding for finding in context.case.findings if finding.subject in subjects)
     return list(filter(context.may_persist, named))
 

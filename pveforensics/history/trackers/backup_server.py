@@ -22,13 +22,16 @@ from pveforensics.history.trackers.backup_tasks import (
 )
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import ClosedBy, Event, Interval
+from pveforensics.sources.documents.dumps.backup_server_tasks import LIST
 from pveforensics.sources.identity import UNKNOWN
-from pveforensics.timebase import HOUR, MINUTE
+from pveforensics.timebase import DAY, HOUR, MINUTE
 
 _NO_SPACE = LazyPattern(r"No space left on device|\bENOSPC\b|Disk quota exceeded|\bEDQUOT\b")
 _SYSTEM_PATH = LazyPattern(r"[\s\"']/(?:var/(?:log|lib)/proxmox-backup|etc|run|tmp)/")
 _MISSING = LazyPattern(r"No such file|non-existent")
-_UNREADABLE = LazyPattern(r"Input/output error|Permission denied|Stale file")
+_CORRUPT = LazyPattern(
+    r"(?i)corrupt|wrong (?:digest|length|magic)|\bCRC\b|checksum|blob too small|unable to parse raw blob"
+)
 _DIGEST = LazyPattern(r"[0-9a-f]{64}\"?'? - ")
 _DAMAGE_KINDS = ("pbs.snapshot_damaged", "pbs.chunk_damaged")
 
@@ -61,15 +64,33 @@ def _problems(view: TimelineIndex, node: str) -> Iterator[Interval]:
     for series in _find_series(tasks, _lacks_space, _has_written):
         full = _full(view, node, series)
         full_since |= dict.fromkeys(map(id, series.failed), full.start.utc_words() if full.start else "")
-        yield full
+        yield _end_if_outdated(view, node, series, full)
     yield from (_damaged(node, series) for series in _find_series(tasks, _found_damage, _has_checked_again))
     for job in (GC, SYNC, PRUNE, TAPE, VERIFY, "unknown"):
         runs = [task for task in tasks if task.job == job]
         for series in _find_series(runs, _is_failed_job, _is_same_job, is_by_job=True):
-            yield _failed_job(node, series)
+            yield _end_if_outdated(view, node, series, _failed_job(node, series))
     for task in tasks:
         if task.job == BACKUP and task.has_failed:
             yield _failed_backup(node, task, full_since.get(id(task), ""))
+
+
+def _end_if_outdated(view: TimelineIndex, node: str, series: _TaskSeries, problem: Interval) -> Interval:
+    """End a problem at its last error if a later run was due, and its success would not have been logged.
+
+    Current versions write only the errors of a task to the journal. Its start and `TASK OK` are in the task log.
+    """
+    latest = series.failed[-1]
+    logged_only_errors = any(event.evidence[0] == latest.first_line for _, event in latest.errors)
+    shows_successes = not logged_only_errors or bool(view.snapshots_of(node, LIST))
+    log_end = view.last_sign(node)
+    if series.success or shows_successes or latest.end is None or log_end is None:
+        return problem
+    previous_end = series.failed[-2:][0].end or latest.end
+    next_run_us = latest.end.us + max(DAY, latest.end.us - previous_end.us)
+    if log_end.us <= next_run_us + _SAME_PROBLEM_US:
+        return problem
+    return replace(problem, end=latest.end, fields={**problem.fields, "closed_by": ClosedBy.LAST_MESSAGE})
 
 
 def _find_series(
@@ -215,13 +236,15 @@ def _damaged(node: str, series: _TaskSeries) -> Interval:
     proofs = [*(event for _, event in chunk_errors[:1]), *damaged.values(), errors[-1][1]]
     names = sorted({_without_namespace(name) for name in damaged})
     others = len(names) - _MOST_NAMED
+    how = _how_damaged(text for text, _ in chunk_errors)
     interval = _as_interval(
         node,
         "damaged",
         series,
         proofs,
         job=series.failed[0].job,
-        how=_how_damaged(text for text, _ in chunk_errors),
+        how=how,
+        error=_DIGEST.split(chunk_errors[0][0])[-1].rstrip('"') if how == "unreadable" else "",
         snapshots=", ".join(names[:_MOST_NAMED]) + (f" and {others} more" if others > 0 else ""),
         guests=_join_guests((*map(guest_of, damaged), *(task.guest for task in series.failed))),
     )
@@ -236,9 +259,9 @@ def _how_damaged(chunk_errors: Iterable[str]) -> str:
     error = next(iter(chunk_errors), "")
     if _MISSING.search(error):
         return "missing"
-    if _UNREADABLE.search(error):
-        return "unreadable"
-    return "corrupt" if error else ""
+    if _CORRUPT.search(error):
+        return "corrupt"
+    return "unreadable" if error else ""
 
 
 def _reason(task: ServerTask) -> str:

@@ -23,6 +23,7 @@ from pveforensics.history.trackers.episodes import (
 )
 from pveforensics.history.trackers.mount_tables import is_unmounted, mount_table, required_mount_point
 from pveforensics.history.trackers.pool_repairs import PoolRepairs, is_repaired_pool
+from pveforensics.history.trackers.scheduled_runs import ScheduledRuns
 from pveforensics.history.trackers.storage_signs import (
     REFUSALS,
     STORAGE_EVENTS,
@@ -147,6 +148,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the storage problems that the logs of a node show, each from its first sign to its recovery."""
     episodes = NodeEpisodes(view, node, QUIET_US, is_polled=True)
     repairs = PoolRepairs(episodes)
+    runs = ScheduledRuns(episodes)
     for at, event in events_of_kinds(view, node, *STORAGE_EVENTS):
         repairs.read(event)
         sign = read_storage_sign(event)
@@ -160,6 +162,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         # A sign without a state is a recovery. Undated signs get an episode of their own, apart from the dated one.
         if sign.state:
             fields["phase"] = "starting" if is_starting(view, node, at) else ""
+            runs.bridge_pause((subject, sign.state, "dated"), event)
             outage = episodes.add(at, event, subject, sign.state, fields, "dated" if at is not None else "")
             # A problem that continues after the boot is not caused by the boot.
             outage.fields["phase"] = outage.fields["phase"] and fields["phase"]

@@ -33,6 +33,7 @@ _MERE_EFFECTS = ("zfs-send-warning", "zsync-copy-failed")
 _SAME_RUN_US = 5 * MINUTE
 """The errors of one transfer, and the transfers of one run to several targets, are at most this far apart."""
 _MOST_NAMED = 3
+_MOST_HARMLESS_SKIPS = 2
 
 _SOURCE = re.compile(r"\bzfs (?:send|snapshot) (?:-t \S+ |-\S* +|@\S+ )*(?P<name>[\w][^\s@|]*)@")
 _TARGET = re.compile(r"\bzfs (?:recv|receive) +(?:-[ox] \S+ +|-\S* +)*(?P<name>[\w][^\s@|;]*)")
@@ -212,7 +213,14 @@ def _failures(view: TimelineIndex, node: str, transfers: Iterable[_ZfsTransfer])
             for failure in earlier:
                 failure.success = transfer if _is_later_run(failure.transfers[-1], transfer) else None
             unresolved = [failure for failure in unresolved if failure.success is None]
-    return failures
+    return [failure for failure in failures if not _is_brief_overlap(failure)]
+
+
+def _is_brief_overlap(failure: _FailedDataset) -> bool:
+    """Return whether only a run or two were skipped because a large transfer was still running."""
+    errors = [error for transfer in failure.transfers for error in transfer.errors]
+    was_only_busy = all(error.signature == "syncoid.target-busy" for error in errors)
+    return was_only_busy and sum(error.count for error in errors) <= _MOST_HARMLESS_SKIPS
 
 
 def _is_retry(failed: _ZfsTransfer, later: _ZfsTransfer) -> bool:

@@ -41,6 +41,7 @@ def group_findings(findings: Sequence[Finding], pairs: Iterable[tuple[str, str]]
         *_statuses_of_open_failures(failures),
         *_statuses_of_jobs(failures),
         *_on_same_disk(failures),
+        *_of_sibling_daemons(failures),
     ):
         related[one].add(other)
         related[other].add(one)
@@ -211,6 +212,27 @@ def _on_same_disk(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
             if before is not None and (finding.start is None or start_us(finding) - end_us(before) <= SAME_DISK_US):
                 yield before.id, finding.id
             latest[key] = finding
+
+
+def _of_sibling_daemons(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids of the OSDs, or instances of one unit, that failed alike and together."""
+    latest: dict[tuple[str, str], Finding] = {}
+    for finding in failures:
+        family = _daemon_family(finding.subject)
+        if not family:
+            continue
+        before = latest.get((finding.rule, family), finding)
+        if before.subject != finding.subject and abs(start_us(finding) - start_us(before)) <= OUTAGE_S * SECOND:
+            yield before.id, finding.id
+        latest[finding.rule, family] = finding
+
+
+def _daemon_family(subject: str) -> str:
+    """Return what the subjects of equal daemons share, such as `service:ceph-osd`, or an empty string."""
+    if subject.startswith("osd:"):
+        return "osd"
+    is_instance = subject.startswith("service:") and subject.count("@") > 1
+    return subject.partition("@")[0] if is_instance else ""
 
 
 def _on_several_nodes(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:

@@ -1,7 +1,7 @@
 id: unsafe-disk-cache
 class: misconfiguration
-title: "{risk.fields.guest} uses cache=unsafe"
-summary: "cache=unsafe is set for {risk.fields.disks} of {risk.fields.guest}, so QEMU ignores the guest's flush requests. Data that is still in the memory of {risk.node} is lost if the node resets."
+title: "cache=unsafe is set for {guests}"
+summary: "cache=unsafe is set for[[ {risk.fields.disks} of]] {guests}, so QEMU ignores the guest's flush requests. Data that is still in the memory of the node is lost if the node resets."
 check: "Cache mode of guest disks"
 course: fault
 headline:
@@ -17,7 +17,7 @@ criticality: medium
 severity_reason: "a node reset can lose data that the guest considers written"
 confidence: 0.95
 per: node
-merge: 0s
+merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.cache, on: same}
 guests: "{risk.fields.guest}"
@@ -25,7 +25,7 @@ look: []
 hold: []
 press: []
 later:
-  - text: "Set the cache mode of {risk.fields.disks} of {risk.fields.guest} to the default, then shut down and start the guest"
+  - text: "Replace cache=unsafe with the default cache mode on the disks of {guests}. The change takes effect after a shutdown and start"
 why: |
   A node that is fenced, crashes or loses power cannot flush its cache. With cache=unsafe, this can corrupt the guest's
   databases and file systems, even on shared storage.

@@ -27,6 +27,12 @@ find:
   - {as: send, state: send.failed, where: {jobs: ""}, on: same}
 guests: "{send.fields.guests}"
 look:
+  - text: "Check whether the earlier transfer[[ to {send.fields.target}]] is still making progress or hangs"
+    on: "the target host"
+    command: "ps -eo pid,etime,stat,args | grep '[z]fs rec'"
+    expect: "no process that has been running for much longer than a transfer takes."
+    where: {error: {contains: "is already target of"}}
+    while: lasting
   - text: "Check that the target host[[ {send.fields.host}]] accepts SSH connections, and that its pool is online and has free space"
     on: "the target host"
     command: "timeout -k 5 20 zpool list"

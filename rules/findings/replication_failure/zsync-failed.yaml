@@ -13,7 +13,7 @@ criticality: low
 severity_reason: "the replica was not updated by this run"
 confidence: 0.93
 per: node
-merge: 1d
+merge: {within: 1d, by: [name, source]}
 find:
   - {as: job, event: pvezsync.job_failed, on: same}
   - {as: diverged, absence: {state: send.diverged, where: {jobs: {has: "{job.fields.name}/{job.fields.source}"}}, on: same, between: [job.start, job.end]}, coverage: best_effort}

@@ -30,13 +30,19 @@ find:
         - {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [silent.start - 1m, silent.start + 5m]}
         - {state: task.failed, where: {how: {not: backup}, guest: "{silent.fields.guest}"}, on: same, between: [silent.start - 10m, silent.start + 1m]}
     coverage: best_effort
+  - as: backup_server
+    all:
+      - {state: storage.offline, where: {kind: pbs}, on: same, between: [silent.start, silent.start + 2m]}
+      - {state: guest.unresponsive, where: {guest: "{silent.fields.guest}", backing_up: {not: ""}}, on: same, between: [silent.start, silent.start]}
+    optional: true
 guests: "{silent.fields.guest}"
 causes:
   - name: storage
     cause: storage_stall
     prior: 0.5
     for:
-      - {weight: 3.0, because: "a storage was unavailable, slow or degraded around that time", state: [storage.offline, storage.slow, storage.degraded], on: same, between: [silent.start - 10m, silent.end + 1m]}
+      - {weight: 3.0, because: "a storage was unavailable, slow or degraded around that time", state: [storage.offline, storage.slow, storage.degraded], where: {kind: {not: pbs}}, on: same, between: [silent.start - 10m, silent.end + 1m]}
+      - {weight: 3.0, because: "the backup server became unavailable during a backup of the VM", state: storage.offline, where: {kind: pbs, backing_up: "{silent.fields.guest}"}, on: same, between: [silent.start - 10m, silent.end + 1m]}
       - {weight: 3.0, because: "Ceph was blocking I/O at that time", state: ceph.blocked, on: any, between: [silent.start - 1m, silent.start + 1m]}
     decided_by: "whether the QEMU process is blocked in the kernel (state `D`), and in which function"
   - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the load of the node and whether a backup of the guest was running at that time"}

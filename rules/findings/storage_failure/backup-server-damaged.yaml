@@ -1,7 +1,7 @@
 id: backup-server-damaged
 class: storage_failure
 title: "Backups[[ of {guests}]][[ in datastore {damage.fields.store}]] failed {damage.fields.job}"
-summary: "Backups[[ of {guests}]][[ in datastore {damage.fields.store}]] on the backup server[[ {damage.fields.server}]] failed {damage.fields.job}[[ at {damage.start}]][[ because {damage.fields.how}]].[[ The affected snapshots are {damage.fields.snapshots}.]] {damage.fields.closed_by}"
+summary: "Backups[[ of {guests}]][[ in datastore {damage.fields.store}]] on the backup server[[ {damage.fields.server}]] failed {damage.fields.job}[[ at {damage.start}]][[ because {damage.fields.how}]].[[ The read error was “{damage.fields.error}”.]][[ The affected snapshots are {damage.fields.snapshots}.]] {damage.fields.closed_by}"
 headline:
   subject: "Backups[[ of {guests}]][[ in datastore {damage.fields.store}]] on the backup server[[ {damage.fields.server}]]"
   says: "failed {damage.fields.job}"
@@ -9,6 +9,7 @@ headline:
   now: "are failing {damage.fields.job}"
   recovered: "passed a later check"
   because: "[[{damage.fields.how}]]"
+  detail: "[[{damage.fields.error}]]"
 phrases:
   damage.fields.job: {gc: "the chunk check of garbage collection", "*": "verification"}
   damage.fields.how:
@@ -22,11 +23,11 @@ phrases:
 check: "Verification of backups on Proxmox Backup Server"
 component: pbs
 course: fault
-impact: {effect: unknown, text: "Backup damaged"}
+impact: {effect: unknown, text: "Backup failed its check"}
 criticality: high
-severity_reason: "a damaged backup may not be restorable"
+severity_reason: "a backup that fails its check may not be restorable"
 criticality_when:
-  - {to: medium, because: "backups were damaged, but a later check found no damage", when: {state: datastore.damaged, where: {closed_by: succeeded, store: "{damage.fields.store}"}, on: same, between: [damage.start, damage.start]}}
+  - {to: medium, because: "backups failed a check, but a later one found no damage", when: {state: datastore.damaged, where: {closed_by: succeeded, store: "{damage.fields.store}"}, on: same, between: [damage.start, damage.start]}}
 confidence: 0.95
 per: node
 find:
@@ -41,13 +42,16 @@ hold:
   - text: "Do not delete chunks or `.bad` files manually, and do not prune older snapshots until a newer backup has passed verification"
     while: lasting
 press:
+  - text: "Check the connection and the access rights to the storage that holds the datastore, because chunks that could not be read may be intact"
+    where: {how: unreadable}
+    while: lasting
   - text: "Run a new backup of {guests} and verify it. After a failed verification of the latest snapshot, the backup uploads all its chunks again"
     where: {guests: {not: ""}}
     while: lasting
   - text: "Look up the snapshots whose verify state is failed in the datastore's content, then back up those guests again"
     where: {guests: ""}
     while: lasting
-  - text: "Verify all snapshots of the datastore[[ {damage.fields.store}]] again, because other backups can share the damaged chunks"
+  - text: "Verify all snapshots of the datastore[[ {damage.fields.store}]] again, because other backups can share the affected chunks"
     on: "the backup server[[ {damage.fields.server}]]"
     command: "proxmox-backup-manager verify {damage.fields.store} --ignore-verified false"
     allow: {program: "the backup server has this program"}

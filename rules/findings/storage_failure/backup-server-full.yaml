@@ -13,6 +13,7 @@ headline:
 phrases:
   full.fields.closed_by:
     succeeded: "A later task on the datastore succeeded."
+    last_message: "The result of later tasks is unknown, because the journal has only their errors."
     "": "The logs show no successful backup to the datastore after that."
 check: "Free space on Proxmox Backup Server datastores"
 component: pbs

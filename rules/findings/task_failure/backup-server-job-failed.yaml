@@ -13,6 +13,7 @@ phrases:
   run.fields.job: {gc: "Garbage collection", sync: "A sync job", prune: "A prune job", tape: "A tape backup", verify: "A verification job", "*": "A task"}
   run.fields.closed_by:
     succeeded: "A later run succeeded."
+    last_message: "The result of later runs is unknown, because the journal has only the errors of tasks."
     "": "The logs show no successful run after that."
 check: "Garbage collection, sync, prune and tape jobs on Proxmox Backup Server"
 component: pbs

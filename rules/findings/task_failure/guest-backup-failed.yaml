@@ -1,13 +1,14 @@
 id: guest-backup-failed
 class: task_failure
-title: "The backup of guest {error.fields.vmid}[[ on {node}]] failed"
-summary: "The backup of guest {error.fields.vmid}[[ on {node}]] failed[[: “{error.fields.reason}”]]."
+title: "The backup of {guests}[[ on {node}]] failed"
+summary: "The backup of {guests}[[ on {node}]] failed[[: “{error.fields.reason}”]]."
 headline:
-  subject: "The backup of guest {error.fields.vmid}[[ on {node}]]"
+  subject: "The backup of {guests}[[ on {node}]]"
   says: "failed"
   detail: "[[{error.fields.reason}]]"
 check: "Failed backups of individual guests"
 course: event
+impact: {effect: unknown, text: "Backup failed"}
 error: {text: "{error.fields.reason}", lines: error, during: backup}
 criticality: low
 severity_reason: "a failed backup leaves the guest without a new restore point"
@@ -15,10 +16,11 @@ confidence: 0.95
 per: node
 merge: 1m
 find:
-  - {as: error, event: backup.guest_failed, on: same}
+  - {as: error, event: [backup.guest_failed, storage.pbs_error], where: {vmid: {not: ""}}, on: same}
   - {as: task, absence: {state: task.failed, where: {how: backup, guest: {contains: ":{error.fields.vmid}"}}, on: same, between: [error.start - 2s, error.end + 12h]}, coverage: best_effort}
   # The error line of a backup log has no timestamp, so that no window around it holds the task.
   - {as: own_log, absence: {state: task.failed, where: {undated_guests: {has: "{error.fields.vmid}"}}, on: same}, coverage: best_effort}
+guests: "vm:{error.fields.vmid}"
 look:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"

@@ -124,3 +124,21 @@ def test_a_full_datastore_explains_later_backups_only_if_they_lacked_space():
     backups = [finding for finding in result.findings if finding.rule == "backup-broke-off-on-server"]
     apart = [finding.start.utc_words()[11:16] for finding in backups if finding.id not in incident.findings]
     assert (len(backups), apart) == (7, ["10:10"])
+
+
+@pytest.mark.parametrize(
+    ("error", "because"),
+    [("request timed out", "chunks could not be read"), ("Data blob has wrong CRC checksum.", "chunks were corrupt")],
+)
+def test_a_chunk_is_corrupt_only_if_the_error_says_so(error, because):
+    text = journal("03:00:00", *VERIFY, f"can't verify chunk, load failed - {error}", *BAD)
+    (finding,) = findings_of(DAMAGED, {"depot/journal.txt": text})
+    assert finding.headline.because == because
+
+
+@pytest.mark.parametrize(("last_day", "is_failing"), [("03-14", True), ("03-20", False)])
+def test_a_journal_of_errors_does_not_show_that_an_old_failure_persists(last_day, is_failing):
+    last_line = journal("09:00:00", "rrd journal successfully committed").replace("03-14", last_day)
+    text = journal("03:00:00", "TASK ERROR: sync failed with some errors.") + last_line
+    (finding,) = findings_of(JOB, {"depot/journal.txt": text})
+    assert (finding.end is None) == is_failing

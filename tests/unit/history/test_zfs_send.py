@@ -84,3 +84,10 @@ def test_a_failed_transfer_quotes_the_receiver_and_not_the_broken_pipe():
     )
     (finding,) = findings_of(FAILED, syslog(logged("02:00:00", "syncoid", sending(120), *errors)))
     assert "out of space" in finding.summary
+
+
+@pytest.mark.parametrize(("runs", "guests"), [(2, []), (3, [("vm:120",)])])
+def test_a_busy_target_is_a_failure_only_if_it_stays_busy(runs, guests):
+    busy = "WARNING: Cannot sync now: cold/vm-120-disk-0 is already target of a zfs receive process."
+    files = syslog(*(logged(f"0{6 + run}:00:00", "syncoid", busy) for run in range(runs)))
+    assert [finding.guests for finding in findings_of(FAILED, files)] == guests

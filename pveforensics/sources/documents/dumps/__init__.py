@@ -40,6 +40,7 @@ from pveforensics.sources.documents.dumps import (
     watchdog_identity,
     zfs_list,
     zpool_status,
+    zsync_state,
 )
 
 READERS = tuple(
@@ -50,6 +51,7 @@ READERS = tuple(
         bmc_records,
         chassis_status,
         json_state,
+        zsync_state,
         api_lists,
         storage_usage,
         quorum_status,
