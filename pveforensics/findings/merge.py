@@ -146,7 +146,7 @@ def _merge_drafts(drafts: list[FindingDraft], merge: MergeRule | None, first: st
         own_values = tuple(draft.bound[first].fields.get(name, "") for name in merge.by)
         things = (frozenset(draft.finding.storages), draft.finding.devices, own_values)
         near = newest.setdefault((draft.bound[first].node if merge.on == "same" else "", *things), _OpenGroups())
-        candidates = near.candidates(exclusive_thing(draft.finding))
+        candidates = near.candidates(exclusive_thing(draft.finding) if merge.subjects == "same" else "")
         group = next(
             (candidate for candidate in candidates if _is_close_to_group(draft.finding, candidate, merge)), None
         )

@@ -218,12 +218,14 @@ class MergeRule(Struct, frozen=True):
 
     `edges` is `gap` (closer than `within_s`) or `both` (starts and ends each differ by no more than their errors plus
     `within_s`); `on` is `same` (node) or `any`. `by` names fields of the first step in which they must agree.
+    `subjects` is `any` if the units or devices that they name are only the victims of one fault.
     """
 
     within_s: float = 0.0
     on: str = "same"
     edges: str = "gap"
     by: tuple[str, ...] = ()
+    subjects: str = "same"
 
 
 class Example(Struct, frozen=True):

@@ -346,6 +346,7 @@ def _intermittent(value: Any, origin: YamlPlace) -> Where | None:
 _MERGE: Table = {
     "within": fields.parse_duration,
     "on": fields.parse_one_of(("same", "any")),
+    "subjects": fields.parse_one_of(("same", "any")),
     "edges": fields.parse_one_of(("gap", "both")),
     "by": fields.parse_one_or_more(fields.parse_text),
 }

@@ -17,7 +17,7 @@ criticality_when:
   - {to: high, because: "systemd skipped a unit that storage, networking, cluster services or guests depend on", when: {event: service.ordering_cycle, where: {unit: [dbus.socket, dbus.service, zfs-mount.service, zfs-import-cache.service, zfs-import-scan.service, local-fs.target, remote-fs.target, networking.service, network.target, network-online.target, pve-cluster.service, corosync.service, lvm2-monitor.service, pve-storage.target, pve-guests.service]}, on: same, between: [cycle.start, cycle.end]}}
 confidence: 0.95
 per: node
-merge: 2m
+merge: {within: 2m, subjects: any}
 find:
   - {as: cycle, event: service.ordering_cycle, where: {job: start}, on: same}
 look:
