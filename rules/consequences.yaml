@@ -608,6 +608,26 @@
   logged_late: 30s
   because: any Ceph monitors and OSDs on a node are unavailable while that node is down or unreachable
 
+- causes: task_failure
+  effects: task_failure
+  effect_rules: backup-storage-still-full
+  shared: line
+  within: 1h
+  after_recovery: 1h
+  only_related: true
+  because: the storage on which the backup failed is still full
+
+- causes: storage_failure
+  effects: storage_failure
+  cause_rules: [iscsi-lost, path-]
+  effect_rules: iscsi-session-down
+  shared: same
+  within: 5m
+  blocks_io: true
+  undated: true
+  only_related: true
+  because: the list of sessions shows the same loss of an iSCSI connection
+
 - causes: storage_failure
   effects: [task_failure, replication_failure]
   shared: storage

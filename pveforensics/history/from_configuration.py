@@ -12,6 +12,7 @@ from pveforensics.history.configuration import (
     diverged_replicas,
     dumped_states,
     failback,
+    full_backup_storages,
     listed_ha_guests,
     node_tasks,
     recovered_guests,
@@ -23,6 +24,7 @@ from pveforensics.history.configuration import (
 from pveforensics.history.configuration.build import configuration_of_view
 from pveforensics.history.configuration.changes import changes, newest_changes
 from pveforensics.history.configuration.node_tasks import find_good_backups
+from pveforensics.history.configuration.storage_servers import find_lost_servers
 from pveforensics.history.configuration.storage_uses import find_ceph_users, find_uses, storages_of
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.placement import GuestPlacement, move_stranded_guests_back, placements
@@ -59,6 +61,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     replication_runs.track,
     recovered_guests.track,
     failback.track,
+    full_backup_storages.track,
     bridge_uplinks.track,
     listed_ha_guests.track,
     node_tasks.locked_guests,
@@ -98,7 +101,13 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     for tracker in CONFIGURATION_TRACKERS:
         new_intervals += attempt(notes, (), tracker, view, configuration, history.intervals)
     intervals = list(history.intervals)
-    for find in (recovered_guests.find_data_ages, find_uses, find_ceph_users, replication_runs.find_recovered_jobs):
+    for find in (
+        recovered_guests.find_data_ages,
+        find_uses,
+        find_lost_servers,
+        find_ceph_users,
+        replication_runs.find_recovered_jobs,
+    ):
         added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, configuration, history.intervals)
         for position, fields in added:
             intervals[position] = replace(intervals[position], fields={**intervals[position].fields, **fields})

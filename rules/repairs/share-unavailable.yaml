@@ -16,6 +16,9 @@ steps:
   - role: change
     text: Start the {protocol} service on the file server[[ {server}]], and make sure that it still exports the share. The mount then resumes automatically.
     when: protocol
+  - role: change
+    text: Start the iSCSI target[[ on {server}]], and make sure that it allows this initiator. The session then logs in again automatically.
+    when: kind=iscsi
   - role: check
     text: Check whether the FUSE process of the mount is stopped.
     on: "{node}"
@@ -28,7 +31,7 @@ steps:
     when: kind=fuse
   - role: change
     text: Bring the server or disk of the storage[[ {storage}]] back online, or restore the connection to it.
-    unless: [protocol, kind=fuse]
+    unless: [protocol, kind=fuse, kind=iscsi]
   - role: change
     text: Mount {mount}, because Proxmox VE does not mount a directory storage.
     on: "{node}"

@@ -7,14 +7,13 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.storage_facts import guest_records, last_rows, name_on_node, open_faults
 from pveforensics.grouping import group_by_key
+from pveforensics.history.configuration.full_backup_storages import NEARLY_FULL
 from pveforensics.model import Finding, Interval
 
 _SIZE = re.compile(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
 _MIB_PER_UNIT = {"": 0, "m": 1, "g": 1024, "t": 1024**2}
 _LEAST_GROWTH_MIB = 64
 _USUAL_GROWTH_MIB = 10 * 1024
-_NEARLY_FULL = re.compile(r"(?:9\d|100)\b")
-"""A failed backup removes its partial archive, so its storage no longer shows 100%."""
 
 _Location = tuple[str, str]
 """The name of a storage and its node. The node is empty for a shared storage."""
@@ -27,6 +26,8 @@ def find_full_storages(context: StateContext) -> Iterator[Need]:
     thin_pools = {fault.subject: (fault, found) for fault, found in open_faults(context, "offline", "thin-pool-full")}
     backups = _backups_to_repeat(context)
     others = {location: list(failed) for location, failed in backups.items()}
+    for fault, findings in open_faults(context, "still_full", "backup-storage-still-full"):
+        others.setdefault(_locate(context, fault.fields["storage"], fault.node), []).extend(findings)
     faults = {}
     for fault, findings in open_faults(context, "full", "share-full"):
         if fault.fields["kind"] == "lvmthin":
@@ -145,7 +146,7 @@ def _may_be_full(context: StateContext, node: str, name: str) -> bool:
     rows = (row for reporter in nodes for row in last_rows(context, reporter, "pvesm_status"))
     usage = [row["percent"] for row in rows if row["storage"] == name and row.get("percent")]
     # Each node caches the usage, so one of them may still show the value from before the storage filled up.
-    return not usage or any(map(_NEARLY_FULL.match, usage))
+    return not usage or any(map(NEARLY_FULL.match, usage))
 
 
 def _full_storage(

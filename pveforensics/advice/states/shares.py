@@ -6,6 +6,7 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.storage_facts import guest_records, name_on_node, open_faults, running_guests
 from pveforensics.history.configuration import Storage, split_words
+from pveforensics.history.configuration.storage_servers import server_of
 from pveforensics.history.trackers.mount_tables import required_mount_point
 from pveforensics.model import Finding, Interval, join_names
 
@@ -18,7 +19,7 @@ _LOCAL_FAULTS = ("pool-missing", "pool-of-another-host", "volume-group-twice", "
 
 def find_unavailable_shares(context: StateContext) -> Iterator[Need]:
     """Yield a need for each share that a node cannot use."""
-    offline = {need.subject: need for need in _offline_shares(context)}
+    offline = {need.subject: need for need in (*_lost_targets(context), *_offline_shares(context))}
     hung = {need.subject: need for need in _hung_shares(context)}
     # A hang shows what the processes wait for, which the status of the storage does not.
     yield from (offline | hung).values()
@@ -36,6 +37,15 @@ def _offline_shares(context: StateContext) -> Iterator[Need]:
             yield _stale_mount(context, outage, findings, running)
         elif not is_explained and not has_responded:
             yield _unavailable_share(context, outage, findings)
+
+
+def _lost_targets(context: StateContext) -> Iterator[Need]:
+    """Yield a need for each lost iSCSI storage whose portal is known."""
+    sessions = context.open_findings("iscsi-session-down")
+    for outage, findings in open_faults(context, "offline", "iscsi-lost"):
+        if outage.fields["kind"] == "iscsi" and server_of(context.configuration, outage.fields["storage"]):
+            listed = (session for session in sessions if outage.node in session.nodes)
+            yield _unavailable_share(context, outage, (*findings, *listed))
 
 
 def _hung_shares(context: StateContext) -> Iterator[Need]:
@@ -58,7 +68,7 @@ def _unavailable_share(context: StateContext, outage: Interval, findings: tuple[
         "ids": ids,
         "kind": kind,
         "protocol": _PROTOCOLS.get(kind, ""),
-        "server": _server_of(outage, storage),
+        "server": server_of(context.configuration, storage.id) if storage else _logged_server(outage),
         "mount": _own_mount_point(storage) if outage.state == "offline" else "",
         "paused": guest_records(context, fields.get("paused", "").split()),
         "users": fields.get("guests", "").split(),
@@ -68,10 +78,8 @@ def _unavailable_share(context: StateContext, outage: Interval, findings: tuple[
     )
 
 
-def _server_of(outage: Interval, storage: Storage | None) -> str:
-    """Return the server from storage.cfg, or else from the kernel, which names a share by its server."""
-    if storage is not None:
-        return storage.options.get("server", "")
+def _logged_server(outage: Interval) -> str:
+    """Return the server of a share that storage.cfg does not show. The kernel names a share by its server."""
     name = outage.fields.get("name", "")
     is_named_by_server = outage.fields.get("source") == "kernel" and not outage.fields["ids"]
     return name if is_named_by_server and " " not in name else ""

@@ -4,7 +4,7 @@ import math
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import accumulate, product
+from itertools import accumulate, pairwise, product
 from typing import Any
 
 from msgspec.structs import replace
@@ -196,7 +196,19 @@ def related_pairs(
         related += (replace(leads, only_related=True, cause_rules=(UNRECOGNIZED_RULES,)) for leads in general)
     states = list(intervals)
     links = _links(findings, related, states)
-    return [(link.cause, link.effect) for link in _without_disproved(links, findings, states)]
+    pairs = [(link.cause, link.effect) for link in _without_disproved(links, findings, states)]
+    return [*pairs, *_pairs_on_one_server(findings, states)]
+
+
+def _pairs_on_one_server(findings: Sequence[Finding], states: Sequence[Interval]) -> Iterator[tuple[str, str]]:
+    """Yield the open failures of storages on one server, unless they are known to have begun far apart."""
+    servers = {state.subject: server for state in states if (server := state.fields.get("lost_server"))}
+    failures = (finding for finding in findings if finding.subject in servers and finding.course is Course.OUTAGE)
+    by_server = group_by_key((servers[failure.subject], failure) for failure in failures if failure.end is None)
+    for members in by_server.values():
+        for one, other in pairwise(members):
+            if one.start is None or other.start is None or abs(other.start.seconds_since(one.start)) <= OPEN_S:
+                yield one.id, other.id
 
 
 def _links(findings: Sequence[Finding], paths: Sequence[CausalPath], states: Sequence[Interval] = ()) -> list[Link]:

@@ -10,6 +10,7 @@ headline:
   now: "is unreachable"
   recovered: "became reachable again"
   nodes_after: from
+  consequence: "[[The outage includes storage {store.fields.other_storages} on the same server, {store.fields.lost_server}.]]"
   reason: "storage {store.fields.storage} ({store.fields.kind}) was unreachable"
 phrases:
   store.fields.closed_by:

@@ -14,8 +14,7 @@ headline:
   says: "was not logged in"
   since: "has not been logged in"
   now: "is not logged in"
-  detail: "{listing.fields.sessions}"
-  consequence: "I/O to its LUNs hangs or fails unless another path works."
+  consequence: "I/O to {listing.fields.sessions} hangs or fails unless another path works."
 criticality: medium
 severity_reason: "the session carries no I/O, but another path may still work"
 criticality_when:

@@ -11,6 +11,7 @@ headline:
   recovered: "came online again"
   nodes_after: on
   because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]]"
+  consequence: "[[The outage includes storage {store.fields.other_storages} on the same server, {store.fields.lost_server}.]]"
   reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} was offline"
 phrases:
   store.fields.lacks: {"": "was offline", vg: "was unavailable"}

@@ -1,0 +1,44 @@
+"""Relates the outages of storages that are on the same server."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.configuration import Configuration
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import LAPSED_AT, Interval, join_names
+
+
+def server_of(configuration: Configuration, name: str) -> str:
+    """Return the host of a storage's file server or iSCSI portal, or the empty text. LVM has that of its base."""
+    storage = configuration.storage(name)
+    if storage is not None and "base" in storage.options:
+        storage = configuration.storage(storage.options["base"].partition(":")[0])
+    options = storage.options if storage else {}
+    address = options.get("server") or options.get("portal", "")
+    if address.startswith("["):
+        return address[1:].partition("]")[0]
+    return address.partition(":")[0] if address.count(":") == 1 else address
+
+
+def find_lost_servers(
+    _: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield `lost_server` and the `other_storages` for the open outages of a node that share a server, by index."""
+    outages = {index: outage for index, outage in enumerate(intervals) if _is_open_outage(outage)}
+    by_server = group_by_key(
+        ((outage.node, server_of(configuration, outage.fields["storage"])), index) for index, outage in outages.items()
+    )
+    for (_node, server), indexes in by_server.items():
+        names = {outages[index].fields["storage"] for index in indexes}
+        if not server or len(names) < 2:
+            continue
+        for index in indexes:
+            others = sorted(names - {outages[index].fields["storage"]})
+            yield index, {"lost_server": server, "other_storages": join_names(others, 3)}
+
+
+def _is_open_outage(interval: Interval) -> bool:
+    """Return whether a storage is still offline, and not because its server refused the login."""
+    is_outage = interval.subject.startswith("storage:") and interval.state == "offline"
+    is_open = interval.end is None and LAPSED_AT not in interval.fields
+    return is_outage and is_open and not interval.fields.get("refused")
