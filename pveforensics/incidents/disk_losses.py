@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from pveforensics.grouping import group_by_key
 from pveforensics.history.guests import GuestRecord
-from pveforensics.model import LAPSED_AT, ClosedBy, Finding, Interval
+from pveforensics.model import LAPSED_AT, ClosedBy, Course, Finding, Interval
 from pveforensics.timebase import SECOND, Instant
 
 _TOLERATED_US = 30 * SECOND
@@ -69,7 +69,8 @@ def _last_sign(finding: Finding, fault: Interval, start: Instant) -> Instant | N
     """Return until when a fault is known to have lasted, or None if nothing suggests that it is over."""
     if fault.end is not None:
         return fault.end
-    if fault.fields.get(LAPSED_AT):
+    # A fault lasts until it is repaired, even if its messages stop.
+    if fault.fields.get(LAPSED_AT) and finding.course is not Course.FAULT:
         return Instant(int(fault.fields[LAPSED_AT]))
     if finding.recovered_by is None:
         return finding.end

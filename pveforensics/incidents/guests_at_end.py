@@ -40,7 +40,7 @@ def find_guests_at_end(
         for guest in sort_names(affected)
     )
     ongoing_ids = {failure.id for failure in ongoing}
-    states = (_with_lost_disk(index, state, ongoing_ids) for state in states)
+    states = (_with_lost_disk(index, state, end, ongoing_ids) for state in states)
     return tuple(state for state in states if state.state is not GuestState.UNKNOWN or state.guest in in_doubt)
 
 
@@ -50,13 +50,18 @@ def find_lasting_disk_loss(index: CaseIndex, guest: str, ongoing_ids: Collection
     return next((loss for loss in index.disk_losses(guest, failures) if loss.end is None), None)
 
 
-def _with_lost_disk(index: CaseIndex, state: GuestAtEnd, ongoing_ids: Collection[str]) -> GuestAtEnd:
+def _with_lost_disk(index: CaseIndex, state: GuestAtEnd, end: EndOfLogs, ongoing_ids: Collection[str]) -> GuestAtEnd:
     """Return `hung` for a running guest whose storage has failed. `qm list` shows only that its process exists."""
     loss = find_lasting_disk_loss(index, state.guest, ongoing_ids)
-    if loss is None or state.state is not GuestState.RUNNING:
+    if loss is None:
         return state
-    lines = (*loss.finding.proof[:1], *state.evidence)
-    return GuestAtEnd(state.guest, GuestState.HUNG, state.node, loss.start, lines)
+    node = state.node or index.record_of(state.guest).last_node
+    would_log_stop = node in end.nodes and not end.nodes[node].is_unavailable and index.has_current_log(node)
+    is_running = state.state is GuestState.RUNNING or (state.state is GuestState.UNKNOWN and would_log_stop)
+    if not is_running:
+        return state
+    lines = (*(loss.finding.proof or loss.finding.evidence)[:1], *state.evidence)
+    return GuestAtEnd(state.guest, GuestState.HUNG, node, loss.start, lines)
 
 
 def find_nodes_of_guests(index: CaseIndex, states: Iterable[GuestAtEnd]) -> dict[str, str]:
