@@ -57,9 +57,9 @@ def _loss_of_guest(finding: Finding, fault: Interval, record: GuestRecord) -> Di
         return None
     end = _last_sign(finding, fault, start)
     is_end_logged = fault.fields.get("closed_by") == ClosedBy.BACK
-    left = _left_at(record, fault, start)
-    if left is not None and (end is None or left < end):
-        end, is_end_logged = left, True
+    left_at = _left_at(record, fault, start)
+    if left_at is not None and (end is None or left_at < end):
+        end, is_end_logged = left_at, True
     if end is not None and end.us - start.us <= _TOLERATED_US:
         return None
     return DiskLoss(finding, fault.fields["guest_io"], start, end, is_end_logged)

@@ -35,6 +35,7 @@ examples:
       alpha: |
         2026-03-14T02:13:07+0000 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00003CEF:01EB9DE4:69B4C2A8:vzdump:206:root@pam: job errors
     files:
+      alpha/collect/manifest.tsv: "# pveforensics collect 0.1.0 on alpha\n# began 2026-03-14T02:20:00+0000\noutcome\twhat\twhy\n"
       "alpha/var/log/pve/tasks/8/UPID:alpha:00003CEF:01EB9DE4:69B4C2A8:vzdump:206:root@pam:": |
         INFO: starting new backup job: vzdump 206 --storage nas --compress zstd
         INFO: Starting Backup of VM 206 (qemu)
@@ -53,6 +54,7 @@ examples:
       alpha: |
         2026-03-14T02:13:07+0000 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00003CEF:01EB9DE4:69B4C2A8:vzdump:206:root@pam: job errors
     files:
+      alpha/collect/manifest.tsv: "# pveforensics collect 0.1.0 on alpha\n# began 2026-03-14T02:20:00+0000\noutcome\twhat\twhy\n"
       "alpha/var/log/pve/tasks/8/UPID:alpha:00003CEF:01EB9DE4:69B4C2A8:vzdump:206:root@pam:": |
         INFO: starting new backup job: vzdump 206 --storage nas --compress zstd
         INFO: Starting Backup of VM 206 (qemu)
