@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from msgspec import Struct, field
 
 from pveforensics.masking import mask_fields, mask_secrets
-from pveforensics.timebase import Instant
+from pveforensics.timebase import MINUTE, Instant
 
 
 class _NoFields(dict[str, str]):
@@ -547,6 +547,19 @@ class NodeClock(Struct, frozen=True):
     year_sources: tuple[str, ...] = ()
 
 
+class MisdatedBoot(Struct, frozen=True):
+    """A boot whose clock showed the wrong times from `first_us` to `last_us`, and was then moved by `step_us`."""
+
+    boot_id: str
+    first_us: int
+    last_us: int
+    step_us: int
+
+    def has_shown(self, time_us: int) -> bool:
+        """Return whether the wrong clock showed a time, which may have been truncated to minutes."""
+        return self.first_us - MINUTE <= time_us <= self.last_us
+
+
 class Timeline(Struct, frozen=True):
     """Everything that was read, with times and node names assigned. This is the input of the trackers.
 
@@ -565,6 +578,7 @@ class Timeline(Struct, frozen=True):
     notes: tuple[str, ...] = ()
     clock_states: tuple[Interval, ...] = ()
     window: tuple[Instant | None, Instant | None] = (None, None)
+    misdated_boots: Mapping[str, Sequence[MisdatedBoot]] = field(default_factory=dict)
 
 
 class Placement(Struct, frozen=True):

@@ -58,6 +58,7 @@ def _add_routine_lines(
 
 def _date_alarming_line(log: ScannedLog, line: MatchedLine, clock: FileClock, names: NodeNames) -> Event:
     """Date a line. One of another host is marked, so that the report does not attribute it to the node of its file."""
+    line = replace(line, stamp=clock.corrected(line.line, line.stamp), last=clock.corrected(line.line, line.last))
     event = date_line(log, line, clock, names)
     if not names.is_stray_host(line.host):
         return event

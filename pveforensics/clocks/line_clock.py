@@ -5,7 +5,6 @@ from bisect import bisect_right
 
 from pveforensics.clocks import DatedEvents
 from pveforensics.clocks.align import on_common_clock, shift_instant
-from pveforensics.clocks.dating.boot_clocks import find_wrong_boot_clocks
 from pveforensics.clocks.offsets import offset_at_line
 from pveforensics.sources.readings import ScannedLog, WrittenStamp
 from pveforensics.timebase import Instant
@@ -17,14 +16,13 @@ class LineClock:
     def __init__(self, log: ScannedLog, dated: DatedEvents) -> None:
         self._log = log
         self._dated = dated
-        self._wrong_clocks = find_wrong_boot_clocks(log)
 
     def own_time(self, line: int, stamp: WrittenStamp | None) -> Instant | None:
         """Return the time of a line on its node's clock. In a repeated hour, the resolved line above it decides."""
         above = bisect_right(self._resolved, line, key=lambda mark: mark[0])
         after = self._resolved[above - 1][1] if above else None
-        wrong = next((clock for clock in self._wrong_clocks if clock.first <= line < clock.end), None)
-        return self._dated.clocks[self._log.path].instant(line, wrong.corrected(stamp) if wrong else stamp, after)
+        clock = self._dated.clocks[self._log.path]
+        return clock.instant(line, clock.corrected(line, stamp), after)
 
     def common_time(self, line: int, node: str, own: Instant) -> Instant:
         """Move the time of a line to the common clock.

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.clocks.dating.believed_hints import drop_wrong_hints
-from pveforensics.clocks.dating.boot_clocks import find_wrong_boot_clocks, right_boot_clocks
+from pveforensics.clocks.dating.boot_clocks import WrongBootClock, find_wrong_boot_clocks, right_boot_clocks
 from pveforensics.clocks.dating.event_drafts import EventDraft, draft_events
 from pveforensics.clocks.dating.file_clock import FileClock, file_clock
 from pveforensics.clocks.dating.file_stamps import (
@@ -21,6 +21,7 @@ from pveforensics.clocks.dating.file_stamps import (
 from pveforensics.clocks.dating.kernel_starts import kernel_starts_by_log, recorded_starts
 from pveforensics.clocks.dating.last_lines import last_lines_in_window, quote_last_line
 from pveforensics.clocks.dating.merge_copies import merge_copies
+from pveforensics.clocks.dating.misdated_boots import find_misdated_boots, find_misdated_runs
 from pveforensics.clocks.dating.rotated_logs import (
     RotatedPlace,
     find_rotated_places,
@@ -72,19 +73,31 @@ def date_stamps(
     `resolve_clock_options` returns.
     """
     checked = drop_wrong_hints(judge_rotation_sets(scans, naming.node_of_path))
+    misdated = find_misdated_boots(checked, naming.node_of_path)
     wrong_clocks = {scan.path: find_wrong_boot_clocks(scan) for scan in checked}
-    checked = [right_boot_clocks(scan, wrong_clocks[scan.path]) for scan in checked]
-    dates = collect_newest_dates(checked, documents, naming.node_of_path)
-    years_by_path = infer_years(rotation_sets(checked), dates, naming.node_of_path, options.year)
+    checked = _correct_logs(checked, wrong_clocks)
+    years_by_path = _find_years(checked, documents, naming, options)
     zoned = find_zones(checked, documents, naming, years_by_path, options)
+    if misdated:
+        # Local times can be compared with a misdated boot only now that the zones are known.
+        for scan in checked:
+            node = naming.node_of_path.get(scan.path, "")
+            wrong_clocks[scan.path] += tuple(
+                find_misdated_runs(scan, misdated.get(node, ()), zoned.zone(node, scan.path))
+            )
+        checked = _correct_logs(checked, wrong_clocks)
+        years_by_path = _find_years(checked, documents, naming, options)
     clocks = _file_clocks(checked, naming, years_by_path, zoned)
     scans = recall(checked, clocks)
     if scans is not checked:
-        scans = [right_boot_clocks(scan, wrong_clocks[scan.path]) for scan in scans]
+        scans = _correct_logs(scans, wrong_clocks)
         # In the hour that repeats when daylight saving time ends, a line is dated by its neighbors, which changed.
         clocks = _file_clocks(scans, naming, years_by_path, zoned)
     kernel_starts = kernel_starts_by_log(scans, clocks, naming, recorded_starts(documents, naming, zoned))
-    clocks_with_start = {path: replace(clocks[path], start=start) for path, start in kernel_starts.items()}
+    clocks_with_start = {
+        path: replace(clocks[path], start=start, wrong_clocks=wrong_clocks[path])
+        for path, start in kernel_starts.items()
+    }
     places = find_rotated_places(scans, clocks, naming.node_of_path)
     drafts = merge_copies(draft_events(scans, places, clocks_with_start, naming), rotation_sets(scans))
     coverage = [span for scan in scans for span in _coverage(scan, clocks[scan.path], naming, places[scan.path])]
@@ -98,10 +111,24 @@ def date_stamps(
         clusters=_clusters_newest_first(documents),
         clocks=node_clocks,
         sources=tuple(_sources(scans, documents, naming, clocks)),
+        misdated_boots=misdated,
         window=(selected.since, selected.until),
         notes=(*selected.notes, *_notes(scans, naming, years_by_path, zoned), *_notes_on_samples(scans)),
     )
     return timeline, clocks_with_start
+
+
+def _correct_logs(
+    scans: Sequence[ScannedLog], wrong_clocks: Mapping[str, Sequence[WrongBootClock]]
+) -> list[ScannedLog]:
+    return [right_boot_clocks(scan, wrong_clocks[scan.path]) for scan in scans]
+
+
+def _find_years(
+    scans: Sequence[ScannedLog], documents: Sequence[Document], naming: NodeNames, options: Options
+) -> Mapping[str, StampYears]:
+    dates = collect_newest_dates(scans, documents, naming.node_of_path)
+    return infer_years(rotation_sets(scans), dates, naming.node_of_path, options.year)
 
 
 def _file_clocks(

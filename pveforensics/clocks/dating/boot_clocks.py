@@ -18,7 +18,7 @@ _SETTERS = frozenset(
 """The events that are logged when the clock is corrected."""
 
 # A boot can run this long on a wrong clock. A later correction is not due to a dead RTC battery.
-_LONGEST_WRONG_CLOCK_US = HOUR
+LONGEST_WRONG_CLOCK_US = HOUR
 _LONGEST_GAP_US = 20 * DAY
 """The longest downtime before such a boot.
 
@@ -43,15 +43,15 @@ class WrongBootClock(Struct, frozen=True):
         It is as far before `right` as the wrong timestamp is before `old`. A timestamp outside the hour before the
         correction is returned as it is.
         """
-        value = _clock_us(stamp)
+        value = clock_us(stamp)
         if stamp is None or value is None:
             return stamp
         until_correction_us = self.old - value
         if until_correction_us < -180 * DAY and has_no_year(stamp):  # The year changed between the two timestamps.
             until_correction_us += 366 * DAY
-        if not -_OUT_OF_ORDER_US <= until_correction_us <= _LONGEST_WRONG_CLOCK_US:
+        if not -_OUT_OF_ORDER_US <= until_correction_us <= LONGEST_WRONG_CLOCK_US:
             return stamp
-        right = (_clock_us(self.right) or 0) - until_correction_us
+        right = (clock_us(self.right) or 0) - until_correction_us
         if stamp.epoch_us is not None:
             return replace(stamp, epoch_us=right)
         moment = dt.datetime(1970, 1, 1) + dt.timedelta(microseconds=right)  # noqa: DTZ001 - local time, as written
@@ -87,7 +87,7 @@ def _wrong_clocks_of_boot(scan: ScannedLog, index: int, setter_lines: set[int]) 
     for run in scan.runs[index + 1 : index + 1 + _MOST_CLOCK_STEPS]:
         previous = suspect[-1]
         jump_us = _between_us(boot_run.last, run.first)
-        if jump_us is None or (_between_us(previous.first, previous.last) or 0) > _LONGEST_WRONG_CLOCK_US:
+        if jump_us is None or (_between_us(previous.first, previous.last) or 0) > LONGEST_WRONG_CLOCK_US:
             return []
         if run.first_line in setter_lines and abs(jump_us) > DAY:
             return _corrections_for_runs(suspect, run.first)
@@ -113,7 +113,7 @@ def _corrections_for_runs(wrong_runs: Sequence[CoveredStretch], right: WrittenSt
     """
     found: list[WrongBootClock] = []
     for run in reversed(wrong_runs):
-        clock = WrongBootClock(run.first_line, run.last_line + 1, _clock_us(run.last) or 0, right)
+        clock = WrongBootClock(run.first_line, run.last_line + 1, clock_us(run.last) or 0, right)
         found.append(clock)
         right = clock.corrected(run.first) or right
     return found
@@ -121,7 +121,7 @@ def _corrections_for_runs(wrong_runs: Sequence[CoveredStretch], right: WrittenSt
 
 def _between_us(one: WrittenStamp, other: WrittenStamp) -> int | None:
     """Return the microseconds between two comparable timestamps. Without a year, the shorter distance is assumed."""
-    start, end = _clock_us(one), _clock_us(other)
+    start, end = clock_us(one), clock_us(other)
     if start is None or end is None or (one.epoch_us is None) != (other.epoch_us is None):
         return None
     if has_no_year(one) or has_no_year(other):
@@ -157,7 +157,7 @@ def right_boot_clocks(scan: ScannedLog, clocks: Sequence[WrongBootClock]) -> Sca
     return replace(scan, records=records, runs=tuple(runs), hints=hints)
 
 
-def _clock_us(stamp: WrittenStamp | None) -> int | None:
+def clock_us(stamp: WrittenStamp | None) -> int | None:
     """Return a timestamp as a number that is comparable within its file. A missing year is taken as a leap year."""
     if stamp is None:
         return None

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
+from pveforensics.clocks.dating.boot_clocks import WrongBootClock
 from pveforensics.clocks.dating.file_stamps import real_time, stamps_in_order
 from pveforensics.clocks.dating.years import StampYears
 from pveforensics.clocks.dating.zones import NodeZone
@@ -43,6 +44,14 @@ class FileClock(Struct, frozen=True):
     zone: NodeZone
     resolved: Mapping[tuple[int, str], Instant]
     start: KernelStart | None = None
+    wrong_clocks: tuple[WrongBootClock, ...] = ()
+
+    def corrected(self, line: int, stamp: WrittenStamp | None) -> WrittenStamp | None:
+        """Return the timestamp that a line would have if its boot had begun with a correct hardware clock."""
+        for clock in self.wrong_clocks:
+            if clock.first <= line < clock.end:
+                return clock.corrected(stamp)
+        return stamp
 
     def instant(self, line: int, stamp: WrittenStamp | None, after: Instant | None = None) -> Instant | None:
         """Return the instant of a timestamp on a line, or None.

@@ -194,7 +194,7 @@ class BootEnd(Struct, frozen=True):
 
 
 _CONCLUSIVE_WEIGHT = 3.0
-_SHUTDOWN_IN_WTMP = "the login records show a shutdown before the next boot"
+_NAMES_OF_RECORDS = {"wtmp": "the login records", "tasks": "the task lists"}
 _WATCHDOG_EXPIRIES = ("watchdog_expired", "watchdog_client_died", "watchdog_mux_exit_active")
 _LRM_BLOCKS_SHUTDOWN = "lrm_shutdown_blocked"
 """An LRM without its lock waits for its guests, which blocks the shutdown until the watchdog resets the node."""
@@ -310,7 +310,7 @@ def _end_before_next_boot(
         # The next boot was detected from services that started without having been stopped.
         unclean["daemons_unstopped"] = next_boot.evidence[:2]
     if wtmp_record is not None:
-        unclean[f"wtmp_{wtmp_record.what}"] = wtmp_record.evidence
+        unclean[f"{wtmp_record.source}_{wtmp_record.what}"] = wtmp_record.evidence
     # The power button alone is too weak a marker, but it explains the end if nothing indicates a crash.
     if not unclean and _has_short_power_press(marks):
         return _clean_end(marks, None, expired=False)
@@ -364,19 +364,26 @@ def _end_without_lines(view: TimelineIndex, life: NodeLife) -> BootEnd:
         return BootEnd(BootManner.UNKNOWN, "no log lines of that boot were found")
     kinds = (f"wtmp_{recorded.what}",)
     if recorded.what == "shutdown":
-        return BootEnd(BootManner.CLEAN, _SHUTDOWN_IN_WTMP, markers=kinds, evidence=recorded.evidence)
+        return BootEnd(
+            BootManner.CLEAN, _describe_recorded_shutdown(recorded), markers=kinds, evidence=recorded.evidence
+        )
     return BootEnd(
         BootManner.UNCLEAN,
-        "the login records show two boots with no shutdown between them",
+        f"{_NAMES_OF_RECORDS[recorded.source]} show two boots with no shutdown between them",
         unclean=kinds,
         evidence=recorded.evidence,
     )
 
 
+def _describe_recorded_shutdown(recorded: BootRecord | None) -> str:
+    source = recorded.source if recorded is not None else "wtmp"
+    return f"{_NAMES_OF_RECORDS[source]} show a shutdown before the next boot"
+
+
 def _clean_end(marks: ShutdownMarks, recorded: BootRecord | None, *, expired: bool) -> BootEnd:
     """Return a clean end that cites the strongest markers and the shutdown in the login records, if any."""
     kinds = kinds_of_marks(marks)
-    why = "the log has shutdown messages at the end of this boot" if kinds else _SHUTDOWN_IN_WTMP
+    why = "the log has shutdown messages at the end of this boot" if kinds else _describe_recorded_shutdown(recorded)
     if kinds and _DAEMON_MARKS.issuperset(kinds):
         why = "the log of this boot ends with stops of services, but no shutdown of the node itself is logged"
     strongest_first = sorted(marks, key=lambda item: (-CLEAN[item[1].kind], item[0].us))
@@ -638,6 +645,7 @@ def _ha_log_would_show_shutdown(view: TimelineIndex, life: NodeLife) -> bool:
 
 
 _DESCRIPTIONS_OF_TRACES = {
+    "tasks_crash": "no shutdown in the task lists",
     "journal_unclean": "a journal file that was not closed",
     "filesystem_recovery": "file system recovery at the next boot",
     "syslog_nul_bytes": "NUL bytes in a log file",

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import lines_of_rows, whole_number
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.task_boots import find_listed_reboots
 from pveforensics.history.trackers.undated_lines import stated_moment
 from pveforensics.model import Evidence, Interval, NodeClock, Snapshot
 from pveforensics.sources.documents.dumps.boot_list import start_of_journal
@@ -64,6 +65,8 @@ class BootRecord(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
     last: Instant | None = None
     boot_id: str = ""
+    source: str = "wtmp"
+    """What recorded the end of a boot: `wtmp` or `tasks`."""
 
 
 @remembered
@@ -86,7 +89,7 @@ def listed_boots(view: TimelineIndex, node: str) -> list[BootRecord]:
     for dump in view.snapshots_of(node, "boot_list"):
         journal_start = start_of_journal(dump.rows)
         for row in dump.rows:
-            at = row_time(view, node, row.get("first", ""))
+            at = row_time(view, node, row.get("first", ""), row.get("boot_id", ""))
             if at is None:
                 continue
             what = "journal_start" if row["first"] == journal_start else "reboot"
@@ -117,7 +120,12 @@ def _has_lost_first_entries(row: BootRecord, previous: BootRecord | None, logins
 
 @remembered
 def wtmp_records(view: TimelineIndex, node: str) -> tuple[BootRecord, ...]:
-    """Return the boots and their ends from wtmp and the output of `last`, oldest first and without duplicates."""
+    """Return the boots and their ends from wtmp and the output of `last`, oldest first and without duplicates.
+
+    For a node that has neither these nor a log or a boot list, the task lists stand in.
+    """
+    if not view.coverage_of(node) and not view.snapshots_of(node, "last", "wtmp", "boot_list"):
+        return tuple(_records_of_tasks(view, node))
     found: list[BootRecord] = []
     known: set[tuple[int, str]] = set()
     for dump in view.snapshots_of(node, "last", "wtmp"):
@@ -129,6 +137,17 @@ def wtmp_records(view: TimelineIndex, node: str) -> tuple[BootRecord, ...]:
         known.update((record.at.us // MINUTE, record.what) for record in fresh)
         found += fresh
     return tuple(sorted(found, key=lambda record: record.at.us))
+
+
+def _records_of_tasks(view: TimelineIndex, node: str) -> Iterator[BootRecord]:
+    """Yield the end of a boot and the start of the next for each reboot in the task lists."""
+    for reboot in find_listed_reboots(view, node):
+        last_task = reboot.stopall or reboot.last_task
+        ended = row_time(view, node, str(reboot.last_task.start_s))
+        booted = row_time(view, node, str(reboot.startall.boot_s))
+        if ended is not None and booted is not None:
+            yield BootRecord(ended, "shutdown" if reboot.stopall else "crash", last_task.evidence, source="tasks")
+            yield BootRecord(booted, "reboot", reboot.startall.evidence, source="tasks")
 
 
 def _records_of_dump(view: TimelineIndex, node: str, dump: Snapshot) -> Iterator[BootRecord]:
@@ -283,7 +302,7 @@ def end_in_wtmp(view: TimelineIndex, node: str, following: Instant | None) -> Bo
 _EPOCH = re.compile(r"\d{9,11}(?:\.\d{1,6})?", re.ASCII)
 
 
-def row_time(view: TimelineIndex, node: str, text: str) -> Instant | None:
+def row_time(view: TimelineIndex, node: str, text: str, boot_id: str = "") -> Instant | None:
     """Return a time from command output on the common clock, or None if the text is not a time.
 
     The text may be RFC 3339, seconds since the epoch, or a local time in the node's time zone.
@@ -294,7 +313,21 @@ def row_time(view: TimelineIndex, node: str, text: str) -> Instant | None:
         own: Instant | None = Instant(int(float(word) * SECOND))
     else:
         own = stated_moment(word) or _local_moment(word, clock.timezone or "")
-    return own.plus(-clock.offset_s) if own is not None and clock.offset_s else own
+    if own is None:
+        return None
+    if node in view.timeline.misdated_boots:
+        own = _correct_boot_clock(view, node, own, boot_id)
+    return own.plus(-clock.offset_s) if clock.offset_s else own
+
+
+def _correct_boot_clock(view: TimelineIndex, node: str, at: Instant, boot_id: str) -> Instant:
+    """Return the true time for one that a wrong hardware clock showed, unless another boot may have shown it too."""
+    boots = [
+        boot for boot in view.timeline.misdated_boots[node] if boot.has_shown(at.us) and boot_id in ("", boot.boot_id)
+    ]
+    if len(boots) != 1 or (not boot_id and view.covered(node, at, at)):
+        return at
+    return at.plus(boots[0].step_us / SECOND)
 
 
 def _local_moment(text: str, zone_name: str) -> Instant | None:

@@ -189,7 +189,9 @@ def _recorded_ends(view: TimelineIndex, node: str, start_us: int, next_us: int) 
         if row.last is not None and start_us - 5 * MINUTE <= row.at.us < next_us:
             yield row.last
     for record in wtmp_records(view, node):
-        if record.what == "shutdown" and record.at.us > start_us:
+        # A crash in the task lists is dated by the last task, which is a sign of life.
+        is_last_task = record.source == "tasks" and record.what == "crash"
+        if (record.what == "shutdown" or is_last_task) and record.at.us > start_us:
             yield record.at
 
 

@@ -15,6 +15,7 @@ from pveforensics.history.rings import RingMembership, ring_memberships
 from pveforensics.history.sorted_times import SortedTimes, TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.added_nodes import with_added_node
+from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.span_index import SpanIndex, index_intervals
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
@@ -58,7 +59,13 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
 
 
 def _starts_of_daemons(view: TimelineIndex, node: str) -> Iterator[Instant]:
-    """Yield the times at which the node booted, or at which pmxcfs or an HA service started."""
+    """Yield the times at which the node booted, or at which a cluster service started."""
+    # `systemctl status` prints only the last lines of a start, but states its time.
+    for dump in view.snapshots_of(node, "unit_status"):
+        for row in dump.rows:
+            is_running = row["unit"] in ("corosync.service", "pve-cluster.service") and row["active"] == "active"
+            if is_running and (since := row_time(view, node, row["since"])):
+                yield since
     for at, event in view.dated_events(node, *_STARTS):
         # A status change of the CRM or LRM is a start only if it leaves `startup`. The other events have no `from`.
         if event.fields.get("from", "startup") == "startup":

@@ -37,6 +37,13 @@ def _first_start(requests: Sequence[GuestRequest]) -> Instant | None:
     return next((request.at for request in requests if request.type in STARTING_TASKS), None)
 
 
+def _is_collected_whole(view: TimelineIndex, node: str, start: Instant, end: Instant) -> bool:
+    """Return whether `collect` saved a boot from the kernel's first line to its completion, which is no excerpt."""
+    marks = (view.times_of(node, kind) for kind in ("boot_started", "boot_finished"))
+    has_both_marks = all(times.any_between(start.us, end.us) for times in marks)
+    return has_both_marks and bool(view.snapshots_of(node, "collect_manifest"))
+
+
 @remembered
 def _fully_logged_since(view: TimelineIndex, node: str) -> Boot | None:
     """Return the first boot from which on the node's log would show every start of a guest."""
@@ -48,6 +55,8 @@ def _fully_logged_since(view: TimelineIndex, node: str) -> Boot | None:
         # Guests start with the task `startall` at the earliest, and a log without it may be an excerpt.
         tasks = view.events_between(node, boot.start.us, end.us, "pve_guests_stop")
         started = next((at for at, event in tasks if event.fields.get("type") == "startall"), None)
+        if started is None and _is_collected_whole(view, node, boot.start, end):
+            started = boot.start
         if started is not None and view.covered(node, started, end):
             first = boot
         elif boot.has_ended:
