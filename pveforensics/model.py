@@ -656,6 +656,8 @@ class History(Struct, frozen=True):
     journal_starts: Mapping[str, Instant] = field(default_factory=dict)
     """The time of the oldest entry that the journal of each node still has, if that is known."""
     node_periods: Mapping[str, tuple[NodePeriod, ...]] = field(default_factory=dict)
+    is_standalone: bool = False
+    """Whether the only node is shown to belong to no cluster."""
 
     @property
     def backup_servers(self) -> frozenset[str]:
@@ -740,6 +742,8 @@ class Remedy(Struct, frozen=True, gc=False):
     """The step applies only if one of these words is the finding's leading cause, or with `unknown`, if no cause is likely."""
     requires: "Precondition | None" = None
     """What must hold before the step is safe. After `give_advice`, the check that establishes it has this too."""
+    standalone: str = ""
+    """The text that replaces `text` on a node that belongs to no cluster."""
 
 
 class Precondition(Struct, frozen=True):

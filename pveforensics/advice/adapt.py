@@ -82,6 +82,7 @@ class _Adviser:
         self._unavailable = {node.name for node in at_end.nodes if node.is_unavailable}
         self._running = {each.guest for each in at_end.guests if each.state is GuestState.RUNNING}
         self._is_any_guest_down = any(guest.state is GuestState.DOWN for guest in at_end.guests)
+        self._is_standalone = history.is_standalone
         self._boots = history.boots
         self._journal_starts = history.journal_starts
         self._versions = major_versions(history)
@@ -131,8 +132,12 @@ class _Adviser:
             fits = self._fits_version(remedy, node) and _fits_cause(remedy, finding)
             is_needed = fits and not self._is_obsolete(remedy, finding)
             if is_needed and not is_forbidden(remedy, self._prohibitions, finding.id):
-                cautioned = _add_caution(remedy, self._quorum_caution(remedy, node))
+                cautioned = _add_caution(self._worded_for_setup(remedy), self._quorum_caution(remedy, node))
                 yield from self._preconditions.guard(cautioned, finding)
+
+    def _worded_for_setup(self, remedy: Remedy) -> Remedy:
+        """Return the remedy with its text for a standalone node, if it has one and there is no cluster."""
+        return replace(remedy, text=remedy.standalone) if self._is_standalone and remedy.standalone else remedy
 
     def _on_owner_of_guest(self, remedy: Remedy) -> Remedy:
         """Return a remedy for a guest on the node where the guest is now, which HA may have changed since the failure."""

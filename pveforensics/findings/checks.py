@@ -194,8 +194,7 @@ def qualify_checks(
     for check in checks:
         rule = by_id[check.rule]
         row = check
-        if rule.component and rule.component not in components:
-            reason = f"The bundle shows no sign of {COMPONENT_SIGNS[rule.component]['name']}"
+        if reason := _why_inapplicable(rule, check, components, facts):
             row = Check(rule.id, Outcome.NOT_APPLICABLE, reason, searched=searched[rule.id])
         elif _is_fallback(rule) and check.outcome is not Outcome.FOUND:
             row = Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_A_FALLBACK)
@@ -208,6 +207,15 @@ def qualify_checks(
             row = Check(rule.id, Outcome.NOT_APPLICABLE, f"See the related finding: {answer.title}")
         rows.append(replace(row, name=rule.check or rule.id.replace("-", " ").capitalize(), class_=rule.class_))
     return tuple(dict.fromkeys(rows))
+
+
+def _why_inapplicable(rule: Rule, check: Check, components: Collection[str], facts: Facts) -> str:
+    """Return what the installation lacks for a check to apply, or an empty string."""
+    if rule.component and rule.component not in components:
+        return f"The bundle shows no sign of {COMPONENT_SIGNS[rule.component]['name']}"
+    if facts.history.is_standalone and rule.class_ == "quorum_loss" and check.outcome is not Outcome.FOUND:
+        return "The node is standalone"
+    return ""
 
 
 def _searched_by_rule(checks: Iterable[Check], nodes: Sequence[str]) -> dict[str, tuple[str, ...]]:

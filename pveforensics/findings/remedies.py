@@ -49,6 +49,7 @@ def _write(template: Remedy, wording: SentenceWords) -> Remedy:
         node="" if node == UNKNOWN_NODE else node,
         expect=write_step_text(template.expect, wording),
         pve=template.pve,
+        standalone=write_step_text(template.standalone, wording),
         acts=tuple(filter(None, (fill_command(each, wording) for each in template.acts))),
         forbids=tuple(filter(None, (fill_command(each, wording) for each in template.forbids))),
         haste=template.haste,

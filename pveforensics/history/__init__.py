@@ -9,6 +9,7 @@ from pveforensics.history.configuration import machines, unknown_keys, versions
 from pveforensics.history.from_configuration import add_configuration
 from pveforensics.history.node_periods import record_node_periods
 from pveforensics.history.quorum_votes import choose_cluster_configuration
+from pveforensics.history.standalone import is_standalone
 from pveforensics.history.timeline_index import TimelineIndex, index_timeline
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.history.trackers import boot_records, node_life, partitions
@@ -73,6 +74,7 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
     beliefs: tuple[Belief, ...] = attempt(notes, (), partitions.find_beliefs, view, intervals)
     history = replace(
         history,
+        is_standalone=is_standalone(view),
         machine_ids=attempt(
             notes, history.machine_ids, machines.find_machine_ids, view, loss="machine IDs are missing"
         ),

@@ -262,7 +262,7 @@ _REMEDY: Table = {
     "follows_check": fields.parse_flag,
     "requires": _requirement,
     "explained": fields.parse_flag,
-    **dict.fromkeys(("reaches", "goal"), fields.parse_sentence),
+    **dict.fromkeys(("reaches", "goal", "standalone"), fields.parse_sentence),
     "cause": fields.parse_text,
     "allow": fields.parse_named_texts,
     "where": parse_field_tests,

@@ -6,12 +6,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.grouping import group_by_key
 from pveforensics.history.configuration import Configuration
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows, whole_number
+from pveforensics.history.standalone import reports_no_cluster
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.boot_records import row_time
 from pveforensics.history.trackers.episodes import boot_end_after
 from pveforensics.history.trackers.services import OWN, RESULTS, unit_of
 from pveforensics.model import Evidence, Interval, Snapshot
-from pveforensics.sources.documents.dumps.unit_status import STANDALONE
 from pveforensics.timebase import DAY, SECOND, Instant
 
 _VIRTUAL = re.compile(r"lo$|vmbr|tap|veth|fwbr|fwpr|fwln|bond|vlan|docker|wg|tun|.*\.\d+$")
@@ -147,7 +147,7 @@ def _unit_failure(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -
         return None
     # `silent` comes from the error of a command that could not reach the service, not from systemd.
     is_silent = result == "silent"
-    if is_silent and unit == "corosync" and _is_standalone(view, dump.node):
+    if is_silent and unit == "corosync" and reports_no_cluster(view, dump.node):
         return None  # A standalone node does not run corosync.
     if is_silent and _is_listed_as_stopped(view, dump.node, row["unit"]):
         return None
@@ -169,14 +169,6 @@ def _is_listed_as_stopped(view: TimelineIndex, node: str, unit: str) -> bool:
     """Return whether systemd shows that pve-cluster was stopped. That has its own state, and is not a failed unit."""
     rows = (row for dump in view.snapshots_of(node, "unit_status") for row in dump.rows if row["unit"] == unit)
     return unit == "pve-cluster.service" and any(row["active"] == "inactive" and row["since"] for row in rows)
-
-
-def _is_standalone(view: TimelineIndex, node: str) -> bool:
-    """Return whether a node reports that it has no cluster configuration, and nothing gives it a corosync node ID."""
-    if any(member.name == node and member.nodeid for member in view.cluster.members):
-        return False
-    rows = (row for dump in view.snapshots_of(node, "unit_status") for row in dump.rows)
-    return any(row.get("result") == STANDALONE for row in rows)
 
 
 _ARCHIVE = re.compile(r"/(?:\d{1,4}-)?(?P<package>[a-z0-9][a-z0-9+.-]+)_[^/]*$")

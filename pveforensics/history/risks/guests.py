@@ -11,6 +11,7 @@ from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines
 from pveforensics.history.options import is_set
 from pveforensics.history.risks import make_risk
 from pveforensics.history.risks.setting_lines import lines_of_options, lines_of_settings
+from pveforensics.history.standalone import is_standalone
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
 
@@ -26,7 +27,8 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
     yield from _full_thin_pools(view)
     yield from _full_root(view)
     yield from _backups(view, configuration)
-    yield from _guests_outside_ha(configuration)
+    if not is_standalone(view):
+        yield from _guests_outside_ha(configuration)
     yield from _unsafe_caches(configuration)
     yield from _disabled_replication(view, configuration)
     yield from _journals(view)

@@ -26,6 +26,7 @@ look:
 hold: []
 press:
   - text: "Migrate the guests away from {node}, then test its memory, CPUs and fans"
+    standalone: "Shut down the guests of {node}, then test its memory, CPUs and fans"
 why: |
   The BMC records events that the operating system can no longer log. Its event log is often the only trace of a fatal
   hardware error.

@@ -23,6 +23,7 @@ look:
 hold: []
 press:
   - text: "Migrate the guests away from {node}, then test its memory, CPUs and fans"
+    standalone: "Shut down the guests of {node}, then test its memory, CPUs and fans"
 later:
   - text: "Update the firmware and CPU microcode of {node}, which can fix known causes of machine checks"
 why: |

@@ -28,6 +28,7 @@ hold:
   - text: "Do not start more guests on {node}, because they may write corrupted data"
 press:
   - text: "Migrate the guests away from {node}, then replace the memory module"
+    standalone: "Shut down the guests of {node}, then replace the memory module"
 why: |
   An uncorrected error corrupts the contents of the affected memory. The kernel kills the process that uses it, or
   panics.

@@ -28,6 +28,7 @@ hold:
   - text: "Do not trust data that {node} has written since the first crash until you have checked its file systems and backups"
 press:
   - text: "Migrate the guests away from {node}, update its firmware and microcode, and test the CPU. Replace the CPU if the crashes continue"
+    standalone: "Shut down the guests of {node}, update its firmware and microcode, and test the CPU. Replace the CPU if the crashes continue"
 why: |
   A faulty core can silently corrupt data long before it crashes the node.
 not_to_confuse:

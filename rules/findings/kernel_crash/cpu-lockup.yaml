@@ -53,6 +53,7 @@ hold:
   - text: "Do not run important guests on {node} until the cause is known. With HA, a lockup of one minute resets the node"
 press:
   - text: "Migrate guests away from {node} while it still responds"
+    standalone: "Shut down the guests of {node} while it still responds"
     while: lasting
 why: |
   While CPUs are stuck, corosync can miss its token, and the HA services may fail to update the watchdog.

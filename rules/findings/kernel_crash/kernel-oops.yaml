@@ -38,6 +38,7 @@ hold:
     where: {rebooted: {not: "yes"}}
 press:
   - text: "Migrate the guests away from {node}, then reboot it"
+    standalone: "Shut down the guests of {node}, then reboot it"
     while: same_boot
     where: {rebooted: {not: "yes"}}
 later:

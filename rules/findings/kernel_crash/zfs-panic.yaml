@@ -27,6 +27,7 @@ hold:
   - text: "Do not import the pool read-write if the panic recurs on import. Import it read-only and copy the data off first"
 press:
   - text: "Migrate the guests away from {node}, then reboot it to release any threads that hang on the pool"
+    standalone: "Shut down the guests of {node}, then reboot it to release any threads that hang on the pool"
     while: same_boot
 later:
   - text: "If the fault began with a new kernel, boot the previous kernel once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`) and report the bug"

@@ -36,6 +36,18 @@ examples:
         onboot: 1
         scsi0: local-zfs:vm-101-disk-0
     expect: {fires: {nodes: [alpha], criticality: info}}
+  - name: a standalone node has no failover
+    files:
+      alpha/etc/pve/.members: |
+        {"nodename": "alpha", "version": 0}
+      alpha/etc/pve/ha/resources.cfg: |
+        vm: 100
+            state started
+      alpha/etc/pve/nodes/alpha/qemu-server/101.conf: |
+        memory: 2048
+        onboot: 1
+        scsi0: local-zfs:vm-101-disk-0
+    expect: {fires: false}
   - name: a guest that is not started at boot
     base: ha-guest-on-nas
     files:

@@ -33,6 +33,7 @@ hold:
   - text: "Do not start more guests on {node} until memory is available"
 press:
   - text: "Migrate or shut down a guest, or limit the ZFS ARC, to free up memory"
+    standalone: "Shut down a guest, or limit the ZFS ARC, to free up memory"
 why: |
   `MemAvailable` is the kernel's estimate of the memory that processes can still get without swapping. When it runs out,
   the node slows down, and the OOM killer usually terminates the largest VM.

@@ -36,6 +36,7 @@ hold:
   - text: "Do not remove locks or storages because of timeouts during the memory shortage"
 press:
   - text: "Migrate or shut down a guest to free up memory before the OOM killer terminates one"
+    standalone: "Shut down a guest to free up memory before the OOM killer terminates one"
     while: lasting
 later:
   - text: "Limit the total guest memory on {node}, or add RAM, so that the guests and the host fit into its physical memory together"

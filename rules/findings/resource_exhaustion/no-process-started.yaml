@@ -22,6 +22,7 @@ look:
 hold: []
 press:
   - text: "Shut down or migrate a noncritical guest to free up resources for the daemons"
+    standalone: "Shut down a noncritical guest to free up resources for the daemons"
 why: |
   Backups, migrations and the web interface fail when the daemons cannot fork worker processes. Guests normally keep
   running unless the OOM killer terminates them.

@@ -18,7 +18,7 @@ headline:
 phrases:
   stall.fields.resource: {cpu: CPU, io: I/O}
 criticality: medium
-severity_reason: "waiting for a resource can slow guests and delay cluster services"
+severity_reason: "waiting for a resource can slow guests and delay Proxmox VE services"
 confidence: 0.8
 per: node
 find:
@@ -34,10 +34,11 @@ look:
 hold: []
 press:
   - text: "If guests respond slowly, postpone backups and other bulk jobs, or migrate guests to another node"
+    standalone: "If guests respond slowly, postpone backups and other bulk jobs"
     follows_check: true
 why: |
-  Pressure is the share of time in which at least one task waited for a resource. Sustained pressure can delay corosync
-  and the HA services as well as guests.
+  Pressure is the share of time in which at least one task waited for a resource. Sustained pressure can delay the
+  Proxmox VE services as well as guests.
 not_to_confuse:
   - "A guest that is throttled by its own CPU, memory or I/O limit."
   - "High I/O pressure without slow guests, which tasks that wait in io_uring can cause."

@@ -62,7 +62,7 @@ press:
       expect: "the kernel logs no new I/O errors, and the data is saved elsewhere."
 why: |
   After a serious error, the kernel can shut a file system down or remount it read-only. If this affects the root file
-  system, the node stops writing logs and its cluster services fail.
+  system, the node stops writing logs and its services fail.
 not_to_confuse:
   - "A journal replay after an unclean shutdown, which does not indicate damage."
 references:

@@ -43,7 +43,7 @@ causes:
   - name: storage
     cause: storage_stall
     prior: 0.5
-    decided_by: "the log of the storage server, and whether other nodes also lost the storage"
+    decided_by: "the log of the storage server, and whether its other clients also lost the storage"
   - name: configuration
     cause: configuration
     prior: -0.5
