@@ -8,7 +8,7 @@ cautions:
     when: lacks_quorum
   - text: Do not start the guests of {every_node} manually on another node. A guest that runs twice can corrupt its disks.
     when: power=unknown|on
-    unless: [is_brought_back, is_pacemaker]
+    unless: [is_brought_back, is_pacemaker, is_standalone]
 forbids:
   - {text: pvecm expected, when: lacks_quorum}
 steps:
@@ -25,7 +25,7 @@ steps:
     text: Check whether {node} is online again, because the logs do not show it.
     expect: the node does not respond.
     otherwise: Skip the step that brings it back.
-  - {include: before-power-on, unless: is_brought_back}
+  - {include: before-power-on, unless: [is_brought_back, is_standalone]}
   - role: change
     when: power=shut_down
     unless: is_brought_back

@@ -19,6 +19,7 @@ steps:
   - role: check
     text: Check that {node} is online and has quorum.
     when: waits_for_node
+    unless: is_standalone
     on: "{node}"
     command: pvecm status
     expect: "`Quorate: Yes`."

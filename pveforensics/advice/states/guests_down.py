@@ -73,6 +73,7 @@ def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
     facts = context.guest_facts(guest)
     if node := context.nodes.get(context.node_of(guest)):
         is_outside_cluster = node.state in (NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
+        facts["is_standalone"] = context.case.history.is_standalone
         facts["waits_for_node"] = node.is_unavailable or is_outside_cluster
     for outage in context.index.outages_of(guest)[-1:]:
         facts["ended_as"] = outage.state

@@ -53,6 +53,8 @@ def _brought_back_for_data(context: StateContext) -> set[str]:
 
 def _rejoin_facts(context: StateContext, node: str) -> RepairFacts:
     """Return the facts for `before-power-on`. A Pacemaker cluster has corosync, but no replication jobs."""
+    if context.case.history.is_standalone:
+        return {"is_standalone": True}
     is_pacemaker = context.view.remember("is pacemaker", lambda: is_pacemaker_cluster(context.case))
     return {"is_pacemaker": True} if is_pacemaker else power_on_facts(context, node)
 
@@ -78,6 +80,8 @@ def _findings_of_loss(context: StateContext, node: NodeAtEnd, naming: Sequence[F
 
 
 def _may_have_ended_node(context: StateContext, finding: Finding) -> bool:
+    if finding.rule == "boot-without-shutdown" and finding.end is not None:
+        return False  # The finding ends with the next boot, even if only login or task records show it.
     is_loss = finding.class_ in NODE_ENDING_CLASSES or finding.rule == "lost-on-the-network"
     return is_loss and not context.index.has_recovered(finding)
 

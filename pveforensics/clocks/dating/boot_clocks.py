@@ -113,7 +113,9 @@ def _corrections_for_runs(wrong_runs: Sequence[CoveredStretch], right: WrittenSt
     """
     found: list[WrongBootClock] = []
     for run in reversed(wrong_runs):
-        clock = WrongBootClock(run.first_line, run.last_line + 1, clock_us(run.last) or 0, right)
+        # The kernel's banner can be the line just above the first run of its boot.
+        first_line = run.first_line - 1 if run is wrong_runs[0] else run.first_line
+        clock = WrongBootClock(first_line, run.last_line + 1, clock_us(run.last) or 0, right)
         found.append(clock)
         right = clock.corrected(run.first) or right
     return found

@@ -63,7 +63,8 @@ def find_misdated_runs(scan: ScannedLog, boots: Sequence[MisdatedBoot], zone: No
         if own is not None:
             wrong = _stamp_like(run.last, own.last_us, zone)
             right = _stamp_like(run.last, own.last_us + own.step_us, zone)
-            yield WrongBootClock(run.first_line, run.last_line + 1, clock_us(wrong) or 0, right)
+            # The kernel's banner can be the line just above the first run of its boot.
+            yield WrongBootClock(run.first_line - 1, run.last_line + 1, clock_us(wrong) or 0, right)
 
 
 def _is_within(run: CoveredStretch, boot: MisdatedBoot, zone: NodeZone) -> bool:

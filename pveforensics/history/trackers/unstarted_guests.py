@@ -56,7 +56,7 @@ def _fully_logged_since(view: TimelineIndex, node: str) -> Boot | None:
         tasks = view.events_between(node, boot.start.us, end.us, "pve_guests_stop")
         started = next((at for at, event in tasks if event.fields.get("type") == "startall"), None)
         if started is None and _is_collected_whole(view, node, boot.start, end):
-            started = boot.start
+            started = boot.start.plus(1)  # The coverage of a log begins just after the kernel's banner.
         if started is not None and view.covered(node, started, end):
             first = boot
         elif boot.has_ended:

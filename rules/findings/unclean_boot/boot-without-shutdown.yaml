@@ -5,7 +5,7 @@ summary: "{node} went down {end.fields.cut}.[[ Its last record before that is fr
 headline:
   says: "went down {end.fields.cut}"
   reason: "the node[[ {elsewhere}]] went down {end.fields.cut}"
-  consequence: "[[{end.fields.booted_with} booted again within seconds of it.]]"
+  consequence: "[[{end.fields.booted_with} booted again within seconds of it.]][[ The task list shows that {listed.node} booted again.]]"
 phrases:
   end.fields.cut: {"": "unexpectedly (unclean shutdown)", "yes": "in the middle of a shutdown"}
 course: event
@@ -24,6 +24,7 @@ find:
   - {as: burden, state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end], optional: true}
   - {as: disarmed, state: ha.disarmed, on: any, between: [end.start, end.start], optional: true}
   - {as: member, state: node.outlived_log, on: same, between: [end.start, end.start], optional: true}
+  - {as: listed, state: node.ended, where: {unclean_markers: tasks_crash}, on: same, between: [end.start, end.start], optional: true}
 start: member.end
 proof: [end, bmc]
 causes: boot-end
@@ -35,6 +36,10 @@ look:
   - text: "Review the journal of {node} just before the outage"
     on: "{node}"
     command: "journalctl --until {end.start} -n 200 --no-pager"
+    where: {listed.fields.manner: ""}
+  - text: "[[Review the journal of {listed.node} just before it booted again]]"  # The last task can be hours older.
+    on: "{node}"
+    command: "journalctl --until {end.end} -n 200 --no-pager"
   - text: "If {node} has a BMC, save its event log and check it for power, temperature, hardware and reset events"
   - text: "Check for a kernel crash record on {node}"
     on: "{node}"

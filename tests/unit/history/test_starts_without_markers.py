@@ -26,7 +26,10 @@ def task(kind, start, uptime):
 
 
 def test_a_reset_hardware_clock_adds_no_outage():
-    findings = analyze([str(RECORDING)], pack()).findings
+    case = analyze([str(RECORDING)], pack())
+    findings = case.findings
+    assert len(case.history.boots) == 2
+    assert sum(interval.state == "not_started" for interval in case.history.intervals) == 3
     (outage,) = (finding for finding in findings if finding.class_ == "unclean_boot")
     assert round(outage.end.seconds_since(outage.start) / 60) == 25
     assert "clock-wrong-by-days" in {finding.rule for finding in findings}
