@@ -132,4 +132,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     @property
     def repeat_key(self) -> tuple[object, ...]:
         """A key that is equal for incidents of the same kind on the same nodes and about the same thing."""
-        return self.view.kind, self.view.head.headline.subject
+        head = self.view.head
+        # One rule reports all of Ceph's problems, but a full cluster does not repeat a loss of OSDs.
+        problem = head.headline.says if head.rule == "ceph-unhealthy" else ""
+        return self.view.kind, head.headline.subject, problem

@@ -6,6 +6,8 @@ import pytest
 from collected_state import case_of
 from pve import case_of_paste, findings_by_rule, findings_of
 
+from pveforensics.sources.documents import read_document
+
 
 def test_a_timeout_of_ceph_status_does_not_show_a_lost_monitor_quorum():
     output = "root@alpha:~# ceph status\n[errno 110] RADOS timed out (error connecting to the cluster)\n"
@@ -113,13 +115,14 @@ OSDS_DOWN = HEALTH.format("1 osds down (OSD_DOWN)")
 HEALTHY = "ceph-mon[70]: cluster [INF] Cluster is now healthy"
 
 
-def test_a_recovery_separates_different_outages():
+def test_a_recovery_separates_different_outages(tmp_path):
     inactive = HEALTH.format("Reduced data availability: 9 pgs inactive (PG_AVAILABILITY)")
     full = HEALTH.format("1 full osd(s) (OSD_FULL)")
     log = log_of("alpha", f"02:10:00 {inactive}", f"02:14:00 {HEALTHY}", f"02:14:30 {full}")
     first, second = findings_of("ceph-unhealthy", log)
     assert first.end.seconds_since(first.start) == 240
     assert second.headline.now == "is blocking writes"
+    assert "2 times" not in case_of(tmp_path, log).summary.headline
 
 
 def test_a_peer_shows_the_recovery_that_a_shorter_log_misses():
@@ -162,3 +165,9 @@ def test_a_warning_names_its_daemon_and_has_its_own_step(complaint, name, comman
     (step,) = finding.remedies
     assert name in finding.title
     assert command in step.command
+
+
+def test_a_ceph_conf_is_read_among_other_output():
+    text = b"HEALTH_OK\n\n[global]\n\tpublic_network = 192.0.2.0/24\nother output\nsize = 3\n"
+    fields = {dump.kind: dump.fields for dump in read_document("alpha/all.txt", text, None).snapshots}
+    assert fields["ceph_conf"] == {"public_network": "192.0.2.0/24"}

@@ -47,7 +47,7 @@ def test_a_failure_that_persists_leads_over_one_that_recovered():
     full = finding("beta", 3000, None, class_="storage_failure", headline=headline, criticality=Criticality.MEDIUM)
     case = account(reset(), full, nodes=[rebooted("alpha")])
     assert (case.summary.status, case.at_end.ongoing) == ("ongoing", (full.id,))
-    assert case.summary.headline == "Ceph has blocked writes since at least 02:50."
+    assert case.summary.headline == "Ceph has been blocking writes since at least 02:50."
 
 
 def test_a_node_whose_log_ends_with_its_reset_is_not_online():
