@@ -58,6 +58,15 @@ files:  # Display names of files, keyed by the type of command output or configu
   lock_file: list of lock files from `pveforensics collect`
   chassis_status: 'output of `ipmitool chassis status`'
   watchdog_identity: /sys/class/watchdog/watchdog0/identity
+  ceph_crashes: 'output of `ceph crash ls`'
+  ceph_osds: 'output of `ceph osd df`'
+  corosync_runtime: 'output of `corosync-cmapctl`'
+  link_statistics: 'output of `corosync-cmapctl -m stats`'
+  qdevice_status: 'output of `corosync-qdevice-tool -sv`'
+  zpool_events: 'output of `zpool events -v`'
+  edac_counters: 'list of EDAC counters'
+  fabric_neighbors: 'list of OpenFabric neighbors'
+  watchdog_bootstatus: 'boot status of a hardware watchdog'
   osd_devices: 'output of `ceph-volume lvm list`'
   ceph_pools: 'output of `ceph osd pool ls detail`'
   pveceph_pools: 'output of `pveceph pool ls`'

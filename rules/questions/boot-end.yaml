@@ -22,6 +22,7 @@ hypotheses:
       - {weight: 1.0, because: "the kernel reported that the watchdog was left running", event: kernel_watchdog_not_stopped, on: same, between: [end.start - 30s, end.end]}
       - {weight: 2.0, because: "the HA services could not write to pmxcfs or were stalled in the last minutes, which prevents lock renewal", event: [lrm_status_write_failed, ha_cluster_fs_unavailable, ha_loop_too_long], on: same, between: [end.start - 3m, end.end]}
       - {weight: 1.5, because: "the next boot reported a hardware watchdog as the reason for the reset", event: previous_reset_reason, where: {value: {bit: [25]}}, on: same, between: [end.end - 10s, end.end + 15m]}
+      - {weight: 1.5, because: "the boot status of the watchdog shows that it reset the machine", snapshot: watchdog_bootstatus, on: same, between: [end.end - 5m, end.end + 10s]}
       - {weight: 1.5, because: "the BMC recorded a watchdog event", event: bmc_event, where: {event: {contains: [watchdog]}}, on: same, between: [end.start - 10m, end.end + 10m]}
       - {weight: 1.5, because: "the BMC's event log shows that a watchdog reset the machine", state: node.bmc_record, where: {what: watchdog}, on: same, between: [end.start - 10m, end.end + 10m]}
     against:
@@ -130,6 +131,7 @@ hypotheses:
       - {weight: 1.5, because: "the OOM killer had been invoked", event: [oom_kill, host.oom_invoked, service.oom_killed], where: {}, on: same, between: [end.start - 10m, end.end]}
       - {weight: 3.5, because: "the next boot reported a hardware watchdog as the reason for the reset, which a stalled node triggers even without HA", event: previous_reset_reason, where: {value: {bit: [25]}}, on: same, between: [end.end - 10s, end.end + 15m]}
       - {weight: 3.0, because: "the BMC's event log shows that a watchdog reset the machine, which a stalled node triggers even without HA", state: node.bmc_record, where: {what: watchdog}, on: same, between: [end.start - 10m, end.end + 10m]}
+      - {weight: 3.5, because: "the boot status of the watchdog shows that it reset the machine, which a stalled node triggers even without HA", snapshot: watchdog_bootstatus, on: same, between: [end.end - 5m, end.end + 10s]}
       - {weight: 3.0, because: "the BMC recorded a watchdog event, which a stalled node triggers even without HA", event: bmc_event, where: {event: {contains: [watchdog]}}, on: same, between: [end.start - 10m, end.end + 10m]}
     against:
       - {weight: 1.0, because: "no lockup, stall, hung task, pause or OOM kill was detected on the node in its last ten minutes", absence: {any: [{event: [soft_lockup, rcu_stall, hung_task, kernel.hung_task, oom_kill], on: same, between: [end.start - 10m, end.start]}, {state: node.paused, on: same, between: [end.start - 10m, end.start]}]}, coverage: required}

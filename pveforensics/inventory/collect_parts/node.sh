@@ -55,6 +55,7 @@ bounded() {
 has_timed_out() { [ "$code" = 124 ] || [ "$code" = 137 ] || [ "$code" = none ]; }
 
 # run NAME SECONDS COMMAND...: Save the output, times and exit status of a command to commands/NAME.txt.
+# If $most_bytes is set, longer output is cut off there.
 run() {
     name=commands/$1.txt
     limit=$2
@@ -74,7 +75,7 @@ run() {
     printf '### [%s] %s ###\n# began %s, limit %s s\n' "$node" "$*" "$(stamp)" "$limit" >"$file"
     began=$(now)
     bounded "$limit" "$work/output" "$work/output" "$@"
-    tr -d '\0' <"$work/output" >>"$file"
+    head -c "${most_bytes:--0}" "$work/output" | tr -d '\0' >>"$file" # -0 keeps everything.
     took=$(($(now) - began))
     case $code in
     0) outcome=ok why=$* ;;
@@ -82,6 +83,9 @@ run() {
     none) outcome=hangs why="$*: hung in the kernel and was left running after $took s" ;;
     *) outcome=failed why="$*: failed with exit status $code" ;;
     esac
+    if [ "$code" = 0 ] && [ -n "$most_bytes" ] && [ -n "$(find "$work/output" -size "+${most_bytes}c")" ]; then
+        outcome='cut' why="$*: the output was cut off after $most_bytes bytes"
+    fi
     [ -n "$(tail -c 1 "$file")" ] && echo >>"$file"
     printf '# ended %s, %s, exit %s\n' "$(stamp)" "$outcome" "$code" >>"$file"
     note "$outcome" "$name" "$why"
@@ -412,6 +416,7 @@ ceph_commands() {
         return
     fi
     run_pve ceph-status 20 ceph --connect-timeout 10 status
+    [ "$code" != 0 ] || ceph_answers=yes
     run_pve ceph-health-detail 20 ceph --connect-timeout 10 health detail
     run_pve ceph-osd-tree 20 ceph --connect-timeout 10 osd tree
     run_pve ceph-osd-pools 20 ceph --connect-timeout 10 osd pool ls detail
@@ -427,6 +432,41 @@ disk_commands() {
         run "smartctl-$(printf %s "${disk#/dev/}${type:+-$type}" | tr /, '[-*]')" 10 \
             smartctl -n standby -H -i -A -l error ${type:+-d "$type"} "$disk"
     done <"$work/disks"
+}
+
+# Succeed if a pattern has matched a file.
+exists() { [ -e "$1" ]; }
+
+# These queries answer what a report would otherwise ask the administrator to check.
+detail_commands() {
+    most_bytes=1048576
+    if [ -f etc/corosync/corosync.conf ]; then
+        # The whole map would include totem.key.
+        run corosync-cmapctl 10 corosync-cmapctl totem.config_version runtime.config.totem. runtime.members.
+        run corosync-stats 10 corosync-cmapctl -m stats stats.knet. stats.srp. stats.schedmiss.
+    fi
+    if grep -Eqs '^[[:space:]]*device[[:space:]]*\{' etc/corosync/corosync.conf; then
+        run qdevice-status 10 corosync-qdevice-tool -sv
+    fi
+    if exists sys/class/watchdog/watchdog*/bootstatus; then
+        run watchdog-bootstatus 5 grep -H -e '^[0-9]' -e '^btime' sys/class/watchdog/watchdog*/bootstatus proc/stat
+    fi
+    if exists sys/devices/system/edac/mc/mc*/ce_count; then
+        run edac-counters 5 grep -r --include='[cu]e_count' --include='dimm_[cu]e_count' --include=dimm_label \
+            --exclude-dir='csrow*' . sys/devices/system/edac/mc
+    fi
+    if [ -d sys/module/zfs ]; then
+        # The other lines can hold the values of properties and parts of damaged blocks.
+        run zpool-events 10 sh -c "zpool events -v | grep -E '^TIME |^[A-Z].* [a-z]+\.fs\.zfs\.[a-z_.]+$|^ +(pool|vdev_path) = \"'"
+    fi
+    if grep -qs '^router openfabric' etc/frr/frr.conf; then
+        run fabric-neighbors 10 vtysh -c 'show openfabric interface' -c 'show openfabric neighbor'
+    fi
+    if [ -n "$ceph_answers" ]; then
+        run_pve ceph-osd-df 15 ceph --connect-timeout 10 osd df tree
+        run_pve ceph-crashes 15 ceph --connect-timeout 10 crash ls
+    fi
+    most_bytes=''
 }
 
 # The cluster commands are the most important, so they run first, before the total time limit is reached.
@@ -484,6 +524,7 @@ commands() {
         run "ethtool-${card##*/}-driver" 10 ethtool -i "${card##*/}"
     done
     disk_commands
+    detail_commands
 }
 
 # Compress a tar stream that has blocks of 512 bytes, without its end marker. Such parts can be concatenated into one archive.
@@ -510,7 +551,7 @@ collect_node() {
     [ -z "$part" ] || fit_logs "$part" 1
     base=$work/archive/$node
     gathered=$work/gathered
-    pve_hangs=''
+    pve_hangs='' ceph_answers='' most_bytes=''
     readonly work root node base gathered output since access most total longest
     mkdir -p "$base/collect" "$base/commands" "$gathered/commands" "$work/masked/commands"
     : >"$work/gathered.list"

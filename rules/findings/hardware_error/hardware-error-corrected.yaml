@@ -1,7 +1,7 @@
 id: hardware-error-corrected
 class: hardware_error
 title: "{node} corrected a hardware error[[ in component {part.fields.part}]]"
-summary: "The hardware of {node} corrected an error[[ at {error.start}]][[ in component {part.fields.part}]][[ ({error.fields.label})]]. A corrected error does not damage data."
+summary: "The hardware of {node} corrected an error[[ at {error.start}]][[ in component {part.fields.part}]][[ ({error.fields.label})]]. A corrected error does not damage data.[[ At collection, the memory error counts since the last boot were {counters.fields.corrected} corrected and {counters.fields.uncorrected} uncorrected.]][[ The errors were on {counters.fields.modules}.]]"
 headline:
   says: "corrected a hardware error[[ in component {part.fields.part}]]"
   many: "corrected hardware errors"
@@ -17,11 +17,18 @@ find:
   - {as: error, event: [hardware.error_corrected, memory_error], where: {kind: {not: [UE, FATAL]}}, on: same}
   - {as: part, event: hardware.error_part, on: same, between: [error.start - 2s, error.start + 2s], optional: true}
   - {as: seldom, absence: {event: memory_error, where: {kind: CE}, count: 5, on: same, between: [error.start - 1d, error.start + 1d]}, coverage: best_effort}
+  - {as: counters, snapshot: edac_counters, on: same, pick: last, optional: true}
 look:
   - text: "Check the error counts of the memory modules"
     on: "{node}"
     command: "grep . /sys/devices/system/edac/mc/mc*/dimm*/dimm_ce_count /sys/devices/system/edac/mc/mc*/dimm*/dimm_label; dmidecode -t memory"
+    where: {counters.fields.uncorrected: ""}
     expect: "counts that do not rise. A module with a rising count is failing, while a single corrected error is harmless."
+  - text: "Find the slot and part number of {counters.fields.modules}"
+    on: "{node}"
+    command: "dmidecode -t memory"
+    where: {counters.fields.modules: {not: ""}}
+    expect: "a `Locator` and a `Part Number` for each module. The manual of the mainboard maps channels to slots."
 hold: []
 press: []
 later:

@@ -1,7 +1,7 @@
 id: memory-corrected-often
 class: hardware_error
 title: "The memory of {node} had repeated corrected errors"
-summary: "The memory controller of {node} repeatedly reported corrected errors[[ from {error.start} to {error.end}]] (at least {error.count} reports)[[: {error.fields.label}]]."
+summary: "The memory controller of {node} repeatedly reported corrected errors[[ from {error.start} to {error.end}]] (at least {error.count} reports)[[: {error.fields.label}]].[[ At collection, the memory error counts since the last boot were {counters.fields.corrected} corrected and {counters.fields.uncorrected} uncorrected.]][[ The errors were on {counters.fields.modules}.]]"
 headline:
   subject: "The memory[[ of {node}]]"
   says: "had repeated corrected ECC errors"
@@ -22,11 +22,18 @@ find:
     threshold: {event: memory_error, where: {kind: CE}, on: same}
     count: 5
     within: 1d
+  - {as: counters, snapshot: edac_counters, on: same, pick: last, optional: true}
 look:
   - text: "Identify the memory module that has the errors"
     on: "{node}"
     command: "grep . /sys/devices/system/edac/mc/mc*/dimm*/dimm_[clu]*; dmidecode -t memory"
+    where: {counters.fields.uncorrected: ""}
     expect: "all `ce` (corrected) and `ue` (uncorrected) counts are 0. A module with a rising count is failing."
+  - text: "Find the slot and part number of {counters.fields.modules}"
+    on: "{node}"
+    command: "dmidecode -t memory"
+    where: {counters.fields.modules: {not: ""}}
+    expect: "a `Locator` and a `Part Number` for each module. The manual of the mainboard maps channels to slots."
 hold: []
 press: []
 later:

@@ -1,7 +1,7 @@
 id: memory-uncorrected
 class: hardware_error
 title: "The memory of {node} had an uncorrected error"
-summary: "{node} reported a memory error that was not corrected[[ at {error.start}]][[: {error.fields.label}]]."
+summary: "{node} reported a memory error that was not corrected[[ at {error.start}]][[: {error.fields.label}]].[[ At collection, the memory error counts since the last boot were {counters.fields.corrected} corrected and {counters.fields.uncorrected} uncorrected.]][[ The errors were on {counters.fields.modules}.]]"
 headline:
   says: "had an uncorrected memory error"
   since: "has had at least one uncorrected memory error"
@@ -19,11 +19,18 @@ per: node
 merge: 1h
 find:
   - {as: error, event: [memory_error, hardware.memory_failure], where: {kind: {not: CE}}, on: same}
+  - {as: counters, snapshot: edac_counters, on: same, pick: last, optional: true}
 look:
   - text: "Identify the memory module that has the errors"
     on: "{node}"
     command: "grep . /sys/devices/system/edac/mc/mc*/dimm*/dimm_{ce,ue}_count /sys/devices/system/edac/mc/mc*/dimm*/dimm_label; dmidecode -t memory"
+    where: {counters.fields.uncorrected: ""}
     expect: "every `ue_count` is 0. A module with a higher count is faulty."
+  - text: "Find the slot and part number of {counters.fields.modules}"
+    on: "{node}"
+    command: "dmidecode -t memory"
+    where: {counters.fields.modules: {not: ""}}
+    expect: "a `Locator` and a `Part Number` for each module. The manual of the mainboard maps channels to slots."
 hold:
   - text: "Do not start more guests on {node}, because they may write corrupted data"
 press:

@@ -1,7 +1,7 @@
 id: corosync-conf-differs
 class: misconfiguration
 title: "corosync.conf[[ on {nodes}]] is outdated (version {risk.fields.version})"
-summary: "{risk.fields.path} has config_version {risk.fields.version}, but {risk.fields.newer_path} has {risk.fields.newer}. Corosync exits if it joins a cluster that has a newer configuration version."
+summary: "{risk.fields.path} has config_version {risk.fields.version}, but {risk.fields.newer_path} has {risk.fields.newer}. Corosync exits if it joins a cluster that has a newer configuration version.[[ At collection, corosync on {running.node} was running with config_version {running.fields.config_version}.]]"
 check: "Differences between the copies of corosync.conf provided"
 component: cluster
 course: fault
@@ -19,11 +19,18 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.copies, where: {what: older}, on: same}
+  - {as: running, snapshot: corosync_runtime, rows: {setting: config_version}, on: same, pick: last, optional: true}
 look:
   - text: "Check whether the configuration versions still differ"
     on: "{risk.node}"
     command: "grep config_version /etc/corosync/corosync.conf /etc/pve/corosync.conf; corosync-cmapctl totem.config_version"
+    where: {running.fields.config_version: ""}
     expect: "all three version numbers are equal."
+  - text: "Compare the local corosync.conf with the one in /etc/pve"
+    on: "{node}"
+    command: "diff /etc/corosync/corosync.conf /etc/pve/corosync.conf"
+    where: {running.fields.config_version: {not: ""}}
+    expect: "no output, which means that the files are identical."
 hold:
   - text: "Do not restart corosync on {risk.node} before both files match, because it would start with the outdated configuration"
 press:

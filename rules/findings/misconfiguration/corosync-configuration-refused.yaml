@@ -1,7 +1,7 @@
 id: corosync-configuration-refused
 class: misconfiguration
 title: "The corosync configuration[[ on {node}]] was not applied"
-summary: "The corosync configuration[[ on {node}]] was not applied[[ at {refused.start}]]: “{refused.quote}”.[[ The new file changes the address of link {address.fields.link} from {address.fields.before} to {address.fields.after}. Corosync will use the new address after its next start.]]"
+summary: "The corosync configuration[[ on {node}]] was not applied[[ at {refused.start}]]: “{refused.quote}”.[[ The new file changes the address of link {address.fields.link} from {address.fields.before} to {address.fields.after}. Corosync will use the new address after its next start.]][[ At collection, corosync on {running.node} was running with config_version {running.fields.config_version}.]]"
 check: "Configuration rejected by a running corosync"
 component: cluster
 course: fault
@@ -25,11 +25,18 @@ find:
   - {as: refused, event: [corosync_config_error, corosync_config_version_mismatch, pmxcfs_corosync_reload_failed, pmxcfs_corosync_conf_conflict], on: same}
   - {as: runs, absence: {state: service.down, where: {unit: corosync}, on: same, between: [refused.start - 2m, refused.end + 2m]}, coverage: best_effort}
   - {as: address, event: corosync_address_kept, on: same, between: [refused.start - 10s, refused.end + 10s], pick: first, optional: true}
+  - {as: running, snapshot: corosync_runtime, rows: {setting: config_version}, on: same, pick: last, optional: true}
 look:
   - text: "Compare the local corosync.conf with the one in /etc/pve"
     on: "{node}"
     command: "grep config_version /etc/corosync/corosync.conf /etc/pve/corosync.conf; corosync-cmapctl totem.config_version"
+    where: {running.fields.config_version: ""}
     expect: "all three version numbers are equal."
+  - text: "Compare the local corosync.conf with the one in /etc/pve"
+    on: "{node}"
+    command: "diff /etc/corosync/corosync.conf /etc/pve/corosync.conf"
+    where: {running.fields.config_version: {not: ""}}
+    expect: "no output, which means that the files are identical."
 hold:
   - text: "Do not restart corosync on other nodes before both files match, because it may fail to start there"
 press:

@@ -1,7 +1,7 @@
 id: qdevice-without-vote
 class: misconfiguration
 title: "The QDevice does not vote for {node}"
-summary: "`pvecm status`[[ on {node}]] shows the QDevice as registered but not voting (NV). Without its vote, the loss of a node can cost the cluster its quorum."
+summary: "`pvecm status`[[ on {node}]] shows the QDevice as registered but not voting (NV). Without its vote, the loss of a node can cost the cluster its quorum.[[ At collection, the connection to QDevice host {status.fields.server} was in the state “{status.fields.state}”.]]"
 check: "QDevice vote for the local node in pvecm status"
 component: qdevice
 course: fault
@@ -20,11 +20,18 @@ per: node
 find:
   - {as: risk, state: config.votes, where: {what: silent_qdevice}, on: same}
   - {as: server, event: qnetd_not_running, on: any, optional: true}
+  - {as: status, snapshot: qdevice_status, on: same, pick: last, optional: true}
 look:
   - text: "Check that {node} can reach the QDevice host"
     on: "{node}"
     command: "corosync-qdevice-tool -sv"
-    expect: "the output shows `State: Connected` and `Vote: ACK`. Otherwise, check the QDevice host and the network path to its port 5403."
+    where: {status.fields.state: ""}
+    expect: "the output shows `State: Connected` and `(cast vote)`. Otherwise, check the QDevice host and the network path to its port 5403."
+  - text: "Check that {node} can reach QDevice host {status.fields.server}"
+    on: "{node}"
+    command: "ping -c 3 {status.fields.server}"
+    where: {status.fields.state: [Connecting, Connect failed]}
+    expect: "three replies. If they arrive, check corosync-qnetd on that host and the firewall for its port (5403 by default)."
 hold:
   - text: "Do not reboot a node while the QDevice is not voting, because the remaining nodes may lose quorum"
 press:

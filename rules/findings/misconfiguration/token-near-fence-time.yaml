@@ -1,7 +1,7 @@
 id: token-near-fence-time
 class: misconfiguration
 title: "The corosync timeouts are too long for HA fencing"
-summary: "With {risk.fields.nodes} nodes, corosync needs about {risk.fields.seconds} s to form a new membership after it loses a node (token {risk.fields.runtime} ms, plus consensus {risk.fields.consensus} ms). The HA watchdog expires after 60 s."
+summary: "With {risk.fields.nodes} nodes, corosync needs about {risk.fields.seconds} s to form a new membership after it loses a node (token {risk.fields.runtime} ms, plus consensus {risk.fields.consensus} ms). The HA watchdog expires after 60 s.[[ At collection, corosync used a token timeout of {running.fields.token} ms and a consensus timeout of {running.fields.consensus} ms.]]"
 check: "Upper limit of the corosync token timeout"
 component: cluster
 course: fault
@@ -18,10 +18,12 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.token, where: {what: long}, on: same}
+  - {as: running, snapshot: corosync_runtime, where: {token: {above: 0}, consensus: {above: 0}}, rows: {setting: [token, consensus]}, on: same, pick: last, optional: true}
 look:
   - text: "Check the effective corosync token timeout"
     on: "any node"
     command: "corosync-cmapctl | grep -E 'runtime.config.totem.(token|consensus)'"
+    where: {running.fields.token: ""}
     expect: "the sum of `token` and `consensus` is well below 45000 ms."
 hold: []
 press: []

@@ -3,7 +3,7 @@ class: network_failure
 check: "Path MTU drops below 1000 bytes on corosync links"
 component: cluster
 title: "The path MTU between {node} and another node dropped"
-summary: "Corosync[[ on {node}]] lowered the path MTU of link {small.fields.link} to node ID {small.fields.node} from {small.fields.old} to {small.fields.new} bytes[[ at {small.start}]]."
+summary: "Corosync[[ on {node}]] lowered the path MTU of link {small.fields.link} to node ID {small.fields.node} from {small.fields.old} to {small.fields.new} bytes[[ at {small.start}]].[[ At collection, the lowest corosync MTU on {links.node} was {links.fields.mtu} bytes ({links.fields.mtu_link}).]]"
 headline:
   subject: "The path MTU of a corosync link[[ on {node}]]"
   says: "dropped to {small.fields.new} bytes"
@@ -19,10 +19,12 @@ find:
   - as: back
     absence: {any: [{event: knet_pmtud_link_change, where: {new: {above: 1000}}, on: same, between: [small.start + 1s, small.end + 10m]}, {event: [knet_link_down, corosync_started, corosync_stopping], on: same, between: [small.start - 2m, small.end + 2m]}, {state: node.network_trouble, on: any, between: [small.start - 2m, small.end + 10m]}]}
     coverage: best_effort
+  - {as: links, snapshot: link_statistics, rows: {measure: mtu}, on: same, pick: last, optional: true}
 look:
   - text: "Compare the MTU of each corosync link with the MTU of its interface"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep -i mtu; ip link"
+    where: {links.fields.mtu: ""}
 hold: []
 press:
   - text: "Set the same MTU on all NICs, bridges and switch ports that the corosync link uses"

@@ -3,7 +3,7 @@ class: network_failure
 check: "Path MTU discovery on corosync links"
 component: cluster
 title: "Path MTU discovery failed on the corosync links of {nodes}"
-summary: "Path MTU discovery failed on a corosync link of {nodes}.[[ The problem was detected at {trouble.start}.]][[ The interface has an MTU of {size.fields.mtu} bytes, but the peer did not acknowledge packets of that size.]]"
+summary: "Path MTU discovery failed on a corosync link of {nodes}.[[ The problem was detected at {trouble.start}.]][[ The interface has an MTU of {size.fields.mtu} bytes, but the peer did not acknowledge packets of that size.]][[ At collection, the lowest corosync MTU on {links.node} was {links.fields.mtu} bytes ({links.fields.mtu_link}).]]"
 headline:
   says: "had path MTU errors on the cluster network"
   since: "has had path MTU errors on the cluster network"
@@ -21,6 +21,7 @@ merge: {within: 10m, on: any}
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: mtu, explained_by: ""}, on: same}
   - {as: size, state: node.mtu_refused, on: same, between: [trouble.start, trouble.end], optional: true}
+  - {as: links, snapshot: link_statistics, rows: {measure: mtu}, on: same, pick: last, optional: true}
 causes:
   - {name: network, cause: network, prior: 0.5, decided_by: "the result of `ping -M do -s 1472` (8972 for jumbo frames) in both directions"}
   - {name: configuration, cause: configuration, prior: 0.5, decided_by: "the MTU of every interface, bridge, bond, VLAN and switch port on the path"}
@@ -28,6 +29,7 @@ look:
   - text: "Compare the MTU of each corosync link with the MTU of its interface"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep -i mtu; ip link"
+    where: {links.fields.mtu: ""}
     expect: "each link MTU is close to the MTU of its interface. A much smaller value means that a device on the path drops large packets."
 hold: []
 press:

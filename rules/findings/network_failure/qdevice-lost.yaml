@@ -3,7 +3,7 @@ class: network_failure
 check: "Lost QDevice connections"
 component: qdevice
 title: "{node} had no contact with the QDevice"
-summary: "The connection from {node} to the QDevice failed[[ at least {lost.fields.repeated} times]].[[ The problem was detected at {lost.start}.]][[ Errors were still being logged {lost.duration} later, at {lost.end}.]]"
+summary: "The connection from {node} to the QDevice failed[[ at least {lost.fields.repeated} times]].[[ The problem was detected at {lost.start}.]][[ Errors were still being logged {lost.duration} later, at {lost.end}.]][[ At collection, the connection to QDevice host {status.fields.server} was in the state “{status.fields.state}”.]]"
 headline:
   says: "had no contact with the QDevice"
   since: "has had no contact with the QDevice"
@@ -20,6 +20,7 @@ per: node
 merge: 30s
 find:
   - {as: lost, state: qdevice.lost, on: same}
+  - {as: status, snapshot: qdevice_status, on: same, pick: last, optional: true}
 causes:
   - {name: network, cause: network, prior: 0.5, decided_by: "the uptime of the QDevice server and the network path to its TCP port 5403"}
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the journal of corosync-qnetd on its host"}
@@ -27,7 +28,14 @@ look:
   - text: "Check that {node} is connected to the QDevice"
     on: "{node}"
     command: "corosync-qdevice-tool -sv"
+    where: {status.fields.state: ""}
     expect: "the output shows `State: Connected`. Otherwise, check the QDevice server and the network path to it."
+    haste: unprotected
+  - text: "Check that {node} can reach QDevice host {status.fields.server}"
+    on: "{node}"
+    command: "ping -c 3 {status.fields.server}"
+    where: {status.fields.state: [Connecting, Connect failed]}
+    expect: "three replies. If they arrive, check corosync-qnetd on that host and the firewall for its port (5403 by default)."
     haste: unprotected
 hold:
   - text: "Do not reboot a node while the QDevice is unreachable, because the remaining nodes may lose quorum"

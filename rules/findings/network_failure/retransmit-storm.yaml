@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync retransmit storms"
 component: cluster
 title: "Corosync[[ on {trouble.fields.reporter_names}]] logged repeated retransmits"
-summary: "Corosync[[ on {trouble.fields.reporter_names}]] repeatedly logged retransmit lists.[[ The errors were logged from {trouble.start} to {trouble.end}.]] At least one cluster message was lost or delayed. The node that logs the retransmits is not necessarily the one at fault."
+summary: "Corosync[[ on {trouble.fields.reporter_names}]] repeatedly logged retransmit lists.[[ The errors were logged from {trouble.start} to {trouble.end}.]] At least one cluster message was lost or delayed. The node that logs the retransmits is not necessarily the one at fault.[[ At collection, the slowest corosync link of {links.node} ({links.fields.latency_link}) averaged {links.fields.latency_us} microseconds. The average should stay below 5000.]]"
 headline:
   subject: "Corosync[[ on {trouble.fields.reporter_names}]]"
   says: "logged repeated retransmits"
@@ -22,6 +22,7 @@ per: node
 merge: {within: 2m, on: any}
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: storm, pattern: "", explained_by: ""}, on: same}
+  - {as: links, snapshot: link_statistics, rows: {measure: latency_ave}, on: same, pick: last, optional: true}
 causes:
   - name: network
     cause: network
@@ -39,6 +40,7 @@ look:
   - text: "Check the latency of the corosync links"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep latency_ave"
+    where: {links.fields.latency_us: ""}
     expect: "every link averages less than 5000 microseconds."
 hold:
   - text: "Do not start backups or migrations over the cluster network if corosync is still logging retransmits"

@@ -3,7 +3,7 @@ class: network_failure
 component: cluster
 check: "Corosync messages that no retransmit delivers"
 title: "The same corosync messages were lost repeatedly, which points to an MTU problem"
-summary: "Corosync[[ on {trouble.fields.reporter_names}]] kept retransmitting the same messages, such as number {trouble.fields.message}.[[ The problem was detected at {trouble.start}.]] No link or token loss was detected at first, so small packets still arrived. This is typical of a path that drops large packets.[[ Afterward, path MTU discovery was slow or found a smaller MTU on the links of {trouble.fields.suspect}.]][[ {trouble.fields.closed_by}]]"
+summary: "Corosync[[ on {trouble.fields.reporter_names}]] kept retransmitting the same messages, such as number {trouble.fields.message}.[[ The problem was detected at {trouble.start}.]] No link or token loss was detected at first, so small packets still arrived. This is typical of a path that drops large packets.[[ Afterward, path MTU discovery was slow or found a smaller MTU on the links of {trouble.fields.suspect}.]][[ {trouble.fields.closed_by}]][[ At collection, the lowest corosync MTU on {links.node} was {links.fields.mtu} bytes ({links.fields.mtu_link}).]]"
 phrases:
   trouble.fields.closed_by:
     up: "Path MTU discovery found the full MTU again by {trouble.end}."
@@ -28,12 +28,14 @@ per: node
 merge: {within: 0s, on: any, edges: both}
 find:
   - {as: trouble, state: node.network_trouble, where: {pattern: large_packets}, on: same}
+  - {as: links, snapshot: link_statistics, rows: {measure: mtu}, on: same, pick: last, optional: true}
 causes:
   - {name: network, cause: network, prior: 2.0, decided_by: "the result of `ping -M do -s 1472` (8972 for jumbo frames) between all nodes"}
 look:
   - text: "Compare the MTU of each corosync link with the MTU of its interface"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep -i mtu; ip link"
+    where: {links.fields.mtu: ""}
     expect: "each link MTU is close to the MTU of its interface. A much smaller value means that a device on the path drops large packets."
 hold: []
 press:

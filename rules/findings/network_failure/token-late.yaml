@@ -3,7 +3,7 @@ class: network_failure
 check: "Corosync token delays"
 component: cluster
 title: "The corosync token was delayed[[ ({nodes})]]"
-summary: "Corosync reported a delayed token.[[ The first recognized warning is from {token.at}.]] Packet loss or a node that is short of CPU time can cause such a delay."
+summary: "Corosync reported a delayed token.[[ The first recognized warning is from {token.at}.]] Packet loss or a node that is short of CPU time can cause such a delay.[[ At collection, the slowest corosync link of {links.node} ({links.fields.latency_link}) averaged {links.fields.latency_us} microseconds. The average should stay below 5000.]]"
 headline:
   subject: "The corosync token"
   says: "was delayed"
@@ -21,6 +21,7 @@ merge: {within: 5s, on: any}
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: token, explained_by: ""}, on: same}
   - {as: token, event: [totem_token_warning, totem_token_lost], on: any, between: [trouble.start, trouble.end], pick: first, optional: true}
+  - {as: links, snapshot: link_statistics, rows: {measure: latency_ave}, on: same, pick: last, optional: true}
 start: token.at
 proof: [token, trouble]
 causes:
@@ -44,6 +45,7 @@ look:
   - text: "Check the latency of the corosync links"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep latency_ave"
+    where: {links.fields.latency_us: ""}
     expect: "every link averages less than 5000 microseconds."
 hold: []
 press: []

@@ -1,7 +1,7 @@
 id: pool-found-errors
 class: storage_failure
 title: "ZFS pool {error.fields.pool}[[ on {node}]] reported I/O or checksum errors"
-summary: "ZFS[[ on {node}]] logged I/O or checksum errors in pool {error.fields.pool}[[, starting at {error.start}]].[[ The first checksum error that names a device was on {member.fields.vdev}.]][[ A scrub finished at {scrub.start}.]]"
+summary: "ZFS[[ on {node}]] logged I/O or checksum errors in pool {error.fields.pool}[[, starting at {error.start}]].[[ The first checksum error that names a device was on {member.fields.vdev}.]][[ A scrub finished at {scrub.start}.]][[ The error reports in `zpool events` name {reports.fields.devices}.]]"
 course: fault
 headline:
   subject: "ZFS pool {error.fields.pool}[[ on {node}]]"
@@ -30,6 +30,7 @@ find:
         - {state: disk.failing, on: same, between: [error.start - 10m, error.end + 10m]}
         - {state: [storage.offline, storage.degraded], where: {storage: "{error.fields.pool}"}, on: same}
     coverage: best_effort
+  - {as: reports, snapshot: zpool_events, where: {pool: "{error.fields.pool}", errors: {above: 0}}, on: same, pick: last, optional: true}
 storages: "{error.fields.pool}"
 causes:
   - {name: hardware, cause: hardware, prior: 1.0, decided_by: "the SMART data, cables and controller of the pool's disks, and the result of a memory test"}

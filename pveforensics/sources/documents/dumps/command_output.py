@@ -199,6 +199,10 @@ class CommandOutput:
         self.dumps.append(DumpDraft(self.number, self.text, self.node, fields))
         return self.dumps[-1]
 
+    def dump_of_node(self) -> DumpDraft:
+        """Return the latest dump if it belongs to the current node, and otherwise start one."""
+        return self.dumps[-1] if self.dumps and self.dumps[-1].node == self.node else self.begin()
+
     def add(self, columns: Mapping[str, str]) -> None:
         """Add a row with the current line as its evidence."""
         self.rows.append({**columns, **self.line_and_text()})

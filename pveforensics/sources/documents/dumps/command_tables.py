@@ -7,6 +7,7 @@ from collections.abc import Callable
 from msgspec import Struct
 
 from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.model import join_names
 from pveforensics.resources import read_table
 from pveforensics.sources.documents.cut_lists import limit_rows
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, plain_lines
@@ -69,7 +70,13 @@ class CommandTable(Struct, frozen=True):
             elif is_in_table and (found := self.row.match(text)):
                 output.add(self.columns(found))
         output.dumps = [dump for dump in output.dumps if dump.rows or self.may_be_empty]
+        self._add_summaries(output.dumps)
         return limit_rows(output.reading(self.kind), MOST_ROWS, keeps_last=self.is_history)
+
+    def _add_summaries(self, dumps: list[DumpDraft]) -> None:
+        if summarize := SUMMARIES.get(self.kind):
+            for dump in dumps:
+                dump.fields = summarize(dump.rows)
 
 
 _FILTERED = LazyPattern(r"(?:^|[#$] +)([a-z][^|#$]*?) *\| *(?:[ef]?grep|awk|tail|sed)\b")
@@ -160,6 +167,23 @@ def _raid_volume(found: re.Match[str]) -> dict[str, str]:
     return {"volume": found["volume"] or found["volume2"], "name": found["name"] or "", "state": state}
 
 
+def _fullest_osd(rows: list[dict[str, str]]) -> dict[str, str]:
+    fullest = max(rows, key=lambda row: float(row["use"]))
+    return {"fullest": fullest["osd"], "use": fullest["use"]}
+
+
+def _unarchived_crashes(rows: list[dict[str, str]]) -> dict[str, str]:
+    """Return the number of crashes that nobody has archived, their `daemons`, and the ID and `date` of the `newest`."""
+    crashes = [row for row in rows if row["new"]]
+    if not crashes:
+        return {"unarchived": "0"}
+    newest = max(row["id"] for row in crashes)
+    daemons = join_names(sorted({row["daemon"] for row in crashes}))
+    return {"unarchived": str(len(crashes)), "daemons": daemons, "newest": newest, "date": newest[:10]}
+
+
+SUMMARIES = {"ceph_osds": _fullest_osd, "ceph_crashes": _unarchived_crashes}
+"""The fields that are derived from the rows of a table, because the sentences of a rule cannot show rows."""
 COLUMNS: dict[str, Callable[[re.Match[str]], dict[str, str]]] = {
     "metrics": _node_metrics,
     "backup_list": _backup,

@@ -1,0 +1,37 @@
+"""Reader of `zpool events -v`. The kernel keeps these reports after `zpool clear`, and even if ZED is not running."""
+
+import re
+
+from pveforensics.grouping import group_by_key
+from pveforensics.model import join_names
+from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, score_by_lines
+from pveforensics.sources.documents.page import DocumentPage, DocumentReader
+from pveforensics.sources.readings import DocumentReading
+
+KIND = "zpool_events"
+
+_EVENT = re.compile(r"^[A-Z][a-z]{2} [ \d]\d \d{4} \d\d:\d\d:\d\d\.\d{9}\s+(?P<class>\w+\.fs\.zfs\.\S+)$")
+_DETAIL = re.compile(r'^\s+(?P<key>pool|vdev_path) = "(?P<value>[^"]{1,255})"$')
+_ERRORS = frozenset(f"ereport.fs.zfs.{name}" for name in ("checksum", "io", "data", "probe_failure"))
+
+
+def read(page: DocumentPage) -> DocumentReading:
+    """Return a snapshot for each `pool`, with a row for each of its `errors` and the `devices` that they name."""
+    output = CommandOutput(page)
+    for text in output:
+        if found := _EVENT.match(text):
+            output.add({"class": found["class"], "node": output.node})
+        elif output.rows and (found := _DETAIL.match(text)):
+            output.rows[-1][found["key"]] = found["value"]
+    by_pool = group_by_key(((row.pop("node"), row["pool"]), row) for row in output.rows if "pool" in row)
+    for (node, pool), events in by_pool.items():
+        errors = [event for event in events if event["class"] in _ERRORS]
+        fields = {"pool": pool, "errors": str(len(errors))}
+        if devices := {error["vdev_path"] for error in errors if "vdev_path" in error}:
+            fields["devices"] = join_names(sorted(devices))
+        newest = (errors or events)[-1]
+        output.dumps.append(DumpDraft(int(newest["line"]), newest["text"], node, fields, errors))
+    return output.reading(KIND)
+
+
+READERS = (DocumentReader(KIND, score_by_lines(_EVENT, _DETAIL), read, pasted=True),)
