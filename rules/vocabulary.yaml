@@ -85,7 +85,7 @@ files:  # Display names of files, keyed by the type of command output or configu
 states:
   node:
     running: {fields: boot_id kernel kernel_package}
-    ended: {fields: manner by outcome carried_out who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with collected, start_is_bound: true}
+    ended: {fields: manner by outcome carried_out who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with boot_to_select collected, start_is_bound: true}
     ended_unarmed: {}
     left_watchdog_running: {}
     outlived_log: {}

@@ -395,8 +395,14 @@ def _fields_of_end(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapp
         "restarted_by": life.next.by if life.next is not None else "",
         "booted_with": _nodes_booted_with(view, life) if ending.manner == BootManner.UNCLEAN else "",
         "collected": "yes" if view.snapshots_of(life.node, "collect_manifest") else "",
+        "boot_to_select": _boot_to_select(view, life),
         "followed": "yes" if life.next is not None else "no",
     }
+
+
+def _boot_to_select(view: TimelineIndex, life: NodeLife) -> str:
+    """Return the boot ID if a wrong clock has put the journal out of order, so that a search by time can fail."""
+    return life.opening.boot_id if life.node in view.timeline.misdated_boots else ""
 
 
 def _trigger(life: NodeLife, ending: BootEnd) -> str:

@@ -36,7 +36,11 @@ look:
   - text: "Review the journal of {node} just before the outage"
     on: "{node}"
     command: "journalctl --until {end.start} -n 200 --no-pager"
-    where: {listed.fields.manner: ""}
+    where: {listed.fields.manner: "", end.fields.boot_to_select: ""}
+  - text: "Review the last journal entries of that boot of {node}"
+    on: "{node}"
+    command: "journalctl -b {end.fields.boot_to_select} -n 200 --no-pager"
+    where: {end.fields.boot_to_select: {not: ""}}
   - text: "[[Review the journal of {listed.node} just before it booted again]]"  # The last task can be hours older.
     on: "{node}"
     command: "journalctl --until {end.end} -n 200 --no-pager"

@@ -32,6 +32,7 @@ def test_a_reset_hardware_clock_adds_no_outage():
     assert sum(interval.state == "not_started" for interval in case.history.intervals) == 3
     (outage,) = (finding for finding in findings if finding.class_ == "unclean_boot")
     assert round(outage.end.seconds_since(outage.start) / 60) == 25
+    assert any("journalctl -b 4bf1488d" in remedy.command for remedy in outage.remedies)
     assert "clock-wrong-by-days" in {finding.rule for finding in findings}
 
 
