@@ -18,8 +18,7 @@ def track(view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]) 
     failed = [task for task in intervals if task.fields.get("full_storage") and task.fields["guest"]]
     if not failed:
         return
-    good = sorted(find_good_backups(view), key=lambda backup: backup.at.us)
-    last_good_us = {backup.vmid: backup.at.us for backup in good}
+    last_good_us = {backup.vmid: backup.at.us for backup in find_good_backups(view)}
     unrepeated = {
         f"storage:{task.fields['full_storage']}@{task.node}": task
         for task in failed
@@ -35,7 +34,7 @@ def _shown_as_full(view: TimelineIndex, subject: str, task: Interval) -> Iterato
     """Yield the state if the node's last storage status is newer than the task and shows little free space."""
     name = task.fields["full_storage"]
     for dump in view.snapshots_of(task.node, "pvesm_status")[-1:]:
-        is_later = dump.saved is not None and task.start is not None and dump.saved >= task.start
+        is_later = dump.at is not None and task.start is not None and dump.at >= task.start
         for row in dump.rows:
             if is_later and row["storage"] == name and (usage := NEARLY_FULL.match(row.get("percent", ""))):
                 lines = (*lines_of_rows(dump, row), *task.evidence[:1])

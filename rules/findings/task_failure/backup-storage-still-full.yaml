@@ -20,7 +20,7 @@ storages: "{store.fields.storage}"
 look:
   - text: "Check the current usage of the storage"
     on: "{node}"
-    command: "timeout -k 5 20 pvesm status --storage {store.fields.storage}"
+    command: "timeout -k 5 20 pvesm status"
 hold: []
 press: []
 why: |
@@ -68,3 +68,8 @@ examples:
         nas nfs active 1000000 400000 600000 40.00%
         # ended 2026-03-14T02:20:00+0000, ok, exit 0
     expect: {fires: false}
+  - name: only a log
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+    expect: {could_not_check: true}
