@@ -166,7 +166,7 @@
 
 - causes: network_failure
   effects: [network_failure, quorum_loss, storage_failure]
-  cause_rules: nic-name-changed
+  cause_rules: [nic-name-changed, bridge-without-port]
   effect_rules: [corosync-finds-nobody, start-without, nas-, storage-offline, iscsi]
   shared: same
   within: 2m

@@ -138,6 +138,7 @@ states:
     lost: {fields: lines closed_by repeated}
 
   service:
+    listed_failed: {fields: unit}
     running: {fields: unit ended version}
     down: {fields: unit ended began version restarted restarts own reason further_reason status result count closed_by}
     flagged: {fields: unit status vmid}
@@ -206,6 +207,9 @@ states:
   memory:
     exhausted: {fields: comm pid scope guest place unit asked victim limit limit_unit dated has_zfs}
     short: {fields: killed count closed_by has_zfs}
+
+  bridge:
+    without_port: {fields: bridge port how unconfigured unused count closed_by}
 
   card:
     hung: {fields: card driver pci interface how condition count closed_by has_gap intermittent}

@@ -315,10 +315,17 @@ class _ErrorLedger:
             return self._find_failure_of_unit(event)
         on_node = self._failures_by_node.around(event.node, event)
         candidates = [finding for finding in on_node if _is_in_progress(finding, event)]
+        candidates = [finding for finding in candidates if not self._is_after_planned_reboot(event, finding)]
         # The time alone does not tie an error to a finding about something else, such as a disk error to a lost link.
         if subjects and not _reports_other_failures(event):
             candidates = [finding for finding in candidates if self._is_related(finding.class_, subjects)]
         return max(candidates, key=lambda finding: (finding.class_ in subjects, finding.criticality.rank), default=None)
+
+    def _is_after_planned_reboot(self, event: Event, finding: Finding) -> bool:
+        """Return whether the finding is a clean shutdown, which does not explain what fails in the next boot."""
+        if finding.class_ != "planned_shutdown" or finding.start is None or event.at is None:
+            return False
+        return not _is_cluster_service(event) and self._explained.has_booted(event.node, finding.start, event.at)
 
     def _find_failure_of_unit(self, event: Event) -> Finding | None:
         """Return a lasting finding that rests on the errors of the program whose systemd unit failed, or None."""
@@ -525,7 +532,7 @@ def _lines_by_program(events: Iterable[Event]) -> dict[str, set[tuple[str, int]]
 class _ExplainedTimes:
     """The lines that findings and benign rules cite, and the periods in which errors are expected."""
 
-    def __init__(self, verdicts: Verdicts, events: Sequence[Event], boots: Iterable[Boot]) -> None:
+    def __init__(self, verdicts: Verdicts, events: Sequence[Event], boots: Sequence[Boot]) -> None:
         cited = [*_lines_of_findings(verdicts.findings), *(line for row in verdicts.benign for line in row.evidence)]
         self._lines = _places(cited)
         self._texts = group_by_key(((line.node, line.at.us // SECOND), line.text) for line in cited if line.at)
@@ -542,6 +549,12 @@ class _ExplainedTimes:
         self._failing_since = _starts_of_open_failures(verdicts.findings)
         self.restarts = _CorosyncRestarts(events)
         self._transitions = _startups_and_shutdowns(boots)
+        self._boot_starts = group_by_key(sorted((boot.node, boot.start.us) for boot in boots if boot.start))
+
+    def has_booted(self, node: str, after: Instant, until: Instant) -> bool:
+        """Return whether a boot of the node began in this period."""
+        starts = self._boot_starts.get(node, ())
+        return bisect_right(starts, after.us) < bisect_right(starts, until.us)
 
     def _has_cited_signature(self, event: Event) -> bool:
         return (event.signature, event.node) in self._signatures

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from pveforensics.history.bundle_time import newest_time
 from pveforensics.history.configuration import (
     Configuration,
+    bridge_ports,
     bridge_uplinks,
     diverged_replicas,
     dumped_states,
@@ -62,6 +63,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     recovered_guests.track,
     failback.track,
     full_backup_storages.track,
+    bridge_ports.track,
     bridge_uplinks.track,
     listed_ha_guests.track,
     node_tasks.locked_guests,

@@ -186,7 +186,10 @@ def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
         return Opening((*statement, remark), Status.NO_FAILURE, findings=stops)
     # Only `No failure was found` is emphasized in this headline.
     plain = tuple(Phrase(part.text, quiet=part.quiet) for part in statement)
-    return Opening((_NO_FAILURE, Phrase(". "), *plain), Status.NO_FAILURE, findings=stops)
+    headline = (_NO_FAILURE, Phrase(". "), *plain)
+    with_units = (*headline, *_failed_units(index.case))
+    fits = count_headline_words(with_units) <= MOST_WORDS
+    return Opening(with_units if fits else headline, Status.NO_FAILURE, findings=stops)
 
 
 def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
@@ -226,7 +229,7 @@ def _nothing_to_judge(case: Case) -> Opening | None:
 def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     """Return `No failure was found` with the extent of the evidence, and at most one remark.
 
-    The remark is about a rollback, or else task logs without a result, or else a slow start of HA.
+    The remark is about a rollback, or else failed units, or else task logs without a result, or else a slow start of HA.
     """
     case = index.case
     if not any(source.format for source in case.sources):
@@ -248,7 +251,17 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     opening = _with_rollback(index, times, headline)
     if opening.story:
         return opening
-    return Opening((*headline, *(_tasks_without_end(case) or _slow_ha_start(index))), Status.NO_FAILURE)
+    remark = _failed_units(case) or _tasks_without_end(case) or _slow_ha_start(index)
+    return Opening((*headline, *remark), Status.NO_FAILURE)
+
+
+def _failed_units(case: Case) -> Sentence:
+    """Mention the failed units that are not among the services of Proxmox VE, because only the user can judge them."""
+    units = sorted({each.fields["unit"] for each in case.history.intervals if each.state == "listed_failed"})
+    if not units:
+        return ()
+    others = f" and {count_words(len(units) - 1, 'other unit')}" if len(units) > 1 else ""
+    return (Phrase(f" However, systemd lists {units[0]}{others} as failed."),)
 
 
 def _tasks_without_end(case: Case) -> Sentence:

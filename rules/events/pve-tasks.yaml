@@ -1311,6 +1311,49 @@
         reason: 'could not notify via endpoint(s): ops-mail'
   not:
     - 'INFO: notified via target `ops-mail`'
+- id: mail-undelivered
+  kind: mail.undelivered
+  says: The node could not deliver a mail message.
+  program: [postfix/smtp, postfix/local, postfix/error]
+  match: ', status=(?:bounced|deferred) \((?P<reason>.+)\)'
+  storm: true
+  versions: all
+  source: 'postfix:src/global/log_adhoc.c'
+  severity: warning
+  samples:
+    - line: 'Mar 14 02:13:07 alpha postfix/local[6702]: 7D2A41C0E: to=<root@alpha.example.net>, relay=local, delay=0.02, dsn=4.3.0, status=deferred (alias database unavailable)'
+      fields:
+        reason: 'alias database unavailable'
+  not:
+    - 'Mar 14 02:13:07 alpha postfix/smtp[6100]: 7D2A41C0E: to=<ops@example.net>, relay=mx.example.net[192.0.2.25]:25, delay=1, dsn=2.0.0, status=sent (250 OK)'
+- id: mail-aliases-missing
+  kind: mail.undelivered
+  says: Postfix cannot deliver local mail because its alias database is missing.
+  program: [postfix/local]
+  match: '(?P<reason>open database /etc/aliases\.db: No such file.*)'
+  storm: true
+  versions: all
+  source: 'postfix:src/util/dict_db.c'
+  severity: warning
+  samples:
+    - line: 'Mar 14 02:13:07 alpha postfix/local[6702]: error: open database /etc/aliases.db: No such file or directory'
+      fields:
+        reason: 'open database /etc/aliases.db: No such file or directory'
+  not:
+    - 'Mar 14 02:13:07 alpha postfix/local[6702]: warning: database /etc/aliases.db is older than source file /etc/aliases'
+- id: package-list-failed
+  kind: packages.refresh_failed
+  says: The package list could not be refreshed. The usual cause is an enterprise repository that is enabled without a subscription.
+  program: [pveupdate, pvedaemon]
+  match: "^command 'apt-get update' failed: exit code 100"
+  versions: PVE 4-9
+  source: 'proxmox/pve-manager:PVE/API2/APT.pm'
+  severity: warning
+  samples:
+    - line: "Mar 14 02:13:07 alpha pveupdate[8100]: command 'apt-get update' failed: exit code 100"
+      fields: {}
+  not:
+    - 'Mar 14 02:13:07 alpha pveupdate[8100]: update new package list: /var/lib/pve-manager/pkgupdates'
 - id: guest-setting-ignored
   kind: guest.setting_ignored
   storm: true

@@ -312,7 +312,7 @@
   when: Guests are not affected, but the node receives no updates from the failing repository. It is harmless if that repository is not needed.
   look: [failed-tasks]
   source: pve-manager, PVE/API2/APT.pm
-  samples: ['pveupdate[8100]: command ''apt-get update'' failed: exit code 100']
+  samples: ['apt.systemd.daily[8100]: E: Failed to fetch https://enterprise.proxmox.com/debian/pve/dists/bookworm/InRelease  401  Unauthorized']
 
 - id: routine.guest-changed
   program: [pvedaemon, qm, pct, pvesh]

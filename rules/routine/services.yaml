@@ -79,7 +79,6 @@
     - '^[0-9A-Za-z]+: (?:to|from)=<.* status=(?:deferred|bounced|expired).*'
     - '^[0-9A-Za-z]+: sender non-delivery notification.*'
     - '^connect to \S+\[[\da-f.:]+\]:\d+: .*'
-    - 'open database /etc/aliases\.db: No such file.*'
     - '^warning: hash:/etc/aliases (?:is unavailable|lookup error).*'
   says: The node could not deliver a mail message.
   when: Guests are not affected. It is harmless only if you do not rely on mail for alerts about failed backups, disks and fencing.

@@ -101,7 +101,7 @@
   means: The line has the format of an error that ifupdown2 logs when it cannot apply part of the network configuration.
   verdict: trouble
   look: [network-conf, interfaces]
-  no_rule_because: No check covers the errors of ifupdown2, except for a bridge port that was renamed.
+  no_rule_because: No check covers the errors of ifupdown2, except for a bridge port that is missing.
 - kinds: [ssh.host_key_failed, ssh.connect_failed]
   verdict: trouble
   look: [quorum, addresses]

@@ -92,3 +92,11 @@
     - cert.renewed
     - web.change
   verdict: harmless
+- kinds: [mail.undelivered]
+  verdict: depends
+  when: Guests are not affected. It is harmless only if you do not rely on mail for alerts about failed backups, disks and fencing.
+  look: [notifications]
+- kinds: [packages.refresh_failed]
+  verdict: depends
+  when: Guests are not affected, but the node receives no updates from the failing repository. It is harmless if that repository is not needed.
+  look: [failed-tasks]

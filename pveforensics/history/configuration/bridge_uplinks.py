@@ -13,7 +13,7 @@ from pveforensics.history.trackers.network_cards import bridges_behind
 from pveforensics.model import Event, Interval
 from pveforensics.timebase import Instant
 
-_GUEST_PORT = re.compile(r"(?:tap|veth|fwpr|fwln)(?P<vmid>\d+)[ip]\d+", re.ASCII)
+GUEST_PORT = re.compile(r"(?:tap|veth|fwpr|fwln)(?P<vmid>\d+)[ip]\d+", re.ASCII)
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
@@ -56,13 +56,13 @@ def _bridges_of_guest(view: TimelineIndex, node: str, sid: str, guest: Guest | N
     """Return the bridges in the configuration of a guest, or else those of its logged ports or the default one."""
     if guest is not None and guest.options:
         return {bridge_of(device) for key, device in guest.options.items() if key.startswith("net")}
-    ports = ((bridge, _GUEST_PORT.fullmatch(port)) for bridge, port in _logged_ports(view, node))
+    ports = ((bridge, GUEST_PORT.fullmatch(port)) for bridge, port in _logged_ports(view, node))
     return {bridge for bridge, port in ports if port and port["vmid"] == sid.partition(":")[2]} or {"vmbr0"}
 
 
 def _logged_bridges_behind(view: TimelineIndex, node: str, nic: str) -> list[str]:
     """Return the bridges for which the kernel logged this NIC as a port, and no other uplink."""
-    uplinks = group_by_key(entry for entry in _logged_ports(view, node) if not _GUEST_PORT.fullmatch(entry[1]))
+    uplinks = group_by_key(entry for entry in _logged_ports(view, node) if not GUEST_PORT.fullmatch(entry[1]))
     return [bridge for bridge, ports in uplinks.items() if set(ports) == {nic}]
 
 

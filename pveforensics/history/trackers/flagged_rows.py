@@ -97,7 +97,7 @@ def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield stopped core daemons, and failed units other than those that have a `down` state.
 
     Many healthy nodes have some failed unit. Such a unit therefore counts only if the bundle has no complete log of the
-    node, which suggests that somebody selected this output because it matters.
+    node, which suggests that somebody selected this output because it matters. Otherwise it is `listed_failed`.
     """
     dumps = view.snapshots_of(node, "unit_status")
     newest = {row["unit"]: (dump, row) for dump in dumps for row in dump.rows if row["active"]}
@@ -110,3 +110,6 @@ def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
             fields = {"unit": name, "status": row["active"], "vmid": _container_of(name)}
             since = row_time(view, node, row.get("since", ""))
             yield Interval(f"service:{name}@{node}", "flagged", since, None, fields, lines_of_rows(dump, row))
+        elif is_other_failure:
+            lines = lines_of_rows(dump, row)
+            yield Interval(f"service:{name}@{node}", "listed_failed", None, None, {"unit": name}, lines)

@@ -75,10 +75,20 @@ _NOT_MOUNTED = re.compile(
 @for_every_node
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield `storage:<s>@<n>` offline, slow, degraded and full. `closed_by` is `back`, `quiet` or `boot_end`."""
-    reported = _reported_troubles(view, node)
+    unmounted = list(_unmounted_storages(view, node))
+    reported = _confirm_startup_outages(_reported_troubles(view, node), unmounted)
     yield from reported
     still_offline = {each.subject for each in reported if each.state == "offline" and each.end is None}
-    yield from (each for each in _unmounted_storages(view, node) if each.subject not in still_offline)
+    yield from (each for each in unmounted if each.subject not in still_offline)
+
+
+def _confirm_startup_outages(troubles: list[Interval], collected: Iterable[Interval]) -> list[Interval]:
+    """Stop excusing an outage as part of the boot if the storage was still offline when its state was collected."""
+    offline = {each.subject for each in collected if each.state == "offline" and each.fields["source"] == "dump"}
+    return [
+        replace(each, fields={**each.fields, "phase": ""}) if each.end is None and each.subject in offline else each
+        for each in troubles
+    ]
 
 
 def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
@@ -89,8 +99,8 @@ def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         found = list(map(partial(_confirm_degraded_pool, sign, lines), found))
         fields = {**_describe_trouble(view, node, sign), "count": "1", "closed_by": ""}
         found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))
-    # An undated sign adds nothing if the same problem is known with its time.
-    dated = {(each.subject, each.state) for each in found if each.start is not None and not is_repaired_pool(each)}
+    found = _confirm_startup_outages(found, found)
+    dated = {(each.subject, each.state) for each in found if _replaces_undated_sign(each)}
     dated |= _full_thin_pools(found)
     # LVM reports a missing disk in one line, and names its volume group in another.
     faults_with_name = {each.fields["how"] for each in found if each.fields["storage"] != "LVM"}
@@ -104,6 +114,12 @@ def _full_thin_pools(troubles: Iterable[Interval]) -> set[tuple[str, str]]:
     """Return the subject and state under which the storage status repeats each thin pool that is still full."""
     outages = (trouble for trouble in troubles if trouble.state == "offline" and trouble.end is None)
     return {(outage.subject, "full") for outage in outages if outage.fields["how"] == "full"}
+
+
+def _replaces_undated_sign(trouble: Interval) -> bool:
+    """Return whether a problem is reported with its time, so that an undated sign of it adds nothing."""
+    is_part_of_boot = trouble.state == "offline" and trouble.fields["phase"] and trouble.end is not None
+    return trouble.start is not None and not is_repaired_pool(trouble) and not is_part_of_boot
 
 
 def _unmounted_storages(view: TimelineIndex, node: str) -> Iterator[Interval]:

@@ -11,6 +11,7 @@ KIND = "interface_counters"
 
 _NAME = r"[A-Za-z][\w.-]{0,14}"
 _IP_HEAD = LazyPattern(rf"^\s*\d+: (?P<iface>{_NAME})(?:@\S+)?: <[A-Z_,\d-]*>", re.ASCII)
+_IP_MASTER = re.compile(r" master (\S+)")
 _IP_RECEIVED = re.compile(r"^\s*RX:\s+bytes\s+packets\s+errors\b")
 _IP_NUMBERS = re.compile(r"^\s*\d+\s+(?P<packets>\d{1,18})\s+(?P<errors>\d{1,18})\s", re.ASCII)
 _IFCONFIG_HEAD = LazyPattern(rf"^(?P<iface>{_NAME}): flags=\d+<", re.ASCII)
@@ -29,7 +30,11 @@ _DRIVER_ERRORS = re.compile(
 
 
 def read(page: DocumentPage) -> DocumentReading:
-    """Return a row for each interface, with `iface` and the numbers of received `packets` and receive `errors`."""
+    """Return a row for each interface, with `iface` and the numbers of received `packets` and receive `errors`.
+
+    Rows from `ip` also have `master`, which is the bridge or bond of the interface, or empty.
+    """
+    heads: dict[str, dict[str, str]] = {}
     rows: dict[str, dict[str, str]] = {}
     iface = found[1] if (found := _DRIVER_FILE.search(page.name)) else ""
     is_below_heading = False
@@ -38,12 +43,16 @@ def read(page: DocumentPage) -> DocumentReading:
         if output.command is not None:
             iface = found["iface"] if (found := _DRIVER_COMMAND.search(text)) else ""
             continue
-        if found := _IP_HEAD.match(text) or _IFCONFIG_HEAD.match(text):
+        if found := _IP_HEAD.match(text):
+            iface = found["iface"]
+            heads[iface] = {"master": "".join(_IP_MASTER.findall(text)), **output.line_and_text()}
+        elif found := _IFCONFIG_HEAD.match(text):
             iface = found["iface"]
         values = _counters_in(text, is_below_heading=is_below_heading) if iface else {}
         is_below_heading = bool(_IP_RECEIVED.match(text))
         if values:
-            row = rows.setdefault(iface, {"iface": iface, "packets": "0", "errors": "0", **output.line_and_text()})
+            head = heads.get(iface, output.line_and_text())
+            row = rows.setdefault(iface, {"iface": iface, "packets": "0", "errors": "0", **head})
             # Several counters or tools may count the same errors, so the highest value is taken instead of the sum.
             row.update({key: max(row[key], value, key=int) for key, value in values.items()})
             if int(values.get("errors", "0")):
