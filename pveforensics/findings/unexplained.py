@@ -69,6 +69,9 @@ _NEAR_LINES, _RESTART_US = 20, 10 * SECOND
 
 _NO_NOISE = frozenset({"misconfiguration", "evidence_gap"})  # Findings of these classes cause no error messages.
 _LOSS_OF_NODE = frozenset({"network_failure", "quorum_loss", "fencing", "unclean_boot", "node_lost"})
+_IMPENDING_RESET = frozenset({"watchdog_expired", "watchdog_client_died", "watchdog_mux_exit_active"})
+"""watchdog-mux logs these without an error level. They count as errors if no failure is reported."""
+
 _STRONG = TROUBLE + 1
 _CERTAIN = 4
 _PID_WIDTH = 20  # The `[1234]` between a program and its message is shorter than this.
@@ -251,6 +254,7 @@ class _ErrorLedger:
         self._failures_by_node = _FindingsByName((node, finding) for finding in dated for node in finding.nodes)
         self._findings_by_rule = _FindingsByName((finding.rule, finding) for finding in findings)
         self._explained = explained
+        self._is_otherwise_healthy = {finding.class_ for finding in findings} <= {*_NO_NOISE, "planned_shutdown"}
         self._cut = cut
         self._paths = pack.consequences
         self._class_of_rule = {rule.id: rule.class_ for rule in pack.rules}
@@ -263,12 +267,13 @@ class _ErrorLedger:
     def enter(self, alarm: _Alarm, signature: Signature) -> None:
         """Give an error its place. A milder sign of trouble needs none, but also keeps its checks from passing."""
         event = alarm.event
-        if not (signature.is_error or signature.rules) or self._explained.is_benign(event):
+        is_error = signature.is_error or (event.kind in _IMPENDING_RESET and self._is_otherwise_healthy)
+        if not (is_error or signature.rules) or self._explained.is_benign(event):
             return
         why_routine = self._why_routine(alarm)
         if not why_routine:
             self.contradicted_rules.update(signature.rules)
-        if not signature.is_error or self._explained.is_in_finding(alarm):
+        if not is_error or self._explained.is_in_finding(alarm):
             return
         subjects = {self._class_of_rule[rule] for rule in signature.rules if rule in self._class_of_rule}
         finding = self._find_own_finding(event, signature) or self._find_explanation(alarm, subjects)
@@ -695,7 +700,8 @@ def _spans_around_disk_errors(events: Iterable[Event]) -> dict[str, Sequence[tup
 def _lines_of_findings(findings: Iterable[Finding]) -> Iterator[Evidence]:
     """Yield the evidence of the findings, and of the reasons for and against their causes."""
     for finding in findings:
-        yield from finding.evidence
+        # A risk may cite an error as mere context, such as a lost HA lock to show that HA is in use.
+        yield from finding.proof if finding.class_ == "misconfiguration" else finding.evidence
         for cause in finding.causes:
             for reason in (*cause.speaks_for, *cause.speaks_against):
                 yield from reason.evidence

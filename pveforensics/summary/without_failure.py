@@ -14,7 +14,7 @@ from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.notable import is_same_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Case, Event, Finding, IncidentCategory, Phrase, Status, StoryRow
+from pveforensics.model import Case, Course, Event, Finding, IncidentCategory, Phrase, Status, StoryRow
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.headline import (
     MOST_WORDS,
@@ -229,7 +229,7 @@ def _nothing_to_judge(case: Case) -> Opening | None:
 def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     """Return `No failure was found` with the extent of the evidence, and at most one remark.
 
-    The remark is about a rollback, or else failed units, or else task logs without a result, or else a slow start of HA.
+    The first of these is remarked: a rollback, failed units, task logs without a result, a logged risk, a slow HA start.
     """
     case = index.case
     if not any(source.format for source in case.sources):
@@ -251,7 +251,7 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     opening = _with_rollback(index, times, headline)
     if opening.story:
         return opening
-    remark = _failed_units(case) or _tasks_without_end(case) or _slow_ha_start(index)
+    remark = _failed_units(case) or _tasks_without_end(case) or _logged_risk(case) or _slow_ha_start(index)
     return Opening((*headline, *remark), Status.NO_FAILURE)
 
 
@@ -262,6 +262,13 @@ def _failed_units(case: Case) -> Sentence:
         return ()
     others = f" and {count_words(len(units) - 1, 'other unit')}" if len(units) > 1 else ""
     return (Phrase(f" However, systemd lists {units[0]}{others} as failed."),)
+
+
+def _logged_risk(case: Case) -> Sentence:
+    """Mention the newest error that shows only a minor risk, such as undelivered mail."""
+    risks = (finding for finding in case.findings if finding.class_ == "misconfiguration" and not finding.accepted)
+    logged = [risk for risk in risks if risk.course is Course.EVENT and len(risk.title.split()) <= MOST_WORDS // 2]
+    return (Phrase(f" {max(logged, key=start_us).title}."),) if logged else ()
 
 
 def _tasks_without_end(case: Case) -> Sentence:

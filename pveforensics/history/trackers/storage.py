@@ -33,7 +33,7 @@ from pveforensics.history.trackers.storage_signs import (
     read_storage_reports,
     read_storage_sign,
 )
-from pveforensics.model import ClosedBy, Event, Evidence, Interval, join_names
+from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 QUIET_US = 5 * MINUTE
@@ -85,10 +85,14 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
 def _confirm_startup_outages(troubles: list[Interval], collected: Iterable[Interval]) -> list[Interval]:
     """Stop excusing an outage as part of the boot if the storage was still offline when its state was collected."""
     offline = {each.subject for each in collected if each.state == "offline" and each.fields["source"] == "dump"}
-    return [
-        replace(each, fields={**each.fields, "phase": ""}) if each.end is None and each.subject in offline else each
-        for each in troubles
-    ]
+    return [_without_boot_phase(each) if each.subject in offline else each for each in troubles]
+
+
+def _without_boot_phase(trouble: Interval) -> Interval:
+    if trouble.end is not None or not trouble.fields["phase"]:
+        return trouble
+    fields = {name: value for name, value in trouble.fields.items() if name != LAPSED_AT}
+    return replace(trouble, fields={**fields, "phase": ""})
 
 
 def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:

@@ -10,6 +10,8 @@ headline:
 course: event
 criticality: low
 severity_reason: "failures can go unnoticed when mail is not delivered"
+criticality_when:
+  - {to: medium, because: "the alert about a failed backup may not have reached anyone", when: {event: backup.guest_failed, on: same, between: [mail.start - 12h, mail.start]}}
 confidence: 0.95
 per: node
 merge: 7d

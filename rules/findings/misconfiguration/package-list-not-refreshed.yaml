@@ -1,7 +1,7 @@
 id: package-list-not-refreshed
 class: misconfiguration
 check: "Package list updates"
-title: "The package list[[ of {node}]] could not be refreshed from every repository"
+title: "The package list[[ of {node}]] could not be refreshed"
 summary: "APT[[ on {node}]] could not refresh the package list. The usual cause is an enterprise repository that is enabled without a subscription."
 headline:
   subject: "The package list[[ of {node}]]"
