@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import confidence_word, is_risk
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import CONFIRMED, Criticality, Finding, KeyFact, Outcome
+from pveforensics.model import CONFIRMED, Course, Criticality, Finding, KeyFact, Outcome
 from pveforensics.summary.clauses import as_sentence, describe, title_of, write_clause
 from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps
 from pveforensics.wording import count_words
@@ -26,15 +26,21 @@ def describe_recurrence(risks: Sequence[Finding], repeats: str) -> KeyFact | Non
 
 def describe_configuration_risk(index: CaseIndex, view: IncidentView | None = None) -> KeyFact | None:
     """Return the worst configuration risk. Next to the incident `view`, only a serious one outside of it counts."""
-    least = Criticality.MEDIUM if view is None else Criticality.HIGH
     in_incident = {finding.id for finding in view.findings} if view else set()
     findings = (finding for finding in index.case.counted_findings if finding.id not in in_incident)
-    risks = [finding for finding in findings if is_risk(finding) and finding.criticality.rank >= least.rank]
+    risks = [finding for finding in findings if is_risk(finding) and _is_notable_risk(finding, view)]
     worst = max(risks, key=lambda each: each.criticality.rank, default=None)
     if worst is None:
         return None
     others = f" The report lists {count_words(len(risks) - 1, 'more risk')}." if len(risks) > 1 else ""
     return KeyFact("risk", as_sentence(title_of(worst)), f"{worst.headline.consequence}{others}".strip(), (worst.id,))
+
+
+def _is_notable_risk(risk: Finding, view: IncidentView | None) -> bool:
+    """Return whether a risk is serious enough. One that has already had an effect, such as a lost alert, needs less."""
+    has_had_effect = risk.course is Course.EVENT and risk.start is not None and not risk.reading
+    least = Criticality.MEDIUM if view is None or has_had_effect else Criticality.HIGH
+    return risk.criticality.rank >= least.rank
 
 
 def _explain_benign_excerpt(index: CaseIndex) -> str:

@@ -251,8 +251,12 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     opening = _with_rollback(index, times, headline)
     if opening.story:
         return opening
-    remark = _failed_units(case) or _tasks_without_end(case) or _logged_risk(case) or _slow_ha_start(index)
-    return Opening((*headline, *remark), Status.NO_FAILURE)
+    return Opening((*headline, *_remark(index)), Status.NO_FAILURE)
+
+
+def _remark(index: CaseIndex) -> Sentence:
+    case = index.case
+    return _failed_units(case) or _tasks_without_end(case) or _logged_risk(case) or _slow_ha_start(index)
 
 
 def _failed_units(case: Case) -> Sentence:

@@ -206,3 +206,19 @@
           Mar 14 02:03:07 alpha pvesh[1401]: got quorum
           Mar 14 02:13:07 alpha pvedaemon[1501]: Configuration file 'nodes/alpha/qemu-server/310.conf' does not exist
       expect: {fires: false}
+- id: unit-for-optional-hardware
+  event: [service.exited, service.failed, service.start_failed]
+  where: {unit: [openipmi.service, ipmievd.service, nvmf-autoconnect.service]}
+  text: "A unit for optional hardware failed"
+  why: "These units fail at every boot of a node without IPMI or NVMe over Fabrics."
+  examples:
+    - name: the node has no BMC
+      lines:
+        alpha: |
+          Mar 14 02:13:07 alpha systemd[1]: openipmi.service: Failed with result 'exit-code'.
+      expect: {fires: true}
+    - name: another unit fails
+      lines:
+        alpha: |
+          Mar 14 02:13:07 alpha systemd[1]: nut-monitor.service: Failed with result 'exit-code'.
+      expect: {fires: false}
