@@ -241,7 +241,7 @@ states:
     data_lost: {fields: pool guests files}
 
   ceph:
-    unhealthy: {fields: how detail who effect is_serving stopped absent_monitors lost lost_names lost_unit flags noout_of only_noout_of ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum osds osds_down hosts_down mons_down mons episode spells guests lying}
+    unhealthy: {fields: how detail who effect is_serving stopped absent_monitors lost lost_names lost_unit flags noout_of only_noout_of ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum osds osds_down hosts_down mons_down mons episode spells guests lying storages}
     blocked: {fields: episode closed_by guests guest_io}
     nearfull: {fields: episode}
     without_spare: {fields: pool size type, shown_by: ceph_pools pveceph_pools}

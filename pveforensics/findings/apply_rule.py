@@ -13,7 +13,7 @@ from pveforensics.findings.index import FactMatch
 from pveforensics.findings.known_faults import FoundFault, find_known_fault
 from pveforensics.findings.later_output import end_by_later_output
 from pveforensics.findings.rule_run import RuleRun
-from pveforensics.findings.subjects import guests_in_state, subject_of_match
+from pveforensics.findings.subjects import aspects_in_state, guests_in_state, subject_of_match
 from pveforensics.model import Cause, Course, Criticality, Finding, RuledOut
 from pveforensics.rulepack.clauses import Rule, RuleStep, ThresholdClause, VerdictClause
 
@@ -114,7 +114,8 @@ def _draft_finding(
         ruled_out=ruled_out,
     )
     subject = subject_of_match(rule, finding, bound, context.facts.containers)
-    finding = replace(finding, subject=subject, member_subjects=guests_in_state(primary) or (subject,))
+    members = guests_in_state(primary) or aspects_in_state(subject, primary) or (subject,)
+    finding = replace(finding, subject=subject, member_subjects=members)
     finding = end_by_later_output(finding, primary, context.facts.working)
     return FindingDraft(finding, bound, confidence_remarks, known_fault, _count_occurrences(rule, primary))
 

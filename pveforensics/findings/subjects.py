@@ -131,6 +131,17 @@ def guests_in_state(primary: FactMatch) -> tuple[str, ...]:
     return tuple(f"guest:{guest}" for guest in guests) if is_complete else ()
 
 
+def aspects_in_state(subject: str, primary: FactMatch) -> tuple[str, ...]:
+    """Return a narrower subject such as `ceph:health/full`, where one state covers unrelated problems."""
+    problem = primary.fields.get("how")
+    return (f"{subject}/{problem}",) if subject == "ceph:health" and problem else ()
+
+
+def aspects_of(finding: Finding) -> frozenset[str]:
+    """Return the narrower subjects that tell a finding apart from others with the same subject."""
+    return frozenset(member for member in finding.member_subjects if member.startswith(f"{finding.subject}/"))
+
+
 def _thing_in_state(primary: FactMatch) -> Iterator[str]:
     """Yield the thing whose state a match is. The network trouble of a node can be that of a single link."""
     thing = _without_node(primary.subject)

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from msgspec import Struct
 
+from pveforensics.findings.subjects import aspects_of
 from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.causal_chain import CausalChain, trace_chain
 from pveforensics.incidents.fences import FenceFacts
@@ -133,6 +134,4 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def repeat_key(self) -> tuple[object, ...]:
         """A key that is equal for incidents of the same kind on the same nodes and about the same thing."""
         head = self.view.head
-        # One rule reports all of Ceph's problems, but a full cluster does not repeat a loss of OSDs.
-        problem = head.headline.says if head.rule == "ceph-unhealthy" else ""
-        return self.view.kind, head.headline.subject, problem
+        return self.view.kind, head.headline.subject, aspects_of(head)

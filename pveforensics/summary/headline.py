@@ -10,6 +10,7 @@ from pveforensics.incidents.durations import duration_between
 from pveforensics.incidents.failures import failure_time, is_failure
 from pveforensics.incidents.impact_level import find_threats_to_data
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
+from pveforensics.incidents.linking.grouping import daemon_family
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.root_cause import Explanation
@@ -24,6 +25,7 @@ from pveforensics.model import (
     Finding,
     ImpactRow,
     Phrase,
+    join_names,
 )
 from pveforensics.reasons import is_shortened_command
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
@@ -214,7 +216,7 @@ def write_headline(
     # Data that can still be saved matters more than a downtime that is over.
     if find_threats_to_data(incident.ongoing) and not _has_old_data(impact):
         urgent += on_remainder
-    extras = list(_ha_failure(logs, view))
+    extras = [*_ha_failure(logs, view), *_sibling_daemons(view)]
     extras += _other_second_sentences(view, incident.cause.reason, repeats, most_words - count_headline_words(full))
     extras += _failed_operation(logs, incident)
     extras += _guests_on_storage(incident)
@@ -308,6 +310,19 @@ def _guests_on_storage(incident: AssessedIncident) -> Iterator[Phrase]:
     guests = {row.guest for row in incident.impact if row.observed == "on_storage"}.intersection(head.guests)
     if guests and head.class_ == "storage_failure":
         yield Phrase(f" {list_guests(guests, 3)} {'uses' if len(guests) == 1 else 'use'} this storage.")
+
+
+def _sibling_daemons(view: IncidentView) -> Iterator[Phrase]:
+    """Yield the other OSDs, or instances of a unit, that failed like the one in the first sentence."""
+    head = view.head
+    family = daemon_family(head.subject)
+    if not family or head.headline.about != "thing":
+        return
+    named = {finding.subject for finding in view.group}
+    others = (finding for finding in view.problems if finding.rule == head.rule and finding.subject not in named)
+    names = {other.subject: other.headline.subject for other in others if daemon_family(other.subject) == family}
+    if names:
+        yield Phrase(f" The same happened to {join_names(list(names.values()), 3)}.", strong=True)
 
 
 def _absent_nodes(incident: AssessedIncident) -> Iterator[Phrase]:

@@ -115,6 +115,7 @@ def find_ceph_users(
     """Yield the guests of all nodes whose disks are on a slow or blocked Ceph cluster, with the index of its interval.
 
     The field `guests` holds their service IDs for the rules, and `lying` names up to nine of them for the reader.
+    `storages` is set only if there is a single one, because a fault can spare some of several pools.
     """
     blocked_indexes = {
         (interval.subject, interval.fields.get("episode")): index
@@ -128,7 +129,7 @@ def find_ceph_users(
             ids = {storage.id for storage in storages if _is_blocked_by(health, storage)}
             users = [guest for guest in configuration.guests.values() if _has_disk_on(guest, ids)]
             sids = " ".join(guest.sid for guest in users)
-            yield index, {"guests": sids, "lying": name_guests(users, 9)}
+            yield index, {"guests": sids, "lying": name_guests(users, 9), "storages": min(ids) if len(ids) == 1 else ""}
             if _stops_all_writes(health, ids):
                 blocked_index = blocked_indexes[health.subject, health.fields["episode"]]
                 yield blocked_index, {"guests": sids, "guest_io": "unwritable"}

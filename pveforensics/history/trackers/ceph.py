@@ -10,7 +10,7 @@ from pveforensics.history.by_node import group_neighbours
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.ceph_absences import MOST_DAEMONS, name_absent_daemons
+from pveforensics.history.trackers.ceph_absences import MOST_DAEMONS, date_from_monitor_stop, name_absent_daemons
 from pveforensics.history.trackers.ceph_accounts import WORST_FIRST, HealthAccount, reconcile_accounts
 from pveforensics.history.trackers.ceph_flags import find_noout_holders
 from pveforensics.history.trackers.ceph_maintenance import find_maintenance
@@ -104,6 +104,8 @@ def _health_of(view: TimelineIndex, node: str) -> Iterator[HealthAccount]:
             blocking_spells = []
         blocked_at = blocking_spells[0].start if blocking_spells else None
         health = _add_context(view, name_absent_daemons(view, period, blocked_at))
+        if blocking_spells:
+            blocking_spells[0] = date_from_monitor_stop(view, period, blocking_spells[0])
         is_over = (blocking_spells[-1] if blocking_spells else health).end is not None
         effect = _describe_effect(health, is_over=is_over)
         effect["effect"] = effect.get("blocks", health.fields["how"])

@@ -41,6 +41,23 @@ def name_absent_daemons(view: TimelineIndex, health: Interval, blocked_at: Insta
     return replace(health, fields=fields, evidence=evidence)
 
 
+def date_from_monitor_stop(view: TimelineIndex, health: Interval, spell: Interval) -> Interval:
+    """Start a spell without quorum at the stop that cost the majority. The other monitors complain only later."""
+    if spell.state != "silent" or spell.start is None or health.start is None or not health.fields["mons"]:
+        return spell
+    stops = _find_stops(view, "mon.", max(health.start.us, spell.start.us - _STOP_DELAY_US), spell.start.us)
+    stop = max(stops.values(), key=lambda event: event.at.us if event.at else 0, default=None)
+    if stop is None or stop.at is None:
+        return spell
+    # Each election starts a new list of absent monitors.
+    elections = _events(view, health.start.us, spell.start.us, "storage.ceph_mon_quorum")
+    elected_us = max((event.at.us for event in elections if event.at), default=health.start.us)
+    absent = stops.keys() | _find_reports(view, "mon.", elected_us, stop.at.us).keys()
+    if elected_us > stop.at.us or 2 * len(absent) < int(health.fields["mons"]):
+        return spell
+    return replace(spell, start=stop.at, evidence=distinct_lines(*stop.evidence[:1], *spell.evidence))
+
+
 def _events(view: TimelineIndex, first_us: int, last_us: int, *kinds: str) -> Iterator[Event]:
     return (event for node in view.nodes for _, event in view.events_between(node, first_us, last_us, *kinds))
 

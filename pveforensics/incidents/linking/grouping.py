@@ -218,7 +218,7 @@ def _of_sibling_daemons(failures: Sequence[Finding]) -> Iterator[tuple[str, str]
     """Yield pairs of ids of the OSDs, or instances of one unit, that failed alike and together."""
     latest: dict[tuple[str, str], Finding] = {}
     for finding in failures:
-        family = _daemon_family(finding.subject)
+        family = daemon_family(finding.subject)
         if not family:
             continue
         before = latest.get((finding.rule, family), finding)
@@ -227,7 +227,7 @@ def _of_sibling_daemons(failures: Sequence[Finding]) -> Iterator[tuple[str, str]
         latest[finding.rule, family] = finding
 
 
-def _daemon_family(subject: str) -> str:
+def daemon_family(subject: str) -> str:
     """Return what the subjects of equal daemons share, such as `service:ceph-osd`, or an empty string."""
     if subject.startswith("osd:"):
         return "osd"

@@ -15,7 +15,7 @@ headline:
   reason: "Ceph was {health.fields.effect}"
 phrases:
   health.fields.effect:
-    all_writes: "blocking writes"
+    all_writes: "blocking writes[[ to {health.fields.storages}]]"
     writes: "blocking writes"
     pool_writes: "blocking writes to pool {health.fields.quota_pool}"
     some_io: "blocking I/O to its inactive placement groups"
@@ -40,7 +40,7 @@ phrases:
     one_osd_down: "an OSD was down"
     several_osds_down: "{health.fields.osds_down}[[ of {health.fields.osds}]] OSDs were down"
     no_quorum: "its monitors had no quorum"
-impact: {effect: unknown, text: "Disk on the affected Ceph storage"}
+impact: {effect: unknown, text: "Disk on the affected Ceph storage[[ {health.fields.storages}]]"}
 proof: [blocked, health]
 check: "Ceph health problems outside planned work"
 component: ceph

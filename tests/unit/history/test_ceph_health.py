@@ -171,3 +171,41 @@ def test_a_ceph_conf_is_read_among_other_output():
     text = b"HEALTH_OK\n\n[global]\n\tpublic_network = 192.0.2.0/24\nother output\nsize = 3\n"
     fields = {dump.kind: dump.fields for dump in read_document("alpha/all.txt", text, None).snapshots}
     assert fields["ceph_conf"] == {"public_network": "192.0.2.0/24"}
+
+
+@pytest.mark.parametrize(("monitors", "start"), [(3, "02:12:00"), (5, "02:12:40")])
+def test_the_quorum_ends_with_a_stop_only_if_that_cost_the_majority(monitors, start):
+    log = log_of(
+        "alpha",
+        "02:10:00 " + HEALTH.format(f"1/{monitors} mons down, quorum alpha,beta (MON_DOWN)"),
+        "02:10:01 ceph-mon[70]: cluster [WRN]     mon.gamma (rank 2) addr [v2:192.0.2.3:3300/0] is down (out of quorum)",
+        "02:12:40 ceph-mon[70]: mon.alpha@0(probing) e1 get_health_metrics reporting 6 slow ops",
+    )
+    stop = log_of("beta", "02:12:00 systemd[1]: Stopping ceph-mon@beta.service - Ceph cluster monitor daemon...")
+    (finding,) = findings_of("ceph-unhealthy", log | stop)
+    assert start in finding.start.utc_words()
+
+
+def test_the_headline_names_both_failed_osds(tmp_path):
+    lines = (f"02:10:0{osd} systemd[1]: ceph-osd@{osd}.service: Start request repeated too quickly." for osd in (3, 4))
+    headline = case_of(tmp_path, log_of("alpha", *lines)).summary.headline
+    assert "ceph-osd@3" in headline
+    assert "ceph-osd@4" in headline
+
+
+def test_a_full_ceph_names_its_storage_and_the_running_guest(tmp_path):
+    task = "UPID:alpha:00001001:0000AB01:69B4C120:qmstart:100:root@pam:"
+    files = log_of(
+        "alpha",
+        f"02:00:00 pvedaemon[9]: <root@pam> starting task {task}",
+        f"02:00:02 pvedaemon[9]: <root@pam> end task {task} OK",
+        "02:10:00 " + HEALTH.format("1 full osd(s) (OSD_FULL)"),
+        f"02:14:00 {HEALTHY}",
+    )
+    files["alpha/etc/pve/storage.cfg"] = "rbd: fast\n\tcontent images\n\tpool fast\n"
+    for vmid in (100, 101):
+        files[f"alpha/etc/pve/nodes/alpha/qemu-server/{vmid}.conf"] = f"memory: 512\nscsi0: fast:vm-{vmid}-disk-0\n"
+    headline = case_of(tmp_path, files).summary.headline
+    assert "blocking writes to fast" in headline
+    assert "VM 100" in headline
+    assert "VM 101" not in headline
