@@ -11,6 +11,7 @@ from msgspec.structs import asdict, replace
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.counting import kind_of_rule
 from pveforensics.findings.course import PROOF_LINES
+from pveforensics.findings.failing_runs import group_failing_runs
 from pveforensics.findings.index import FactIndex, FactMatch
 from pveforensics.findings.known_faults import tell_known_fault
 from pveforensics.findings.later_output import has_logged_recovery, join_recoveries
@@ -47,7 +48,10 @@ def write_findings(
     first_step = rule.find[0].name
     ordered = sorted(drafts, key=lambda draft: (time_order(draft.finding)[:2], draft.bound[first_step].node))
     by_id: dict[str, FindingDraft] = {}
-    for draft in _merge_drafts(ordered, rule.merge, first_step):
+    merged = _merge_drafts(ordered, rule.merge, first_step)
+    if rule.merge is not None and rule.error is not None and rule.error.during == "backup":
+        merged = [_join_runs(runs, first_step) for runs in group_failing_runs(merged, first_step, index)]
+    for draft in merged:
         distinct = _with_own_id(draft, by_id.get(draft.finding.id))
         by_id.setdefault(distinct.finding.id, _led_by_worst(rule, distinct))
     chosen = _newest_and_worst(list(by_id.values()), most)
@@ -55,6 +59,14 @@ def write_findings(
     if omitted := len(by_id) - len(chosen):
         findings = (replace(finding, omitted_repeats=omitted) for finding in findings)
     return list(_share_equal_parts(findings)), len(by_id)
+
+
+def _join_runs(runs: list[FindingDraft], first_step: str) -> FindingDraft:
+    """Return one draft for consecutive runs of a job, each of which may already be merged from several guests."""
+    if len(runs) == 1:
+        return runs[0]
+    members = [member for run in runs for member in run.members or (run,)]
+    return _join_drafts(members, runs[-1].finding.end, first_step)
 
 
 def _with_own_id(draft: FindingDraft, namesake: FindingDraft | None) -> FindingDraft:

@@ -4,10 +4,9 @@ from msgspec import Struct
 
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes
 from pveforensics.model import Event
-from pveforensics.timebase import DAY, HOUR, Instant
+from pveforensics.timebase import LONGEST_DAILY_PAUSE, Instant
 
 _JOB_RUNNERS = ("pvescheduler", "vzdump", "pvesr")
-_LONGEST_PAUSE_US = DAY + 2 * HOUR  # A daily job can start late, and a day can have 25 hours.
 
 
 class ScheduledRuns(Struct):
@@ -30,7 +29,7 @@ class ScheduledRuns(Struct):
     def _has_persisted(self, episode: Episode, until: Instant) -> bool:
         """Return whether nothing suggests that the storage worked after the last message of an episode."""
         view, node = self.episodes.view, self.episodes.node
-        if episode.last is None or not 0 < until.us - episode.last.us <= _LONGEST_PAUSE_US:
+        if episode.last is None or not 0 < until.us - episode.last.us <= LONGEST_DAILY_PAUSE:
             return False
         if view.events_between(node, episode.last.us, until.us, "backup.guest_end"):
             return False
