@@ -279,6 +279,8 @@ class _StepRanking:
         """Return whether the problem behind a step may persist, and matters enough to act on it now."""
         if finding.class_ == "task_failure" and self._is_harmless_task(finding):
             return False
+        if self._is_unrelated_load(finding):
+            return False
         if finding.id in self._ongoing:
             return True
         if finding.id not in self._leading:
@@ -290,6 +292,11 @@ class _StepRanking:
             return False
         # A running node can still need a reboot, and a risk outlasts the incident that it caused.
         return not self._has_recovered or step.remedy.while_same_boot or finding.class_ == "misconfiguration"
+
+    def _is_unrelated_load(self, finding: Finding) -> bool:
+        """Return whether a finding only measures the load after an incident that is over and does not include it."""
+        is_load = finding.reading and finding.class_ == "resource_exhaustion"
+        return is_load and self._has_recovered and finding.id not in self._incident
 
     def _is_harmless_task(self, task: Finding) -> bool:
         """Return whether a failed task is a side issue: it is outside the incident, or far less severe than that."""

@@ -114,7 +114,7 @@ def _rule_page(rule: Rule, pack: RulePack) -> str:
         f"The rule `{rule.id}` belongs to the class `{rule.class_}`.",
         f"Its severity is **{rule.criticality.value}**, and its confidence {confidence}.",
         f"> {_readable(rule.summary)}",
-        "## Explanation\n\n" + _readable(rule.why),
+        "## Explanation\n\n" + _readable(f"{rule.why.rstrip()} {rule.why_in_cluster}".rstrip()),
         _section("Reporting", [*_reporting(rule), *_headline_parts(rule)]),
         "## Detection\n\n" + "\n".join(_detection_section(rule, pack)),
         _section("Severity and confidence adjustments", _conditions(rule)),

@@ -17,7 +17,7 @@ from pveforensics.rulepack.yamlfile import YamlList, YamlMapping, load_yaml
 _PROSE_KEYS = frozenset(
     {"title", "summary", "why", "text", "says", "because", "caution", "expect", "severity_reason", "check"}
     | {"goal_many", "cautions", "afterward", "otherwise"}
-    | {"decided_by", "not_to_confuse", "always_tells", "headline", "phrases", "means"}
+    | {"decided_by", "why_in_cluster", "not_to_confuse", "always_tells", "headline", "phrases", "means"}
 )
 """Every string at or below these keys is shown to the reader."""
 

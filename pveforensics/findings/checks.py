@@ -24,6 +24,7 @@ from pveforensics.wording import sort_names
 _TABLES = read_table(__file__, "checks.toml")
 BOOT_END_CLASSES = frozenset(_TABLES["boot_end_classes"])
 _GENERAL_COMPONENTS = ("", "cluster")
+_HA_CLASSES = ("fencing", "ha_failure")
 _LOGGED_WITHOUT_FINDING = "Related messages or settings were found, but do not amount to a finding"
 _ONLY_SOME_TASKS = "The bundle shows individual tasks of this kind, and may lack others"
 _ONLY_COMMAND_OUTPUT = "Only command output was checked, which shows the state at the time of collection"
@@ -213,7 +214,9 @@ def _why_inapplicable(rule: Rule, check: Check, components: Collection[str], fac
     """Return what the installation lacks for a check to apply, or an empty string."""
     if rule.component and rule.component not in components:
         return f"The bundle shows no sign of {COMPONENT_SIGNS[rule.component]['name']}"
-    if facts.history.is_standalone and rule.class_ == "quorum_loss" and check.outcome is not Outcome.FOUND:
+    # A single node can run HA, and its watchdog then resets it as in a cluster.
+    needs_cluster = rule.class_ == "quorum_loss" or (rule.class_ in _HA_CLASSES and "ha" not in components)
+    if facts.history.is_standalone and needs_cluster and check.outcome is not Outcome.FOUND:
         return "The node is standalone"
     return ""
 

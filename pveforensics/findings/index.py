@@ -218,6 +218,7 @@ class FactIndex:
         self._log_of = {each.path: each.log or each.path for each in facts.coverage}
         self._logs = _merge_spans_by_name((self._log_of[each.path], each.start, each.end) for each in facts.coverage)
         self.several_days = _spans_several_days(facts)
+        self.is_standalone = facts.history.is_standalone
         self.overall_coverage: dict[tuple[str, str, bool], CannotTell | None] = {}
         """The answers of `missing_coverage` for an unbounded window, which all rules share."""
         self._configured: dict[str, frozenset[str]] = {}

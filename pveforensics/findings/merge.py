@@ -367,6 +367,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, index: FactIndex) -> Finding
     is_over = finding.recovered_by is not None or (_finds_a_state(rule) and _has_ended(finding))
     error = find_stated_error(rule, draft, values)
     own_summaries = _summary_by_node(rule, draft, dated=dated) or _summary_by_guest(rule, draft, error, index)
+    why_in_cluster = "" if index.is_standalone else rule.why_in_cluster
     written = replace(
         finding,
         title=wording.fill(rule.title),
@@ -379,7 +380,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, index: FactIndex) -> Finding
             {**primary.fields, **_fields_by_step(draft)},
             over=is_over,
         ),
-        why="\n".join(filter(None, (wording.fill(rule.why), *draft.remarks))),
+        why="\n".join(filter(None, (wording.fill(rule.why), why_in_cluster, *draft.remarks))),
         headline=replace(rule.headline, **headline),
         severity_reason=finding.severity_reason or wording.fill(rule.severity_reason),
         impact=replace(rule.impact, text=wording.fill(rule.impact.text)),

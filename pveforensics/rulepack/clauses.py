@@ -389,6 +389,7 @@ class Rule(Struct, frozen=True):
     check: str = ""
     component: str = ""
     why: str = ""
+    why_in_cluster: str = ""
     not_to_confuse: tuple[str, ...] = ()
     references: tuple[str, ...] = ()
     always_tells: str = ""

@@ -484,7 +484,7 @@ _RULE: Table = {
     "severity_reason": fields.parse_sentence,
     "impact": lambda value, origin: GuestEffect(**fields.parse_mapping(_IMPACT, value, origin)),
     "proof": fields.parse_one_or_more(fields.parse_text),
-    "check": fields.parse_text,
+    **dict.fromkeys(("check", "why_in_cluster"), fields.parse_text),
     "component": fields.parse_one_of(COMPONENTS),
     "phrases": _phrases,
     **dict.fromkeys(("not_to_confuse", "references"), fields.parse_list(fields.parse_text)),

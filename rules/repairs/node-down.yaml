@@ -109,3 +109,13 @@ examples:
           config_version: 4
         }
     expect: {repair: false}
+  - name: a standalone node has no peers to protect
+    lines:
+      alpha: |
+        Mar 14 02:01:00 alpha pvedaemon[731]: <root@pam> starting task UPID:alpha:0000128F:000B13F0:69B4C15C:qmstart:103:root@pam:
+        Mar 14 02:01:05 alpha pvedaemon[731]: <root@pam> end task UPID:alpha:0000128F:000B13F0:69B4C15C:qmstart:103:root@pam: OK
+        Mar 14 02:10:00 alpha kernel: Kernel panic - not syncing: Fatal exception in interrupt
+    files:
+      alpha/etc/pve/.members: |
+        {"nodename": "alpha", "version": 0}
+    expect: {commands: [systemctl is-active], never: [pvesr, corosync, another node]}

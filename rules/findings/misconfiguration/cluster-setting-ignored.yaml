@@ -2,7 +2,7 @@ id: cluster-setting-ignored
 class: misconfiguration
 title: "Line {line.fields.line} of {line.fields.file} was ignored[[ on {node}]]"
 summary: "Proxmox VE[[ on {node}]] could not parse line {line.fields.line} of {line.fields.file}[[, which sets `{line.fields.key}`]][[ in section {line.fields.section}]], and ignored it."
-check: "Logged syntax errors in cluster configuration files"
+check: "Logged syntax errors in datacenter configuration files"
 course: fault
 headline:
   subject: "Line {line.fields.line} of {line.fields.file}"

@@ -50,7 +50,8 @@ later:
   - text: "Limit the total guest memory on {node}, or add RAM, so that the guests and the host fit into its physical memory together"
 why: |
   The OOM killer usually terminates the process that uses the most memory, which is often a VM. For that VM, the effect
-  is the same as a power loss. Where HA is in use, the loss of one of its services can reset the node.
+  is the same as a power loss.
+why_in_cluster: "Where HA is in use, the loss of one of its services can reset the node."
 not_to_confuse:
   - "A container that reached its own memory limit while the node had free memory."
 references:

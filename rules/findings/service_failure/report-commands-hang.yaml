@@ -2,7 +2,7 @@ id: report-commands-hang
 class: service_failure
 title: "`{failure.fields.command}` timed out[[ on {node}]]"
 summary: "`{failure.fields.command}` timed out while the system report[[ of {node}]] was generated[[ at {failure.start}]]."
-check: "Timeouts of storage and cluster commands in the system report"
+check: "Timeouts of status commands in the system report"
 course: fault
 headline:
   subject: "`{failure.fields.command}`[[ on {node}]]"

@@ -76,7 +76,7 @@ later:
     where: {host: {not: ""}}
 why: |
   A hard NFS mount waits indefinitely for its server. This blocks pvestatd (gray question marks in the GUI), backups and
-  guests with disks on the share. If the server is a guest of the same cluster, backing it up to its own share can block
+  guests with disks on the share. If the server is itself one of the guests, backing it up to its own share can block
   both.
 not_to_confuse:
   - "Messages during a node shutdown, when the network can stop before the share is unmounted."

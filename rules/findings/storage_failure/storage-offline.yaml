@@ -68,8 +68,8 @@ later:
   - text: "Before you power off {store.fields.host} again, shut down the guests that have disks on {store.fields.server}"
     where: {host: {not: ""}}
 why: |
-  While a storage is offline, guests can lose access to their disks on it, and backups to it fail. HA cannot start a
-  guest on a node that cannot access its storage.
+  While a storage is offline, guests can lose access to their disks on it, and backups to it fail.
+why_in_cluster: "HA cannot start a guest on a node that cannot access its storage."
 not_to_confuse:
   - "`No space left on device` for a path below /mnt/pve, which refers to the share and not to the local disk."
   - "Isolated errors in the first minutes after boot, before the network is up."

@@ -5,7 +5,7 @@ summary: "{node} went down {end.fields.cut}.[[ Its last record before that is fr
 headline:
   says: "went down {end.fields.cut}"
   reason: "the node[[ {elsewhere}]] went down {end.fields.cut}"
-  consequence: "[[{end.fields.booted_with} booted again within seconds of it.]][[ The task list shows that {listed.node} booted again.]]"
+  consequence: "[[{end.fields.booted_with} booted again within seconds of it.]][[ The task list shows that {listed.node} booted again.]][[ After the boot, the clock of {clock.node} was wrong by more than a day.]]"
 phrases:
   end.fields.cut: {"": "unexpectedly (unclean shutdown)", "yes": "in the middle of a shutdown"}
 course: event
@@ -25,6 +25,11 @@ find:
   - {as: disarmed, state: ha.disarmed, on: any, between: [end.start, end.start], optional: true}
   - {as: member, state: node.outlived_log, on: same, between: [end.start, end.start], optional: true}
   - {as: listed, state: node.ended, where: {unclean_markers: tasks_crash}, on: same, between: [end.start, end.start], optional: true}
+  - as: clock
+    any:
+      - {event: [clock_stepped, clock_wrong], where: {seconds: {above: 86400}}, on: same, between: [end.end, end.end + 10m]}
+      - {event: [clock_stepped, clock_wrong], where: {seconds: {below: -86400}}, on: same, between: [end.end, end.end + 10m]}
+    optional: true
 start: member.end
 proof: [end, bmc]
 causes: boot-end

@@ -5,7 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from pveforensics.case.document import case_document
 from pveforensics.pipeline import analyze
+from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
 
 RECORDING = Path(__file__).parents[2] / "fixtures" / "kernel" / "power-cut-resets-clock.tgz"
@@ -71,3 +73,17 @@ def test_a_standalone_node_is_not_asked_to_migrate(tmp_path, is_standalone):
     advice = " ".join(remedy.text for remedy in findings_of(tmp_path, files)["cpu-lockup"].remedies)
     assert ("Shut down the guests of alpha" in advice) == is_standalone
     assert ("Migrate" in advice) != is_standalone
+
+
+def test_load_after_a_recovered_outage_needs_no_immediate_action(tmp_path):
+    pressure = tmp_path / "atlas/proc/pressure/io"
+    pressure.parent.mkdir(parents=True)
+    pressure.write_text("some avg10=90.00 avg60=88.00 avg300=84.20 total=9000\n")
+    (tmp_path / "atlas/syslog").write_text(
+        "2026-06-01T12:00:00+00:00 atlas kernel: Kernel panic - not syncing: Fatal exception in interrupt\n"
+        "2026-06-01T12:02:00+00:00 atlas kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP\n"
+        "2026-06-01T12:03:00+00:00 atlas systemd[1]: Reached target multi-user.target - Multi-User System.\n"
+    )
+    case = analyze([str(tmp_path)], pack())
+    assert "pressure-high" in {finding.rule for finding in case.findings}
+    assert "whether the pressure persists" not in terminal_summary(case_document(case))
