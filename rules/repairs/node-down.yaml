@@ -119,3 +119,19 @@ examples:
       alpha/etc/pve/.members: |
         {"nodename": "alpha", "version": 0}
     expect: {commands: [systemctl is-active], never: [pvesr, corosync, another node]}
+  - name: a guest of a standalone node that is off does not wait for quorum
+    lines:
+      alpha: |
+        Mar 14 02:00:01 alpha CRON[2302]: (root) CMD (true)
+        Mar 14 02:01:00 alpha pvedaemon[731]: <root@pam> starting task UPID:alpha:0000128F:000B13F0:69B4C15C:qmstart:103:root@pam:
+        Mar 14 02:01:05 alpha pvedaemon[731]: <root@pam> end task UPID:alpha:0000128F:000B13F0:69B4C15C:qmstart:103:root@pam: OK
+        Mar 14 02:10:00 alpha systemd[1]: 103.scope: A process of this unit has been killed by the OOM killer.
+        Mar 14 02:10:00 alpha systemd[1]: 103.scope: Failed with result 'oom-kill'.
+        Mar 14 02:17:01 alpha CRON[2302]: (root) CMD (true)
+        Mar 14 02:30:00 alpha systemd-logind[600]: System is powering down.
+        Mar 14 02:30:20 alpha systemd[1]: Reached target poweroff.target - System Power Off.
+        Mar 14 02:30:21 alpha systemd-journald[300]: Journal stopped
+    files:
+      alpha/etc/pve/.members: |
+        {"nodename": "alpha", "version": 0}
+    expect: {commands: [qm start 103], never: [pvecm]}
