@@ -1,7 +1,7 @@
 id: ceph-unhealthy
 class: storage_failure
 title: "Ceph was {health.fields.effect}[[ ({health.fields.is_serving})]][[ because {health.fields.cause}]]"
-summary: "Ceph was unhealthy and reported: {health.fields.detail}.[[ A stop of {health.fields.stopped} had been requested.]][[ The problem was detected at {blocked.start}.]][[ Ceph warned of low space at {early.start}, {early.duration} before it reported being full.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]][[ Pool {pool.fields.pool} has size {pool.fields.size} and min_size {pool.fields.size}, so the loss of one OSD blocks its I/O.]][[ Guests with disks on Ceph: {health.fields.lying}.]]"
+summary: "Ceph was unhealthy and reported: {health.fields.detail}.[[ A stop of {health.fields.stopped} had been requested.]][[ The problem was detected at {blocked.start}.]][[ Ceph warned of low space at {early.start}, {early.duration} before it reported being full.]][[ The monitor on {gone.node} reported a critical lack of disk space.]][[ The monitor on {broken.node} reported a damaged database.]][[ Pool {pool.fields.pool} has size {pool.fields.size} and min_size {pool.fields.size}, so the loss of one OSD blocks its I/O.]][[ Guests with disks on Ceph: {health.fields.lying}.]][[ At collection, the fullest OSD was {usage.fields.fullest} at {usage.fields.use}%.]]"
 course: outage
 intermittent: {spells: {above: 1}}
 headline:
@@ -60,6 +60,8 @@ find:
   - {as: gone, event: storage.ceph_mon_no_space, on: any, between: [health.start - 7d, health.end], optional: true}
   - {as: broken, event: storage.ceph_mon_damaged, on: any, between: [health.start - 7d, health.end], optional: true}
   - {as: unheard, event: storage.ceph_osd_unheard, on: same, between: [health.start - 1m, health.end], pick: first, optional: true}
+  - {as: usage, snapshot: ceph_osds, on: any, optional: true}
+  - {as: crashes, snapshot: ceph_crashes, rows: {new: "*"}, on: any, optional: true}
   - as: pool
     all:
       - {state: ceph.without_spare, on: any}
@@ -74,7 +76,7 @@ look:
     on: "any node"
     command: "timeout -k 5 20 ceph health detail; timeout -k 5 20 ceph osd df tree"
     expect: "`HEALTH_OK`. Any other status is followed by the remaining problems."
-    where: {how: {not: [silent, monitor_space, crashed]}}
+    where: {how: {not: [silent, monitor_space, crashed]}, usage.fields.fullest: ""}
 hold:
   - text: "Do not stop any other node or OSD until all placement groups are `active+clean`"
     where: {how: {not: [monitor_space, crashed]}}
@@ -88,7 +90,7 @@ press:
   - text: "Read each crash report with `ceph crash info`, and then clear the warning with `ceph crash archive`"
     on: "any node"
     command: "timeout -k 5 20 ceph crash ls"
-    where: {how: crashed}
+    where: {how: crashed, crashes.fields.newest: ""}
     while: lasting
   - text: "Add OSDs, or delete unused disks and snapshots on Ceph"
     where: {how: filling}
