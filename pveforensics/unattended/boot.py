@@ -83,7 +83,7 @@ def _record_boot(directory: Path) -> BootState:
 
 def _wait_for_cluster(settings: UnattendedSettings) -> None:
     """Wait a limited time for all nodes, and then for HA and the guests, so that the report shows the recovery."""
-    log_info("Waiting for the node and its cluster to settle before the report.")
+    log_info("Waiting for the system to settle before the report.")
     deadline = time.monotonic() + settings.cluster_wait_seconds
     while (offline := offline_nodes()) and time.monotonic() < deadline:
         time.sleep(_POLL_S)

@@ -136,8 +136,14 @@ def test_an_output_may_end_anywhere(kind):
             "edac",
             "12 corrected",
         ),
+        (
+            "ceph-mon[17]: log_channel(cluster) log [ERR] : Health check failed: 1 nearfull osd(s) (OSD_NEARFULL)",
+            OUTPUTS["ceph_osds"],
+            "osd df",
+            "the fullest OSD",
+        ),
     ],
-    ids=["latency", "mtu", "qdevice", "edac"],
+    ids=["latency", "mtu", "qdevice", "edac", "ceph"],
 )
 def test_the_answer_replaces_the_advice_to_run_the_command(tmp_path, message, output, command, answer):
     def asks(finding):
