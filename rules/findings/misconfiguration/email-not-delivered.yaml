@@ -1,4 +1,4 @@
-id: mail-not-delivered
+id: email-not-delivered
 class: misconfiguration
 check: "Mail delivery"
 title: "Mail[[ from {node}]] was not delivered"
