@@ -1,14 +1,17 @@
 """Chooses the repairs that the first screen shows whole, and lists their steps among the other ones."""
 
+import re
 from collections.abc import Collection, Iterator, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.advice.states.guests_down import GUEST_IN_DOUBT, GUEST_PROCEDURES, GUEST_STOPPED
-from pveforensics.model import AdvisedStep, Purpose, Remedy, Repair, RepairStage, StepRole
+from pveforensics.model import AdvisedStep, Purpose, Remedy, Repair, RepairStage, RepairStep, StepRole
 
 _KINDS = {StepRole.CHECK: "look", StepRole.PROTECT: "hold", StepRole.CHANGE: "press", StepRole.VERIFY: "look"}
 _HASTES = {RepairStage.DATA: "overwritten", RepairStage.REDUNDANCY: "unprotected"}
+_NODE_PROCEDURES = frozenset({"node-down", "corosync-down"})
+_GUEST_START = re.compile(r"(?:qm|pct) start |ha-manager set \S+ --state started")
 
 
 def select_repairs(repairs: Sequence[Repair], leading: Collection[str]) -> tuple[Repair, ...]:
@@ -51,6 +54,7 @@ def list_repair_steps(repairs: Sequence[Repair]) -> list[AdvisedStep]:
 
 def _as_advised_steps(repair: Repair) -> Iterator[AdvisedStep]:
     haste = _HASTES.get(repair.stage, "off")
+    has_node_returned = False
     for position, step in enumerate(repair.steps):
         remedy = Remedy(
             step.text.removesuffix("."),
@@ -59,5 +63,15 @@ def _as_advised_steps(repair: Repair) -> Iterator[AdvisedStep]:
             caution="" if position else " ".join(repair.cautions),
             node=step.node,
             expect=f"{step.expect} Otherwise: {step.otherwise}".strip() if step.otherwise else step.expect,
+            restores=_what_is_restored(repair, step),
+            follows_return=has_node_returned,
         )
+        has_node_returned |= remedy.restores == "node"
         yield AdvisedStep(remedy, haste, repair.findings, repair.immediate, Purpose.NOW, repair.id)
+
+
+def _what_is_restored(repair: Repair, step: RepairStep) -> str:
+    """Return the value of `Remedy.restores`, which is part of the released Python API."""
+    if _GUEST_START.match(step.command or ""):
+        return "guest"
+    return "node" if step.role is StepRole.CHANGE and repair.procedure in _NODE_PROCEDURES else ""

@@ -107,3 +107,8 @@ def test_the_flaps_of_each_link_are_counted_and_its_nic_is_named(tmp_path):
     assert first.title.endswith("at least 5 times")
     assert "at least 5 times" in second.title
     assert "eno1" in second.title
+
+
+def test_the_steps_of_a_repair_say_what_they_bring_back():
+    remedies = [step.remedy for step in lived_in_case("power-loss-and-missing-bridge").steps if step.remedy.restores]
+    assert [(remedy.restores, remedy.follows_return) for remedy in remedies] == [("node", False), ("guest", True)]
