@@ -120,7 +120,8 @@ def choose_opening(index: CaseIndex, times: TimePhrases, incidents: Sequence[Ass
 
 
 def _repeats_of(lead: AssessedIncident, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
-    return [incident for incident in incidents if incident.has_failed and incident.repeat_key == lead.repeat_key]
+    key = lead.repeat_key
+    return [incident for incident in incidents if incident.has_failed and incident.repeat_key == key]
 
 
 def _merge_stories(index: CaseIndex, opening: Opening, incidents: Sequence[AssessedIncident]) -> tuple[StoryRow, ...]:
