@@ -13,6 +13,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from msgspec import Struct, field
 
 from pveforensics.masking import mask_fields, mask_secrets
+from pveforensics.metrics.samples import MetricSample, Quantity
+from pveforensics.metrics.store import MetricStore
 from pveforensics.timebase import MINUTE, Instant
 
 
@@ -134,6 +136,13 @@ class Evidence(Struct, frozen=True, eq=False, gc=False):
     def id(self) -> str:
         """A hash of the path, line number and masked text, so that no secret can be guessed from it."""
         return content_id("e", self.path, self.line, mask_secrets(self.text))
+
+
+def cite_sample(sample: MetricSample, *quantities: Quantity) -> Evidence:
+    """Return a sample as evidence, with the given values and its resolution."""
+    # The time is part of the text, because nothing else distinguishes the rows of an RRD file.
+    text = f"{sample.at.utc_words()} {sample.describe(quantities)}"
+    return Evidence(sample.path, sample.line, sample.recorder, text, at=sample.at, derived=True)
 
 
 class Event(Struct, frozen=True, gc=False):
@@ -579,6 +588,7 @@ class Timeline(Struct, frozen=True):
     clock_states: tuple[Interval, ...] = ()
     window: tuple[Instant | None, Instant | None] = (None, None)
     misdated_boots: Mapping[str, Sequence[MisdatedBoot]] = field(default_factory=dict)
+    metric_store: MetricStore = field(default_factory=MetricStore)
 
 
 class Placement(Struct, frozen=True):
@@ -1581,6 +1591,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     log_excerpts: tuple[LogExcerpt, ...] = ()
     guest_story: GuestStory | None = None
     next_failure: NextFailure | None = None
+    metric_store: MetricStore = field(default_factory=MetricStore)
 
     @property
     def counted_findings(self) -> tuple[Finding, ...]:

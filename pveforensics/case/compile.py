@@ -75,6 +75,7 @@ def compile_case(
         sources=timeline.sources,
         not_read=distinct_not_read((*intake.not_read, *_limits_of_analysis(intake, history, verdicts))),
         events=timeline.events,
+        metric_store=timeline.metric_store,
         incidents=incidents,
         **asdict(replace(verdicts, notes=notes)),
     )

@@ -11,6 +11,7 @@ from pveforensics.clocks.dating import date_stamps
 from pveforensics.clocks.dating.event_drafts import date_line
 from pveforensics.clocks.dating.file_clock import FileClock
 from pveforensics.clocks.manual import resolve_clock_options
+from pveforensics.clocks.sample_times import make_metric_store
 from pveforensics.model import Event, Options, Timeline
 from pveforensics.sources.read import Sources
 from pveforensics.sources.readings import MatchedLine, NodeNames, ScannedLog
@@ -35,6 +36,7 @@ def date_events(sources: Sources, names: NodeNames, options: Options = Options()
         sources.logs, sources.documents, names, options, functools.partial(_add_routine_lines, sources, names)
     )
     common, shifts = align_clocks(own, options)
+    common = replace(common, metric_store=make_metric_store(sources.documents, names, shifts))
     return DatedEvents(common, shifts, clocks)
 
 

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from pveforensics import model
+from pveforensics.metrics.store import MetricStore
 from pveforensics.redaction import words
 from pveforensics.redaction.name_map import NameMap
 from pveforensics.redaction.replace import Context, Replacer
@@ -57,6 +58,12 @@ class Marker(Rewriter):
         super().__init__(_MarkingReplacer(name_map), name_map)
         names = (name for kind in _KINDS_IN_FACTS for name in name_map.names.get(kind, {}))
         self._names = frozenset(filter(words.is_ordinary, names))
+
+    def value(self, value: Any, owner: Any = None, key: str = "") -> Any:
+        """Return the copy of any value with placeholders."""
+        if isinstance(value, MetricStore):
+            return value.renamed(self._mark_items, self._path)
+        return super().value(value, owner, key)
 
     def text(self, text: str, owner: Any, key: str) -> str:
         """Return the text of the field `key` of the struct `owner` with placeholders."""

@@ -32,6 +32,7 @@ from pveforensics.sources.documents.containers import (
 )
 from pveforensics.sources.documents.cut_lists import mark_cut, mark_partial_etc_pve
 from pveforensics.sources.documents.dumps.collect_manifest import require_known_manifests
+from pveforensics.sources.documents.dumps.load_records import add_rrd_tables
 from pveforensics.sources.documents.known_paths import find_known_path
 from pveforensics.sources.documents.page import LARGEST_JSON, LONGEST_DOCUMENT
 from pveforensics.sources.documents.parts_of_nodes import parts_of_nodes
@@ -46,6 +47,7 @@ from pveforensics.sources.logs.scan.line_batches import OpenSink
 from pveforensics.sources.long_members import LongMemberReader, is_long_log
 from pveforensics.sources.member_reader import LOG_SCORE, MemberReader, MemberReading, try_to_read
 from pveforensics.sources.members import MadeMember, ReadableBundle, TextMember
+from pveforensics.sources.metric_files import MetricFileReader, is_metrics_file
 from pveforensics.sources.readings import Document, ScannedLog
 from pveforensics.sources.saved_text.office_files import is_side_part, workbook_part
 from pveforensics.sources.saved_text.own_outputs import is_own_output
@@ -155,9 +157,14 @@ def _is_long_file_on_disk(member: TextMember) -> TypeGuard[BundleMember]:
     return _is_ordinary_file(member)
 
 
+def _is_long_ordinary_log(member: BundleMember) -> bool:
+    """Return whether a member of an archive is worth a worker. The cheapest test comes first."""
+    return not is_metrics_file(member) and is_long_log(member) and _is_ordinary_file(member)
+
+
 def _is_ordinary_file(member: TextMember) -> bool:
     """Return whether a member is identified by its content, and neither contains other files nor is part of one."""
-    return find_known_path(member.path) is None and not _kind_of_part(member)
+    return find_known_path(member.path) is None and not is_metrics_file(member) and not _kind_of_part(member)
 
 
 class _ReadingCollector:
@@ -167,11 +174,14 @@ class _ReadingCollector:
         self.oversized: list[NotRead] = []
         self._reader = reader
         self._companions = _KeptParts(reader)
+        self._metrics = MetricFileReader(reader)
 
     def read(self, member: TextMember) -> list[MemberReading]:
         """Return the readings of a member. There are none yet for one that waits for its companions."""
         if reading := self._reader.read_by_path(member):
             return [reading]
+        if is_metrics_file(member):
+            return [try_to_read(member.path, functools.partial(self._metrics.read, member))]
         kind = _kind_of_part(member)
         if kind in _LARGEST_PART:
             self._companions.add(member, kind, self.oversized)
@@ -228,7 +238,7 @@ def _collect_sources(
     damaged = {each.path for each in incomplete if each.damage}
     readings = [_mark_damaged(reading, damaged) for reading in _with_lone_errors(readings)]
     scans = tuple(reading.scan for reading in readings if reading.scan is not None)
-    documents = tuple(document for reading in readings for document in reading.all_documents())
+    documents = add_rrd_tables([document for reading in readings for document in reading.all_documents()])
     require_known_manifests(documents)
     skipped = _list_problems(readings, (*scans, *documents))
     not_read = (*incomplete, *skipped)
@@ -381,8 +391,7 @@ def _read_archive_members(reader: MemberReader, members: Iterable[BundleMember],
     with contextlib.ExitStack() as resources:
         long_logs = LongMemberReader(reader, workers, resources)
         slots = [
-            long_logs.read(member) if is_long_log(member) and _is_ordinary_file(member) else collector.read(member)
-            for member in members
+            long_logs.read(member) if _is_long_ordinary_log(member) else collector.read(member) for member in members
         ]
         long_logs.finish()
     readings = [reading for slot in slots for reading in slot]

@@ -10,6 +10,7 @@ from typing import Self
 from msgspec import Struct, field
 from msgspec.structs import replace
 
+from pveforensics.metrics.store import StoredSeries
 from pveforensics.model import NO_FIELDS, Cluster
 
 
@@ -255,6 +256,7 @@ class Document(DocumentReading, frozen=True):
     lines: int = 0
     node_hint: str = ""
     is_converted: bool = False
+    series: tuple[StoredSeries, ...] = ()
 
 
 class NodeNames(Struct, frozen=True):

@@ -4,22 +4,24 @@ import functools
 import json
 import math
 import re
-import struct
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.metrics.rrd_files import RrdFile
 from pveforensics.sources.documents.cut_lists import limit_rows
+from pveforensics.sources.documents.derived_texts import mark_derived_texts
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, plain_lines, score_by_lines
 from pveforensics.sources.documents.dumps.dates import find_date, iso_date, to_24_hours
-from pveforensics.sources.documents.page import DocumentPage, DocumentReader
-from pveforensics.sources.readings import DocumentReading
+from pveforensics.sources.documents.page import DocumentPage, DocumentReader, make_page
+from pveforensics.sources.readings import Document, DocumentReading
 from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND
 
 KIND = "load"
 
 MOST_ROWS = 20_000
 _SERIES = r"pve(?:2(?:\.3)?)?-node(?:-\d+\.\d+)?/"
-_METRICS_FILE = LazyPattern(rf"{_SERIES}[\w.-]+$", re.ASCII)
 _NODE = LazyPattern(rf"(?:{_SERIES}|nodes/(?=[\w.-]+/rrddata)|Linux \S+ \(|ATOP - )(?P<node>[\w-]+)", re.ASCII)
 """A path, a command or a heading that names the node."""
 _NUMBER = LazyPattern(r"-?\d[\d.]*(?:e[+-]?\d+)?$", re.ASCII)
@@ -50,52 +52,32 @@ def _read(samples: Callable[[DocumentPage], Iterator[Sample]], page: DocumentPag
     return limit_rows(output.table(KIND, sorted(rows, key=lambda row: row["at"])), MOST_ROWS, keeps_last=True)
 
 
-def _read_rrd(page: DocumentPage) -> DocumentReading:
-    try:
-        return _read(_rrd_samples, page)
-    except struct.error:
-        return DocumentReading(problems=("the RRD metrics file is damaged",))
-
-
-def _rrd_samples(page: DocumentPage) -> Iterator[Sample]:
-    """Yield the averages of an RRD file, per minute for recent times and per half hour for older ones.
-
-    The layout is that of rrdtool:src/rrd_format.h on a 64-bit little-endian system.
-    """
-    data = page.data
-    # The file header has 128 bytes. It is followed by 120 bytes for each data source and each archive.
-    sources, archives, step = struct.unpack_from("<3Q", data, 24)
-    if not 0 < sources < 100 or not 0 < archives < 100 or not 0 < step < 86_400:
-        return
-    names = [data[128 + 120 * k :][:20].partition(b"\0")[0].decode("ascii", "replace") for k in range(sources)]
-    offset = 128 + 120 * sources
-    archive_headers = [
-        (data[offset + 120 * k :][:20].partition(b"\0")[0], *struct.unpack_from("<2Q", data, offset + 120 * k + 24))
-        for k in range(archives)
+def add_rrd_tables(documents: Sequence[Document]) -> tuple[Document, ...]:
+    """Return the documents with a table for the RRD file of each node. A peer's copy adds only the missing rows."""
+    files = [
+        (position, series)
+        for position, document in enumerate(documents)
+        for series in document.series
+        if document.kind == KIND and isinstance(series, RrdFile)
     ]
-    offset += 120 * archives
-    (updated,) = struct.unpack_from("<q", data, offset)
-    # This skips the update time and the working state of each source and of each source in each archive.
-    offset += 16 + 112 * sources + 80 * sources * archives
-    newest_rows = struct.unpack_from(f"<{archives}Q", data, offset)
-    offset += 8 * archives
-    earliest = updated + 1
-    for (function, row_count, steps), newest_row in zip(archive_headers, newest_rows, strict=True):
-        row_bytes, row_seconds = 8 * sources, step * steps
-        if function == b"AVERAGE" and 0 < row_seconds <= _COARSEST_S:
-            end = updated - updated % row_seconds
-            for rows_back in range(min(row_count, MOST_ROWS + 1)):  # One more shows that the limit was reached.
-                at = end - rows_back * row_seconds
-                # An earlier archive, which has the finer resolution, has already covered this time.
-                if at >= earliest:
-                    continue
-                # An archive is a ring buffer.
-                values = struct.unpack_from(
-                    f"<{sources}d", data, offset + row_bytes * ((newest_row - rows_back) % row_count)
-                )
-                yield from _sample_of_metrics(at, dict(zip(names, values, strict=True)))
-            earliest = min(earliest, end - (row_count - 1) * row_seconds)
-        offset += row_bytes * row_count
+    files.sort(key=lambda pair: documents[pair[0]].node_hint != pair[1].subject.name)
+    known_times: dict[str, set[int]] = {}
+    result = list(documents)
+    for position, file in files:
+        document = documents[position]
+        page = make_page(document.path, b"RRD")
+        samples = functools.partial(_rrd_samples, file, known_times.setdefault(file.subject.name, set()))
+        table = mark_derived_texts(_read(samples, page), page)
+        result[position] = replace(document, snapshots=table.snapshots, problems=document.problems + table.problems)
+    return tuple(result)
+
+
+def _rrd_samples(file: RrdFile, known_times: set[int], _page: DocumentPage) -> Iterator[Sample]:
+    """Yield the averages that are not yet known, per minute for recent times and per half hour for older ones."""
+    for row in file.rows(range(_COARSEST_S + 1), skip=known_times):
+        for sample in _sample_of_metrics(row.time_s, dict(zip(file.columns, row.numbers, strict=True))):
+            known_times.add(row.time_s)
+            yield sample
 
 
 def _sample_of_metrics(at: int, values: Mapping[str, float]) -> Iterator[Sample]:
@@ -402,12 +384,6 @@ def _top_values(line: str) -> dict[str, float]:
 
 
 READERS = (
-    # The metrics of guests and storages are in other directories and say nothing about the node.
-    DocumentReader(
-        KIND,
-        lambda page: 0.95 if page.data.startswith(b"RRD\x000003\x00") and _METRICS_FILE.search(page.path) else 0.0,
-        _read_rrd,
-    ),
     DocumentReader(KIND, score_rrddata, functools.partial(_read, _api_samples)),
     DocumentReader(
         KIND,

@@ -1,0 +1,119 @@
+"""Reads single samples from the journal of rrdcached and from `/etc/pve/.rrd`.
+
+Both have rows of the form `TIME:VALUE:...`, which are only sorted by subject here and are decoded on demand.
+"""
+
+import functools
+import math
+import re
+from array import array
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+
+from msgspec import Struct
+
+from pveforensics.metrics.columns import COLUMNS, FEWEST_COLUMNS, find_subject, name_values
+from pveforensics.metrics.samples import MetricSubject, Quantity
+
+TIME_DIGITS = 10
+
+_LONGEST_LINE = 4096
+_OTHER_COMMANDS = (b"wrote", b"forget")
+_FIELDS_BEFORE_TIME = {"node": 2, "guest": 4, "storage": 0}
+"""In `.rrd`, the uptime is the first of these fields."""
+
+
+class TextSeries(Struct, frozen=True):
+    """The rows of one subject in one file, one per line of `rows`, and their line numbers in the file."""
+
+    subject: MetricSubject
+    rows: bytes
+    lines: Sequence[int]
+
+
+class StatusLine(Struct, frozen=True):
+    """The newest row of a subject in `.rrd`."""
+
+    subject: MetricSubject
+    row: bytes
+    line: int
+    uptime_s: int | None
+
+
+def read_journal(chunks: Iterable[bytes]) -> tuple[list[TextSeries], int]:
+    """Return the series in a journal, and the number of damaged lines.
+
+    A cut first or last line is no damage, because rrdcached writes whole blocks and a copy may have only the end.
+    """
+    blocks: defaultdict[MetricSubject, list[bytes]] = defaultdict(list)
+    numbers: defaultdict[MetricSubject, array[int]] = defaultdict(lambda: array("I"))
+    damaged = 0
+    for command, rows in _group_by_command(chunks):
+        subject = find_subject(command.decode("ascii", "replace")) if command.startswith(b"update ") else None
+        intact = _intact_rows(subject.kind, rows) if subject else {}
+        damaged += len(rows.keys() - intact.keys() - {1})
+        if subject and intact:
+            blocks[subject].append(b"\n".join(intact.values()))
+            numbers[subject].extend(intact)
+    return [TextSeries(subject, b"\n".join(blocks.pop(subject)), lines) for subject, lines in numbers.items()], damaged
+
+
+def _group_by_command(chunks: Iterable[bytes]) -> Iterator[tuple[bytes, dict[int, bytes]]]:
+    """Yield each command of each chunk, such as `update PATH`, with its rows by line number."""
+    line_count = 0
+    unfinished = b""
+    for chunk in chunks:
+        *lines, unfinished = (unfinished[:_LONGEST_LINE] + chunk.replace(b"\r", b"")).split(b"\n")
+        groups: defaultdict[bytes, dict[int, bytes]] = defaultdict(dict)
+        for number, line in enumerate(lines, line_count + 1):
+            command, _, row = line.rpartition(b" ")
+            groups[command][number] = row
+        line_count += len(lines)
+        for command, rows in groups.items():
+            # A crash can leave NUL bytes in place of the blocks that were not written.
+            after_hole = command.rpartition(b"\0")[2]
+            if after_hole not in _OTHER_COMMANDS:
+                yield after_hole, rows
+
+
+@functools.cache
+def _rows_pattern(kind: str) -> re.Pattern[bytes]:
+    return re.compile(rb"(?:[12]\d{9}(?::[-+.\w]*+){%d,99}+(?:\n|\Z))++" % FEWEST_COLUMNS[kind])
+
+
+def _intact_rows(kind: str, rows: dict[int, bytes]) -> dict[int, bytes]:
+    """Return the rows that have a time and all columns. Testing them together is faster, and usually enough."""
+    pattern = _rows_pattern(kind)
+    if pattern.fullmatch(b"\n".join(rows.values()) + b"\n"):
+        return rows
+    return {number: row for number, row in rows.items() if pattern.fullmatch(row)}
+
+
+def read_status(data: bytes) -> Iterator[StatusLine]:
+    """Yield the complete lines of `.rrd`."""
+    for number, line in enumerate(data.split(b"\n")[:-1], 1):
+        key, _, rest = line.rstrip().partition(b":")
+        subject = find_subject(key.decode("ascii", "replace"))
+        if subject is None:
+            continue
+        *fields, row = rest.split(b":", _FIELDS_BEFORE_TIME[subject.kind])
+        has_uptime = fields and fields[0].isdigit() and len(fields[0]) < TIME_DIGITS
+        if _rows_pattern(subject.kind).fullmatch(row):
+            yield StatusLine(subject, row, number, int(fields[0]) if has_uptime else None)
+
+
+def decode_row(kind: str, row: bytes) -> dict[Quantity, float]:
+    """Return the values of a row. Traffic is still a counter of bytes."""
+    return name_values(kind, COLUMNS[kind], map(_number, row.split(b":")[1:]))
+
+
+def is_stopped_guest(row: bytes) -> bool:
+    """Return whether the row of a guest has no CPU value, without decoding the others."""
+    return not row.split(b":", 3)[2][:1].isdigit()
+
+
+def _number(text: bytes) -> float:
+    try:
+        return math.nan if text == b"U" else float(text)
+    except ValueError:
+        return math.nan
