@@ -167,6 +167,14 @@ def rrd_files() -> Iterator[bytes]:
     yield head + sources + archive + state + struct.pack("<4d", *values.values()) * 4
 
 
+def metric_lines() -> Iterator[bytes]:
+    """Yield a journal of rrdcached and an /etc/pve/.rrd."""
+    rows = {"pve2-vm/100": ":1:0.5:8:2:6:0:70:0:U:0", "pve-node-9.0/alpha": ":1" * 19, "pve2-storage/alpha/nas": ":8:2"}
+    updates = (f"update /db/{key} {EPOCH + second}{row}\n" for second in (0, 10, 90) for key, row in rows.items())
+    yield "".join(updates).encode()
+    yield f"pve2.3-vm/100:220:db:running:0:{EPOCH}{':1' * 10}\npve2-node/alpha:350::{EPOCH}{':1' * 12}\n".encode()
+
+
 def databases() -> Iterator[bytes]:
     """Yield a config.db with two files."""
     rows = (

@@ -27,9 +27,10 @@ from pveforensics.bundle.stream import StreamReader
 from pveforensics.bundle.unpack import ReadingRecord, unpack
 from pveforensics.case.document import document_json, load_document, make_document
 from pveforensics.case.restore import restore_case
+from pveforensics.clocks.sample_times import make_metric_store
 from pveforensics.errors import InputError, UsageError
 from pveforensics.history.tracker_runs import STRICT
-from pveforensics.model import BundleInfo
+from pveforensics.model import BundleInfo, cite_sample
 from pveforensics.pipeline import make_case
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
@@ -43,7 +44,7 @@ from pveforensics.sources.logs.journal import scan_journal
 from pveforensics.sources.logs.scan import make_matcher, scan_log
 from pveforensics.sources.members import MadeMember
 from pveforensics.sources.read import Sources, read_sources
-from pveforensics.sources.readings import ScannedLog
+from pveforensics.sources.readings import NodeNames, ScannedLog
 
 PACK = load_pack()
 SIGNATURES = PACK.signatures
@@ -141,7 +142,23 @@ def workbook(data: bytes) -> None:
 
 def rrd(data: bytes) -> None:
     """The binary metrics of a node."""
-    _read_files({RRD_PATH: data})
+    _decode_samples({RRD_PATH: data})
+
+
+def metric_lines(data: bytes) -> None:
+    """The journal of rrdcached and the newest samples in /etc/pve."""
+    _decode_samples({"alpha/var/lib/rrdcached/journal/rrd.journal.1": data, "alpha/etc/pve/.rrd": data})
+
+
+def _decode_samples(files: dict[str, bytes]) -> None:
+    """Decode and cite every sample, because reading a metrics file decodes none."""
+    sources = _read_files(files)
+    store = make_metric_store(sources.documents if sources else (), NodeNames((), frozenset(), {}), {})
+    for subject in (*store.subjects("node"), *store.subjects("guest"), *store.subjects("storage")):
+        assert all(run.first.at <= run.last.at for run in store.runs(subject))
+        for sample in store.samples(subject):
+            assert all(0 <= value < float("inf") for value in sample.values.values())
+            cite_sample(sample, *sample.values).text.encode()
 
 
 def database(data: bytes) -> None:
@@ -252,6 +269,7 @@ TARGETS = {
     "office": Target(saved_text, samples.office_files),
     "workbook": Target(workbook, samples.workbooks),
     "rrd": Target(rrd, samples.rrd_files),
+    "metric_lines": Target(metric_lines, samples.metric_lines),
     "database": Target(database, samples.databases),
     "analysis": Target(analysis, _analysis_seeds),
     "incident": Target(incident, samples.incidents),
