@@ -526,6 +526,43 @@ class LogExcerpt(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     lines: list[ExcerptLine] = []
 
 
+class MetricPoint(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    at: Time = None
+    value: float = 0.0
+    resolution_s: int = 10
+
+
+class MetricSeries(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    subject: str = ""
+    quantity: str = ""
+    label: str = ""
+    usual: float | None = None
+    points: list[MetricPoint] = []
+
+
+class MetricChart(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    title: str = ""
+    unit: str = "percent"
+    series: list[MetricSeries] = []
+
+
+class BackupPeriod(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    start: Time = None
+    end: Time = None
+
+
+class LeadUp(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    incident: str = ""
+    text: str = ""
+    start: Time = None
+    end: Time = None
+    at: Time = None
+    label: str = ""
+    backups: list[BackupPeriod] = []
+    charts: list[MetricChart] = []
+    evidence: list[str] = []
+
+
 class KeyFact(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     topic: str
     answer: str = ""
@@ -671,6 +708,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     downtimes: list[DowntimeRow] | None = None
     story: list[StoryRow] = []
     log_excerpts: list[LogExcerpt] = []
+    metrics: list[LeadUp] = []
     guest_story: GuestStory | None = None
     bundles: list[BundleInfo] = []
     cluster: Cluster = Cluster()

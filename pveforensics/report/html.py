@@ -40,6 +40,7 @@ def report_html(document: AnyDocument | ReportContent) -> str:
         extra_style=(
             "log_pane.css",
             "overview.css",
+            "lead_up.css",
         ),
         extra_script="log_pane.js",
     )

@@ -9,6 +9,7 @@ from pveforensics.report import details
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.incident import draw_incident
+from pveforensics.report.drawing.lead_up import draw_lead_ups
 from pveforensics.report.drawing.weeks import draw_weeks
 from pveforensics.report.incidents import IncidentKind, IncidentPart, other_incidents
 from pveforensics.report.log_pane import LogPanes
@@ -52,8 +53,15 @@ class Page:
         self.folds = [make_fold(report) for make_fold in details.AFTER_OTHER_FINDINGS]
         self.charts = draw_incident(report, self.lead.key_rows)
         self.weeks = draw_weeks(report)
+        self.lead_ups = draw_lead_ups(report.doc.metrics, self._incidents_with_details(), report.clock)
         self._targets = self._find_targets()
         self._anchored: set[str] = set()
+
+    def _incidents_with_details(self) -> list[str]:
+        """Return the incidents that have their own part: the leading one, the outages of the overview, and the rest."""
+        others = [other.summary.incident for kind in self.kinds for other in kind.incidents if other.part]
+        others.sort(key=lambda incident: incident not in self.printed_outages)
+        return [self._report.lead_id, *others]
 
     def _split_cards(self) -> tuple[list[Card], list[Card]]:
         """Return the open cards and the folded cards of the leading incident.

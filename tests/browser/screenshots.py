@@ -26,7 +26,7 @@ DESKTOP_WIDTH, PHONE_WIDTH, HEIGHT = 1280, 390, 900
 
 
 def capture_demo(browser: Browser, image: Path) -> None:
-    """Save the demo report down to the end of its timeline, so that no section is cut off."""
+    """Save the demo report down to the end of its metrics and merged logs, so that no section is cut off."""
     page = browser.new_page(viewport={"width": DESKTOP_WIDTH, "height": HEIGHT}, color_scheme="light")
     page.set_content(pveforensics.analyze(DEMO_BUNDLE).to_html())
     next_heading = page.get_by_role("heading", name="Findings and evidence").first.bounding_box()
