@@ -63,6 +63,8 @@ def _shortages_before_gaps(node: str, recordings: Sequence[Recording]) -> Iterat
     This needs no log of the node. Its peers keep copies of its metrics, which end when it stops responding.
     """
     for samples, end in recordings:
+        if len(samples) == 1:
+            continue  # One sample shows no rise, and each half-hour average is a recording of its own.
         last = samples[-1]
         found = _classify_samples([sample for sample in samples if last.at.us - sample.at.us <= _LOOKED_BACK_US])
         if found is not None and found[1]["how"] == "memory":

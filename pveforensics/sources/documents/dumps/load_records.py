@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.metrics.rrd_files import RrdFile
 from pveforensics.sources.documents.cut_lists import limit_rows
-from pveforensics.sources.documents.derived_texts import mark_derived_texts
+from pveforensics.sources.documents.derived_texts import mark_all_derived
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, plain_lines, score_by_lines
 from pveforensics.sources.documents.dumps.dates import find_date, iso_date, to_24_hours
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader, make_page
@@ -67,7 +67,7 @@ def add_rrd_tables(documents: Sequence[Document]) -> tuple[Document, ...]:
         document = documents[position]
         page = make_page(document.path, b"RRD")
         samples = functools.partial(_rrd_samples, file, known_times.setdefault(file.subject.name, set()))
-        table = mark_derived_texts(_read(samples, page), page)
+        table = mark_all_derived(_read(samples, page))
         result[position] = replace(document, snapshots=table.snapshots, problems=document.problems + table.problems)
     return tuple(result)
 
