@@ -90,7 +90,7 @@ def test_nodes_named_like_words_are_in_no_field_of_the_report(run, tmp_path):
         for member in filter(tarfile.TarInfo.isfile, archive):
             path = tmp_path / "words" / renamed(member.name)
             path.parent.mkdir(parents=True, exist_ok=True)
-            path.write_text(renamed(archive.extractfile(member).read().decode()))
+            path.write_bytes(renamed(archive.extractfile(member).read().decode("latin-1")).encode("latin-1"))
     code, _ = run("analyze", "../words", "--redact", "--json", "r.json")
     report = (tmp_path / "out/r.json").read_text()
     assert (code, re.findall(r"\b(?:mail|office|cloud)\b", report)) == (0, [])

@@ -28,7 +28,7 @@ class ValueScale(NamedTuple):
         share = min(max(value / self.top, 0), 1)
         return round(BOTTOM - share * (BOTTOM - TOP))
 
-    def words(self, value: float) -> str:
+    def format_value(self, value: float) -> str:
         """Return `61 %` or `2.5 MB/s`."""
         number = f"{value / self.unit_size:.1f}".removesuffix(".0")
         return f"{number} {self.unit}"
@@ -54,7 +54,7 @@ def draw_axes(canvas: Canvas, scale: ValueScale) -> None:
     for value in (0, scale.top / 2, scale.top):
         y = scale.y(value)
         canvas.line("grid", canvas.margin, y, canvas.width, y)
-        canvas.text(canvas.margin - 5, y + 3, scale.words(value) if value else "0", "s", "end")
+        canvas.text(canvas.margin - 5, y + 3, scale.format_value(value) if value else "0", "s", "end")
 
 
 def draw_curve(canvas: Canvas, scale: ValueScale, kind: str, runs: Sequence[Sequence[Vertex]]) -> None:

@@ -92,14 +92,17 @@ def _draw_plot(canvas: Canvas, chart: schema.MetricChart, lead_up: schema.LeadUp
     measured = [(series, values) for series in chart.series if (values := _measurements(series, span))]
     if not measured:
         return None
-    usual = measured[0][0].usual
+    main_series, main_values = measured[0]
+    usual = main_series.usual
     highest = max(measurement.value for _, values in measured for measurement in values)
     scale = _SCALES[chart.unit](max(highest, usual or 0))
     marks = _mark_backups(canvas, lead_up.backups)
     curves.draw_axes(canvas, scale)
     if usual is not None:
-        canvas.line("usual", canvas.margin, scale.y(usual), canvas.width, scale.y(usual))
-        marks["usual"] = f"{measured[0][0].label} (usual)" if measured[1:] else "Usual"
+        # The line has the same gaps as the curve. Otherwise, it would look like an estimate of the missing values.
+        level = [measurement._replace(value=usual) for measurement in main_values]
+        curves.draw_curve(canvas, scale, "usual", _split_at_gaps(level))
+        marks["usual"] = f"{main_series.label} (usual)" if measured[1:] else "Usual"
     legend = {}
     sentences = []
     for kind, (series, values) in zip(_CURVE_KINDS, measured, strict=False):
@@ -146,11 +149,11 @@ def _mark_backups(canvas: Canvas, backups: Iterable[schema.BackupPeriod]) -> dic
             continue
         end = time_us(backup.end) or start
         if end >= canvas.start and start <= canvas.end:
-            left = round(canvas.x(start))
-            bands.add((left, max(2, round(canvas.x(end)) - left)))
+            start_x = round(canvas.x(start))
+            bands.add((start_x, max(2, round(canvas.x(end)) - start_x)))
     if not bands:
         return {}
-    outline = "".join(f"M{left} {TOP}h{width}V{BOTTOM}H{left}z" for left, width in sorted(bands))
+    outline = "".join(f"M{x} {TOP}h{width}V{BOTTOM}H{x}z" for x, width in sorted(bands))
     canvas.add("path", "backup", d=outline)
     return {"backup": "Backup"}
 
@@ -169,7 +172,7 @@ def _mark_failure(canvas: Canvas, lead_up: schema.LeadUp) -> None:
 
 def _describe_range(label: str, measurements: Sequence[_Measurement], scale: ValueScale) -> str:
     values = [measurement.value for measurement in measurements]
-    lowest, highest = scale.words(min(values)), scale.words(max(values))
+    lowest, highest = scale.format_value(min(values)), scale.format_value(max(values))
     return f"{label}: {lowest}." if lowest == highest else f"{label}: between {lowest} and {highest}."
 
 

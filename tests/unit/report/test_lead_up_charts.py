@@ -22,6 +22,7 @@ def outline(page, kind="first"):
 def test_a_gap_stays_empty_but_a_late_sample_is_connected():
     page = page_of(chart_of({-40: 50, -30: 50, 0: 100, 200: 0}))
     assert outline(page) == "M294 61l1 0 3 -45M318 106l1 0"
+    assert outline(page, "usual") == "M294 102l4 0M318 102l1 0"
 
 
 def test_an_average_is_a_step_over_the_period_before_its_time():
