@@ -62,6 +62,12 @@ class MetricSubject(NamedTuple):
     name: str
     node: str = ""
 
+    def private_names(self) -> tuple[tuple[str, str], ...]:
+        """Return the names to redact with their kinds. A removed node or storage is named only by its metrics."""
+        if self.kind == "storage":
+            return ("host", self.node), ("storage", self.name)
+        return (("host", self.name),) if self.kind == "node" else ()
+
 
 class MetricSample(Struct, frozen=True, gc=False):
     """The known values of a subject at one time, or over the `resolution_s` seconds that end at that time.

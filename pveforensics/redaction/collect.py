@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping
 
 from pveforensics.masking import MASK, mask_secrets
+from pveforensics.metrics.columns import find_subject
 from pveforensics.redaction import addresses, words
 from pveforensics.resources import read_table
 
@@ -140,6 +141,9 @@ class Collector:
     def read_path(self, path: str) -> None:
         """Collect the words that people have put into the names of a bundle's folders and files."""
         self.read_text(path)
+        if subject := find_subject(path):
+            for kind, name in subject.private_names():
+                self.add(kind, name)
         for word in re.findall(r"(?<![^\W_])[^\W\d_]{4,}\d*(?![^\W_])", _SYSTEM_FOLDERS.sub("", path)):
             if not words.is_ordinary(word.lower().rstrip("0123456789")):
                 self.add("file", word)

@@ -104,14 +104,7 @@ def _reading(
     member: TextMember, kind: str, series: Sequence[StoredSeries], problems: Sequence[str], lines: int = 1
 ) -> MemberReading:
     document = Document(member.path, kind, member.size, member.sha256, member.mtime, lines, member.node_hint)
-    names = tuple(name for each in series for name in _private_names(each.subject))
+    names = tuple(name for each in series for name in each.subject.private_names())
     return MemberReading(
         document=replace(document, series=tuple(series), problems=tuple(problems), private_names=names)
     )
-
-
-def _private_names(subject: MetricSubject) -> tuple[tuple[str, str], ...]:
-    """Return the names to redact. The files of a removed node or storage remain, although nothing else names it."""
-    if subject.kind == "storage":
-        return ("host", subject.node), ("storage", subject.name)
-    return (("host", subject.name),) if subject.kind == "node" else ()

@@ -1,6 +1,8 @@
 """Tests how the metrics files are read, merged and dated."""
 
 import pytest
+from cluster_story import tarball
+from command_line import run
 from metric_files import DB, JOURNAL, journal_line, rrd_file, sources_from, store_from
 
 from pveforensics.clocks.manual_offsets import manual_shifts
@@ -103,6 +105,14 @@ def test_guests_beyond_the_memory_limit_are_named_and_do_not_displace_other_file
     files = {f"a/{DB}/{VM}": RRD, f"a/{DB}/pve2-vm/101": RRD, f"a/{JOURNAL}": running(0)}
     (problem,) = sources_from(files).not_read
     assert (problem.path, problem.reason[:6]) == (f"a/{DB}/pve2-vm/101", "limit:")
+
+
+def test_a_storage_that_only_a_damaged_file_names_is_redacted(tmp_path):
+    bundle, report = tmp_path / "bundle.tgz", tmp_path / "report.json"
+    bundle.write_bytes(tarball({f"alpha/{DB}/{VM}": RRD, f"alpha/{DB}/pve2-storage/alpha/zorgcorp": RRD[:99]}))
+    run("analyze", "--redact", "-o", str(tmp_path / "report.html"), "--json", str(report), str(bundle))
+    assert "RRD metrics file is truncated" in report.read_text()
+    assert "zorgcorp" not in report.read_text()
 
 
 def test_the_copy_of_a_peer_adds_only_the_last_minutes_to_the_load_table():
