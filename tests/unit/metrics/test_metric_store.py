@@ -110,7 +110,7 @@ def test_guests_beyond_the_memory_limit_are_named_and_do_not_displace_other_file
 def test_a_storage_that_only_a_damaged_file_names_is_redacted(tmp_path):
     bundle, report = tmp_path / "bundle.tgz", tmp_path / "report.json"
     bundle.write_bytes(tarball({f"alpha/{DB}/{VM}": RRD, f"alpha/{DB}/pve2-storage/alpha/zorgcorp": RRD[:99]}))
-    run("analyze", "--redact", "-o", str(tmp_path / "report.html"), "--json", str(report), str(bundle))
+    run("analyze", "--redact", "--json", report.name, bundle.name, cwd=tmp_path)
     assert "RRD metrics file is truncated" in report.read_text()
     assert "zorgcorp" not in report.read_text()
 
