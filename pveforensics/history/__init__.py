@@ -9,6 +9,7 @@ from pveforensics.history.configuration import machines, unknown_keys, versions
 from pveforensics.history.from_configuration import add_configuration
 from pveforensics.history.node_periods import record_node_periods
 from pveforensics.history.quorum_votes import choose_cluster_configuration
+from pveforensics.history.sampled_storages import cite_storage_usage
 from pveforensics.history.standalone import is_standalone
 from pveforensics.history.timeline_index import TimelineIndex, index_timeline
 from pveforensics.history.tracker_runs import attempt
@@ -67,6 +68,7 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
     output_times = (dump.at for dump in view.dumps("quorum_status", "task_log") if dump.at is not None)
     history = History(view.cluster, tuple(found), view.boots, last_output=max(output_times, default=None))
     history = attempt(notes, history, add_configuration, view, history, notes)
+    history = attempt(notes, history, cite_storage_usage, timeline.metric_store, history)
     intervals = tuple(sorted(history.intervals, key=_order))
     parts: tuple[Partition, ...] = attempt(notes, (), partitions.find_partitions, view, intervals)
     disputed: tuple[Interval, ...] = attempt(notes, (), partitions.find_contradictions, view, intervals, parts)

@@ -137,11 +137,12 @@ def _is_missed(view: TimelineIndex, down: Interval, setup: GuestSetup, since: In
         return setup.should_run and not is_reboot
     if _removal(view, setup.guest, since):
         return False
-    return _end_of_logs_us(view) - since.us <= (_MISSED_WITHIN_US if setup.should_run else HOUR)
+    return end_of_logs_us(view) - since.us <= (_MISSED_WITHIN_US if setup.should_run else HOUR)
 
 
 @remembered
-def _end_of_logs_us(view: TimelineIndex) -> int:
+def end_of_logs_us(view: TimelineIndex) -> int:
+    """Return the time of the last line of any node."""
     return max((sign.us for sign in map(view.last_sign, view.nodes) if sign), default=0)
 
 
@@ -213,6 +214,6 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         return
     actor = down.fields.get("actor", "")
     is_stopped_by_user = down.fields.get("stays_down") == "stopped_on_request" and "@" in actor
-    is_recent = down.start is not None and _end_of_logs_us(view) - down.start.us <= DAY
+    is_recent = down.start is not None and end_of_logs_us(view) - down.start.us <= DAY
     if is_stopped_by_user and is_recent and setup.should_run:
         yield replace(down, subject=subject, state="left_stopped", fields={**fields, "actor": actor})

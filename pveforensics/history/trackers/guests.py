@@ -53,6 +53,7 @@ from pveforensics.history.trackers.guest_listings import (
 from pveforensics.history.trackers.quorum import windows_by_span
 from pveforensics.history.trackers.recorded_starts import recorded_changes
 from pveforensics.history.trackers.running_guests import find_stays, last_migrations, listed_at_end, running_at_end
+from pveforensics.history.trackers.sampled_guests import SampledGuest
 from pveforensics.history.trackers.second_copies import remaining_starts, without_second_copies
 from pveforensics.history.trackers.unstarted_guests import find_unstarted
 from pveforensics.model import BootManner, ClosedBy, Evidence, Interval, Snapshot, join_names
@@ -262,21 +263,44 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     if recorded := recorded_changes(view, changes, [down for guest in guests.values() for down in guest.found]):
         changes = sorted((*changes, *recorded), key=lambda change: change.at.us)
         guests, frozen = _follow_guests(view, changes, deaths, configured)
-    found, for_rules = _explained_downtimes(view, guests, configured)
+    stays = list(find_stays(changes))
+    homes = _configured_nodes(view, configured)
+    sampled = _sampled_guests(view, guests, homes, stays)
+    found, for_rules = _explained_downtimes(view, guests, configured, sampled, deaths)
     starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
     arrivals = last_migrations(changes) | remaining_starts(view, changes)
     starts += [start for name, start in arrivals.items() if not guests[name].found]
+    running = [confirm_by_listing(view, run, found) for run in running_at_end(view, starts, changes)]
     return (
         *found,
-        *find_unstarted(view, changes, _configured_nodes(view, configured)),
+        *find_unstarted(view, changes, homes),
         *for_rules,
         *frozen,
-        *find_stays(changes),
-        *(confirm_by_listing(view, run, found) for run in running_at_end(view, starts, changes)),
+        *stays,
+        *running,
+        *_running_by_samples(sampled, found, running),
         *listed_at_end(view, dated_listings(view), changes),
-        *_guests_stranded_on_nodes(guests, configured, ends),
+        *_guests_stranded_on_nodes(guests, configured, ends, found),
         *_fallen_in_turn(view, found, ends),
     )
+
+
+def _sampled_guests(
+    view: TimelineIndex, names: Iterable[str], homes: Mapping[str, str], stays: Sequence[Interval]
+) -> dict[str, SampledGuest]:
+    """Return the samples of each guest."""
+    stays_by_guest = group_by_key((stay.subject.removeprefix("guest:"), stay) for stay in stays)
+    return {name: SampledGuest(view, name, homes.get(name, ""), stays_by_guest.get(name, ())) for name in names}
+
+
+def _running_by_samples(
+    sampled: Mapping[str, SampledGuest], downs: Sequence[Interval], running: Sequence[Interval]
+) -> Iterator[Interval]:
+    """Yield the guests that only their samples show running after their last downtime."""
+    known = {run.subject for run in running}
+    last_downs = {down.subject: down for down in downs if down.subject not in known}
+    for subject, down in last_downs.items():
+        yield from sampled[subject.removeprefix("guest:")].running_after(down)
 
 
 def _configured_nodes(view: TimelineIndex, configured: Mapping[str, Snapshot]) -> dict[str, str]:
@@ -289,17 +313,22 @@ def _configured_nodes(view: TimelineIndex, configured: Mapping[str, Snapshot]) -
 
 
 def _explained_downtimes(
-    view: TimelineIndex, guests: Mapping[str, _TrackedGuest], configured: Mapping[str, Snapshot]
+    view: TimelineIndex,
+    guests: Mapping[str, _TrackedGuest],
+    configured: Mapping[str, Snapshot],
+    sampled: Mapping[str, SampledGuest],
+    deaths: Sequence[NodeDeath],
 ) -> tuple[list[Interval], list[Interval]]:
     """Return the downtimes of all guests with their explanations, and the states that rules report."""
     found: list[Interval] = []
     for_rules: list[Interval] = []
     for name, guest in guests.items():
-        if not guest.found:
-            continue
         setup = GuestSetup(name, _starts_at_boot(configured.get(name)), has_ha=name in _ha_guests(view))
         downs = [_with_missing_logs(view, _planned_with_node(view, down)) for down in guest.found]
         downs = [explain_downtime(view, down, setup) for down in downs]
+        downs = sampled[name].complete(downs, deaths)
+        if not downs:
+            continue
         node = downs[-1].fields["node_before"]
         is_shut_down = any(boot.manner == BootManner.CLEAN and not boot.next_start for boot in view.boots_of(node)[-1:])
         downs[-1] = explain_open_downtime(
@@ -524,15 +553,20 @@ def configured_guests(view: TimelineIndex) -> dict[str, Snapshot]:
 
 
 def _guests_stranded_on_nodes(
-    guests: Mapping[str, _TrackedGuest], configured: Mapping[str, Snapshot], deaths: Sequence[NodeDeath]
+    guests: Mapping[str, _TrackedGuest],
+    configured: Mapping[str, Snapshot],
+    deaths: Sequence[NodeDeath],
+    downs: Sequence[Interval],
 ) -> Iterator[Interval]:
     """Yield `node:<n>` bearing, with the guests that are configured on a node that never came back.
 
     The logs do not show whether these guests were running, and nothing starts them on another node.
     """
     final_deaths = {death.node: death for death in deaths if death.back is None}
+    with_downtime = {down.subject.removeprefix("guest:") for down in downs}
+    unaccounted = {name: dump for name, dump in configured.items() if name not in with_downtime}
     for node, death in final_deaths.items():
-        stranded = {name: dump for name, dump in configured.items() if _is_stranded(guests[name], dump, node)}
+        stranded = {name: dump for name, dump in unaccounted.items() if _is_stranded(guests[name], dump, node)}
         labels = _guest_labels(stranded)
         if labels:
             lines = tuple(line for dump in stranded.values() for line in dump.evidence[:1])
@@ -540,8 +574,8 @@ def _guests_stranded_on_nodes(
 
 
 def _is_stranded(guest: _TrackedGuest, configuration: Snapshot, node: str) -> bool:
-    """Return whether a guest is configured on a node, has no known downtime, and was not last seen elsewhere."""
-    return configuration.fields.get("node") == node and not guest.found and guest.home in ("", node)
+    """Return whether a guest is configured on a node and was not last seen elsewhere."""
+    return configuration.fields.get("node") == node and guest.home in ("", node)
 
 
 def _guest_labels(configurations: Mapping[str, Snapshot]) -> list[str]:

@@ -4,17 +4,20 @@ from msgspec import Struct
 
 from pveforensics.history.rings import RingMembership, leaves_by_node, rings_by_time
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Evidence
+from pveforensics.metrics.columns import HEARTBEAT_S
+from pveforensics.metrics.samples import MetricSubject
+from pveforensics.model import Evidence, cite_sample
 from pveforensics.timebase import SECOND, Instant, Meaning
 
 _DETECTION_US = 15 * SECOND  # Peers notice a dead node within this time, so a smaller difference proves nothing.
 _BEFORE_RING_US = 60 * SECOND  # Links and token fail at most this long before the new membership is formed.
 _ERROR_TO_RESET_S = 50  # The watchdog's 60 s, less one round of the LRM.
+_COARSEST_S = 1800  # A longer average would hardly narrow the time.
 _FIRST_ERRORS = ("totem_token_warning", "totem_token_lost", "corosync_quorum_lost", "ha_lock_lost")
 
 
 class LastContact(Struct, frozen=True):
-    """The first sign that a peer had lost a node. Until then, the node was a working member of the cluster."""
+    """The first sign that a peer had lost a node, or else its last sample. Until then, the node was running."""
 
     at: Instant
     evidence: tuple[Evidence, ...]
@@ -25,11 +28,29 @@ def find_last_contact(view: TimelineIndex, node: str, last_line: Instant, next_b
     losses = (_first_loss(view, peer, node, last_line, next_boot) for peer in view.nodes if peer != node)
     first = min(filter(None, losses), key=lambda loss: loss.at.us, default=None)
     if first is None:
-        return None
+        return _last_sample(view, node, last_line, next_boot)
     doubt_us = _DETECTION_US + first.at.error_us + last_line.error_us
     if first.at.us - last_line.us <= doubt_us:
         return None
     return LastContact(first.at.meant_as(Meaning.PEER_REPORT), first.evidence)
+
+
+def _last_sample(view: TimelineIndex, node: str, last_line: Instant, next_boot: Instant) -> LastContact | None:
+    """Return how long the samples of a node continue after its last line, if that is clearly longer."""
+    store = view.timeline.metric_store
+    contact = None
+    reached = last_line
+    for sample in store.samples(MetricSubject("node", node), last_line, next_boot, coarsest_s=_COARSEST_S):
+        # An average shows only that the node ran in a part of its period, and rrdtool bridges a short reboot.
+        at = sample.start if sample.is_average else sample.at
+        may_be_bridged = sample.is_average and next_boot.seconds_since(at) < HEARTBEAT_S
+        may_be_later_boot = at.seconds_since(reached) > HEARTBEAT_S
+        if may_be_bridged or may_be_later_boot:
+            break
+        reached = sample.at
+        if at.us - last_line.us > _DETECTION_US + at.error_us:
+            contact = LastContact(at.meant_as(Meaning.LAST_LINE), (cite_sample(sample),))
+    return contact
 
 
 def earliest_watchdog_reset(view: TimelineIndex, node: str, last_line: Instant, next_boot: Instant) -> Instant | None:

@@ -1,0 +1,183 @@
+"""Completes the downtimes of guests with the samples that every node stores of them.
+
+A sample proves the state at its time. A gap proves nothing, because pvestatd, the network or the recording node may
+have failed instead. It is a downtime only with a second witness: a sample of the stopped guest, or the end of its node.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.nodes import NodeDeath, is_off_on_purpose, may_have_gone_down
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.guest_explanations import end_of_logs_us
+from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity, SampleRun
+from pveforensics.model import ClosedBy, Evidence, Interval, cite_sample
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
+
+_ROUND_US = 30 * SECOND
+"""A sample and a log line about the same change are at most this far apart."""
+_STAMP_US = 5 * SECOND
+"""pvestatd can read a state this long after the time that it gives the sample."""
+_SAMPLE_HOLDS_US = 30 * MINUTE
+"""A guest is taken to run for this long after its last sample, unless something shows otherwise."""
+
+
+class _SampleBreak(Struct, frozen=True):
+    """A period without a sample of a running guest. `stopped` is the first sample in it that shows the guest stopped."""
+
+    before: MetricSample
+    stopped: MetricSample | None
+    after: MetricSample | None
+
+    @property
+    def end_us(self) -> int:
+        return self.after.at.us if self.after else FOREVER_US
+
+    def overlaps(self, down: Interval) -> bool:
+        has_begun = down.start is None or down.start.us < self.end_us
+        return has_begun and (down.end is None or down.end.us > self.before.at.us)
+
+    def evidence(self) -> tuple[Evidence, ...]:
+        return tuple(cite_sample(sample) for sample in (self.before, self.stopped, self.after) if sample)
+
+
+class SampledGuest:
+    """The samples of one guest up to the end of the logs. `stays` and `home` show which node had the guest."""
+
+    def __init__(self, view: TimelineIndex, guest: str, home: str, stays: Sequence[Interval]) -> None:
+        self._view = view
+        self._guest = guest
+        self._home = home
+        self._stays = stays
+        subject = MetricSubject("guest", guest.partition(":")[2])
+        store = view.timeline.metric_store
+        until_us = end_of_logs_us(view) + _ROUND_US
+        self._runs = [run for run in store.runs(subject) if run.first.at.us <= until_us]
+        self._statuses = [sample for sample in store.latest(subject) if sample.is_running]
+        self._breaks = list(_find_breaks(self._runs))
+
+    def complete(self, logged: Sequence[Interval], deaths: Sequence[NodeDeath]) -> list[Interval]:
+        """Return the logged downtimes with what the samples add to them, and those that only the samples show."""
+        downs = [self._with_return(self._with_stop(down)) for down in logged]
+        unlogged = [gap for gap in self._breaks if not any(map(gap.overlaps, downs))]
+        added = list(filter(None, (self._unlogged_downtime(gap, deaths) for gap in unlogged)))
+        if not added:
+            return downs
+        downs += map(self._with_return, added)
+        return sorted(downs, key=lambda down: (down.start or down.end or Instant(FOREVER_US)).us)
+
+    def running_after(self, down: Interval) -> Iterator[Interval]:
+        """Yield `guest:<sid>` running if a sample from the end of the logs shows that, after its last downtime."""
+        samples = (*self._statuses, *(run.last for run in self._runs[-1:]))
+        last = max(samples, key=lambda sample: sample.at.us, default=None)
+        if last is None or down.end is None or not last.is_running:
+            return
+        node = self._node_at(last.at)
+        is_current = last.at.us >= max(down.end.us, end_of_logs_us(self._view) - _ROUND_US)
+        if is_current and not may_have_gone_down(self._view, node, last.at):
+            fields = {"node": node, "basis": "seen_running"}
+            yield Interval(down.subject, "running", down.end, None, fields, (cite_sample(last),))
+
+    def _node_at(self, at: Instant) -> str:
+        """Return the node that had the guest at a time, or an empty string if that is unknown."""
+        for stay in self._stays:
+            if stay.start is not None and at.us < stay.start.us:
+                return stay.fields["node" if stay.fields["arrived_by"] == "start" else "came_from"]
+            if stay.end is None or at.us < stay.end.us:
+                return stay.fields["node"]
+        return self._home
+
+    def _with_stop(self, down: Interval) -> Interval:
+        """Confirm that the guest ran before a presumed downtime, and date an exit that was logged late."""
+        start = down.start
+        if start is None:
+            return down
+        gap = next((gap for gap in self._breaks if gap.before.at.us <= start.us + _STAMP_US < gap.end_us), None)
+        if gap is None:
+            return down
+        if gap.stopped is not None and gap.stopped.at.us < start.us:
+            delay_us = start.us - gap.stopped.at.us
+            if down.fields.get("unrequested") and _STAMP_US + gap.stopped.at.error_us < delay_us <= _ROUND_US:
+                return replace(down, start=gap.stopped.at, evidence=(*down.evidence, cite_sample(gap.stopped)))
+        elif down.fields["presumed"] == "yes" and start.us - gap.before.at.us <= _SAMPLE_HOLDS_US:
+            fields = {**down.fields, "presumed": "no"}
+            return replace(down, fields=fields, evidence=(*down.evidence, cite_sample(gap.before)))
+        return down
+
+    def _with_return(self, down: Interval) -> Interval:
+        """End a downtime where a sample or an uptime shows the guest running again, if the logs miss that start."""
+        if down.start is None:
+            return down
+        until_us = down.end.us - _ROUND_US if down.end else FOREVER_US
+        for at, sample in self._returns(down):
+            if down.start.us + _STAMP_US < at.us - at.error_us and at.us + at.error_us < until_us:
+                fields = {"node_after": self._node_at(at), "closed_by": ClosedBy.SEEN, "end_basis": "seen_running"}
+                lines = distinct_lines(*down.evidence[:3], cite_sample(sample, Quantity.UPTIME))
+                return replace(down, end=at, fields={**down.fields, **fields, "unseen_on": ""}, evidence=lines)
+        return down
+
+    def _returns(self, down: Interval) -> list[tuple[Instant, MetricSample]]:
+        """Return the times at which the guest is first shown running again, in order."""
+        returns = [(run.first.at, run.first) for run in self._runs if run.first.is_running]
+        if down.fields["end_basis"] != "start_logged":
+            returns += _starts_by_uptime(self._statuses)
+        return sorted(returns, key=lambda found: found[0].us)
+
+    def _unlogged_downtime(self, gap: _SampleBreak, deaths: Sequence[NodeDeath]) -> Interval | None:
+        """Return the downtime in a break, still without its end, or None if there is no second witness."""
+        node = self._node_at(gap.before.at)
+        death = next((death for death in deaths if death.node == node and self._is_ended_by(gap, death)), None)
+        fields = dict.fromkeys(("node_after", "closed_by", "end_basis", "recovered_to"), "")
+        fields |= {"node_before": node, "presumed": "no", "frozen": "no"}
+        subject = f"guest:{self._guest}"
+        if death is not None:
+            fields |= {"state": "node", "planned": "no", "start_basis": "node_end", "lag_s": str(death.lag_s)}
+            start = death.at if death.sure else death.at.meant_as(Meaning.LAST_LINE_BEFORE_LOSS)
+            return Interval(subject, "down", start, None, fields, (*death.evidence[:1], *gap.evidence()[:2]))
+        if gap.stopped is None:
+            return None
+        fields |= {"state": "ended", "planned": "", "start_basis": "sampled", "lag_s": "0"}
+        silent_s = gap.stopped.at.seconds_since(gap.before.at)
+        start = gap.stopped.at.meant_as(Meaning.DETECTED)
+        if is_off_on_purpose(self._view, node, gap.before.at.plus(silent_s / 2)):
+            fields |= {"planned": "yes", "request": "node_shutdown"}
+            if silent_s * SECOND <= _SAMPLE_HOLDS_US:
+                start = gap.before.at.meant_as(Meaning.LAST_LINE)
+        down = Interval(subject, "down", start, None, fields, gap.evidence())
+        if gap.after is None:
+            return down
+        fields |= {"node_after": self._node_at(gap.after.at), "closed_by": ClosedBy.SEEN, "end_basis": "seen_running"}
+        return replace(down, end=gap.after.at, fields=fields)
+
+    def _is_ended_by(self, gap: _SampleBreak, death: NodeDeath) -> bool:
+        """Return whether the guest was running when its node was lost, and the node was not merely isolated."""
+        next_us = gap.stopped.at.us if gap.stopped else gap.end_us
+        last_us = gap.before.at.us
+        if not last_us - _ROUND_US <= death.at.us < min(next_us - _ROUND_US, last_us + _SAMPLE_HOLDS_US):
+            return False
+        statuses = self._view.timeline.metric_store.latest(MetricSubject("node", death.node))
+        has_rebooted = any(last_us < booted.us < next_us for booted, _ in _starts_by_uptime(statuses))
+        return death.sure or has_rebooted
+
+
+def _starts_by_uptime(samples: Sequence[MetricSample]) -> Iterator[tuple[Instant, MetricSample]]:
+    for sample in samples:
+        if uptime_s := sample.values.get(Quantity.UPTIME):
+            yield sample.at.plus(-uptime_s), sample
+
+
+def _find_breaks(runs: Sequence[SampleRun]) -> Iterator[_SampleBreak]:
+    """Yield the break after each run of a running guest. The last one has no end."""
+    before = stopped = None
+    for run in runs:
+        if not run.first.is_running:
+            stopped = stopped or run.first
+            continue
+        if before is not None:
+            yield _SampleBreak(before, stopped, run.first)
+        before, stopped = run.last, None
+    if before is not None:
+        yield _SampleBreak(before, stopped, None)
