@@ -40,4 +40,5 @@ def _with_usage(store: MetricStore, failure: Interval) -> Interval:
     lowest, low = min(earlier, key=lambda usage: round(usage[0]))
     cited = (low, peak) if highest - lowest >= _LEAST_RISE_PERCENT else (peak,)
     lines = (cite_sample(sample, Quantity.DISK_USED) for sample in cited)
-    return replace(failure, evidence=(*failure.evidence, *lines))
+    # A finding cites only the first few lines, so the samples directly follow the error and its reason.
+    return replace(failure, evidence=(*failure.evidence[:2], *lines, *failure.evidence[2:]))

@@ -10,11 +10,11 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.nodes import NodeDeath, is_off_on_purpose, may_have_gone_down
+from pveforensics.history.nodes import NodeDeath, losses_by_start, may_have_gone_down
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest_explanations import end_of_logs_us
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity, SampleRun
-from pveforensics.model import ClosedBy, Evidence, Interval, cite_sample
+from pveforensics.model import BootManner, ClosedBy, Evidence, Interval, cite_sample
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _ROUND_US = 30 * SECOND
@@ -114,7 +114,7 @@ class SampledGuest:
         until_us = down.end.us - _ROUND_US if down.end else FOREVER_US
         for at, sample in self._returns(down):
             if down.start.us + _STAMP_US < at.us - at.error_us and at.us + at.error_us < until_us:
-                fields = {"node_after": self._node_at(at), "closed_by": ClosedBy.SEEN, "end_basis": "seen_running"}
+                fields = self._seen_at(at)
                 lines = distinct_lines(*down.evidence[:3], cite_sample(sample, Quantity.UPTIME))
                 return replace(down, end=at, fields={**down.fields, **fields, "unseen_on": ""}, evidence=lines)
         return down
@@ -127,40 +127,54 @@ class SampledGuest:
         return sorted(returns, key=lambda found: found[0].us)
 
     def _unlogged_downtime(self, gap: _SampleBreak, deaths: Sequence[NodeDeath]) -> Interval | None:
-        """Return the downtime in a break, still without its end, or None if there is no second witness."""
+        """Return the downtime in a break, or None if there is no second witness."""
         node = self._node_at(gap.before.at)
-        death = next((death for death in deaths if death.node == node and self._is_ended_by(gap, death)), None)
-        fields = dict.fromkeys(("node_after", "closed_by", "end_basis", "recovered_to"), "")
-        fields |= {"node_before": node, "presumed": "no", "frozen": "no"}
-        subject = f"guest:{self._guest}"
-        if death is not None:
+        ends = (self._proven_end(gap, death) for death in deaths if death.node == node)
+        fields = dict.fromkeys(("node_after", "closed_by", "end_basis", "recovered_to", "planned"), "")
+        fields |= {"node_before": node, "presumed": "no", "frozen": "no", "lag_s": "0"}
+        lines = gap.evidence()
+        if death := next(filter(None, ends), None):
             fields |= {"state": "node", "planned": "no", "start_basis": "node_end", "lag_s": str(death.lag_s)}
-            start = death.at if death.sure else death.at.meant_as(Meaning.LAST_LINE_BEFORE_LOSS)
-            return Interval(subject, "down", start, None, fields, (*death.evidence[:1], *gap.evidence()[:2]))
-        if gap.stopped is None:
+            start = death.at
+            lines = (*death.evidence[:1], *lines)
+        elif gap.stopped is None:
             return None
-        fields |= {"state": "ended", "planned": "", "start_basis": "sampled", "lag_s": "0"}
-        silent_s = gap.stopped.at.seconds_since(gap.before.at)
-        start = gap.stopped.at.meant_as(Meaning.DETECTED)
-        if is_off_on_purpose(self._view, node, gap.before.at.plus(silent_s / 2)):
-            fields |= {"planned": "yes", "request": "node_shutdown"}
-            if silent_s * SECOND <= _SAMPLE_HOLDS_US:
-                start = gap.before.at.meant_as(Meaning.LAST_LINE)
-        down = Interval(subject, "down", start, None, fields, gap.evidence())
-        if gap.after is None:
-            return down
-        fields |= {"node_after": self._node_at(gap.after.at), "closed_by": ClosedBy.SEEN, "end_basis": "seen_running"}
-        return replace(down, end=gap.after.at, fields=fields)
+        elif self._is_shutdown(node, gap.before.at, gap.stopped.at):
+            fields |= {"state": "stopped", "start_basis": "sampled", "planned": "yes", "request": "node_shutdown"}
+            start = gap.before.at.meant_as(Meaning.LAST_LINE)
+        else:
+            fields |= {"state": "ended", "start_basis": "sampled"}
+            start = gap.stopped.at.meant_as(Meaning.DETECTED)
+        end = gap.after.at if gap.after else None
+        if end is not None:
+            fields |= self._seen_at(end)
+        return Interval(f"guest:{self._guest}", "down", start, end, fields, lines)
 
-    def _is_ended_by(self, gap: _SampleBreak, death: NodeDeath) -> bool:
-        """Return whether the guest was running when its node was lost, and the node was not merely isolated."""
+    def _seen_at(self, at: Instant) -> dict[str, str]:
+        """Return the fields of a downtime that a sample ends."""
+        return {"node_after": self._node_at(at), "closed_by": ClosedBy.SEEN, "end_basis": "seen_running"}
+
+    def _is_shutdown(self, node: str, running: Instant, stopped: Instant) -> bool:
+        """Return whether a node began a planned shutdown soon after the last sample of the running guest."""
+        window = running.us, min(stopped.us, running.us + _SAMPLE_HOLDS_US)
+        has_left = any(loss.fields["manner"] == "clean" for loss in losses_by_start(self._view, node).between(*window))
+        return has_left or self._view.ends_of_boots(node, BootManner.CLEAN).any_between(*window)
+
+    def _proven_end(self, gap: _SampleBreak, death: NodeDeath) -> NodeDeath | None:
+        """Return the end of the node if the guest was running until then, and the node was not merely isolated."""
         next_us = gap.stopped.at.us if gap.stopped else gap.end_us
         last_us = gap.before.at.us
         if not last_us - _ROUND_US <= death.at.us < min(next_us - _ROUND_US, last_us + _SAMPLE_HOLDS_US):
-            return False
+            return None
+        if death.sure:
+            return death
+        # An isolated node keeps its guests running, so they are known to be down only from its boot.
         statuses = self._view.timeline.metric_store.latest(MetricSubject("node", death.node))
-        has_rebooted = any(last_us < booted.us < next_us for booted, _ in _starts_by_uptime(statuses))
-        return death.sure or has_rebooted
+        for booted, sample in _starts_by_uptime(statuses):
+            if last_us < booted.us < next_us:
+                lines = (cite_sample(sample, Quantity.UPTIME),)
+                return replace(death, at=booted.meant_as(Meaning.DETECTED), lag_s=0, evidence=lines)
+        return None
 
 
 def _starts_by_uptime(samples: Sequence[MetricSample]) -> Iterator[tuple[Instant, MetricSample]]:
