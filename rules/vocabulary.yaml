@@ -88,7 +88,7 @@ states:
     ended: {fields: manner by outcome carried_out who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with boot_to_select collected, start_is_bound: true}
     ended_unarmed: {}
     left_watchdog_running: {}
-    outlived_log: {}
+    outlived_log: {fields: basis}
     backup_server: {seen_by: any}
     watchdog_due: {}
     stopping: {fields: by stage}

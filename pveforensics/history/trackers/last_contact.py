@@ -21,6 +21,7 @@ class LastContact(Struct, frozen=True):
 
     at: Instant
     evidence: tuple[Evidence, ...]
+    basis: str = "peers"
 
 
 def find_last_contact(view: TimelineIndex, node: str, last_line: Instant, next_boot: Instant) -> LastContact | None:
@@ -49,7 +50,7 @@ def _last_sample(view: TimelineIndex, node: str, last_line: Instant, next_boot: 
             break
         reached = sample.at
         if at.us - last_line.us > _DETECTION_US + at.error_us:
-            contact = LastContact(at.meant_as(Meaning.LAST_LINE), (cite_sample(sample),))
+            contact = LastContact(at.meant_as(Meaning.LAST_LINE), (cite_sample(sample),), basis="samples")
     return contact
 
 

@@ -75,7 +75,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return the `node:<n>` intervals running, stopping, ended, outlived_log, watchdog_due and no_log.
 
     `stopping` lasts from the shutdown request to the last sign of life. `ended` spans the gap in the node's own log,
-    and `outlived_log` is the part of it in which the node was still a member. The field `logs` of `no_log` is `none`,
+    and `outlived_log` is the part of it in which the node was still running. The field `logs` of `no_log` is `none`,
     `daemons` or `silent`.
     """
     found: list[Interval] = []
@@ -346,7 +346,7 @@ def _intervals_of_life(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> 
     yield from _unarmed_at_end(view, life)
     yield from _watchdog_left_running(view, life)
     if contact := _contact_after_last_line(view, life, ending):
-        yield Interval(subject, "outlived_log", life.end, contact.at, {}, contact.evidence)
+        yield Interval(subject, "outlived_log", life.end, contact.at, {"basis": contact.basis}, contact.evidence)
     elif due := _reset_after_last_line(view, life, ending):
         yield Interval(subject, "watchdog_due", life.end, due, {}, ending.evidence[:1])
     if ending.asked is not None:

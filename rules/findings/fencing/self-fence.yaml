@@ -1,7 +1,7 @@
 id: self-fence
 class: fencing
 title: "{node} was reset by its watchdog"
-summary: "{node} went down without a clean shutdown, and the evidence points to its HA watchdog.[[ Its last log line before the reset is from {end.start}.]][[ Corosync reported it missing at {member.end}.]][[ Other records show that it kept running without quorum from {alive.start} to {alive.end}.]][[ The node booted again at about {end.end}.]][[ Its metrics show no overload, with a last recorded load of {burden.fields.load} and {burden.fields.memory} percent of its memory in use.]]"
+summary: "{node} went down without a clean shutdown, and the evidence points to its HA watchdog.[[ Its last log line before the reset is from {end.start}.]][[ Corosync reported it missing at {member.end}.]][[ Its metrics show that it was still running at {sampled.end}.]][[ Other records show that it kept running without quorum from {alive.start} to {alive.end}.]][[ The node booted again at about {end.end}.]][[ Its metrics show no overload, with a last recorded load of {burden.fields.load} and {burden.fields.memory} percent of its memory in use.]]"
 headline:
   says: "was reset by its watchdog (fenced)"
   many: "were reset by their watchdogs (fenced)"
@@ -22,7 +22,8 @@ find:
   - {as: alive, state: node.cut_off_alive, on: same, between: [end.start, end.end], optional: true}
   - {as: burden, state: node.burdened, where: {how: none}, on: same, between: [end.start - 30m, end.end], optional: true}
   - {as: expired, event: [watchdog_expired, watchdog_client_died, softdog_reboot, kernel_watchdog_pretimeout], on: same, between: [end.start - 2m, end.end], optional: true}
-  - {as: member, state: node.outlived_log, on: same, between: [end.start, end.start], optional: true}
+  - {as: member, state: node.outlived_log, where: {basis: peers}, on: same, between: [end.start, end.start], optional: true}
+  - {as: sampled, state: node.outlived_log, where: {basis: samples}, on: same, between: [end.start, end.start], optional: true}
   - {as: reset, any: [{state: node.outlived_log, on: same, between: [end.start, end.start]}, {state: node.watchdog_due, on: same, between: [end.start, end.start]}], optional: true}
   - {as: memory, state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end], optional: true}
   - {as: hang, state: node.lock_renewal, where: {mechanism: [daemon_silent, corosync_silent]}, on: same, between: [end.start, end.start], optional: true}

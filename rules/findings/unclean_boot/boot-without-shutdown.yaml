@@ -1,7 +1,7 @@
 id: boot-without-shutdown
 class: unclean_boot
 title: "{node} went down {end.fields.cut}"
-summary: "{node} went down {end.fields.cut}.[[ Its last record before that is from {end.start}.]][[ Corosync reported it missing at {member.end}.]][[ Its last status update is from {word.start}.]][[ The node booted again at about {end.end}.]][[ {end.fields.booted_with} booted within seconds of it.]][[ Its memory usage had risen from {burden.fields.before} to {burden.fields.memory} percent since {burden.start}.]][[ Its swap was {burden.fields.swap} percent full.]][[ Its BMC recorded this event at {bmc.start}: {bmc.fields.record}.]][[ HA had been disarmed since {disarmed.start} and does not recover guests in that state.]]"
+summary: "{node} went down {end.fields.cut}.[[ Its last record before that is from {end.start}.]][[ Corosync reported it missing at {departed.end}.]][[ Its metrics show that it was still running at {sampled.end}.]][[ Its last status update is from {word.start}.]][[ The node booted again at about {end.end}.]][[ {end.fields.booted_with} booted within seconds of it.]][[ Its memory usage had risen from {burden.fields.before} to {burden.fields.memory} percent since {burden.start}.]][[ Its swap was {burden.fields.swap} percent full.]][[ Its BMC recorded this event at {bmc.start}: {bmc.fields.record}.]][[ HA had been disarmed since {disarmed.start} and does not recover guests in that state.]]"
 headline:
   says: "went down {end.fields.cut}"
   reason: "the node[[ {elsewhere}]] went down {end.fields.cut}"
@@ -24,6 +24,8 @@ find:
   - {as: burden, state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end], optional: true}
   - {as: disarmed, state: ha.disarmed, on: any, between: [end.start, end.start], optional: true}
   - {as: member, state: node.outlived_log, on: same, between: [end.start, end.start], optional: true}
+  - {as: departed, state: node.outlived_log, where: {basis: peers}, on: same, between: [end.start, end.start], optional: true}
+  - {as: sampled, state: node.outlived_log, where: {basis: samples}, on: same, between: [end.start, end.start], optional: true}
   - {as: listed, state: node.ended, where: {unclean_markers: tasks_crash}, on: same, between: [end.start, end.start], optional: true}
   - as: clock
     any:

@@ -23,8 +23,8 @@ def guest(vmid, first, last, cpu=0.1):
 
 
 @pytest.fixture(scope="module")
-def history(tmp_path_factory):
-    """Return the history of a node that logs until 300 s, runs until 600 s and boots at 900 s."""
+def case(tmp_path_factory):
+    """Return the case of a node that logs until 300 s, runs until 600 s and boots at 900 s."""
     folder = tmp_path_factory.mktemp("sampled")
     lines = [(0, BOOT), (5, CRON), (15, BOOT), (30, CRON)]
     journal = [
@@ -43,7 +43,7 @@ def history(tmp_path_factory):
         path = folder / "alpha" / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(text)
-    return analyze([str(folder)], load_pack(examples=False)).history
+    return analyze([str(folder)], load_pack(examples=False))
 
 
 @pytest.mark.parametrize(
@@ -56,8 +56,8 @@ def history(tmp_path_factory):
         pytest.param(124, [(600, 1000)], id="returned according to its uptime"),
     ],
 )
-def test_downtimes(history, vmid, expected):
-    downs = [down for down in history.intervals if (down.subject, down.state) == (f"guest:vm:{vmid}", "down")]
+def test_downtimes(case, vmid, expected):
+    downs = [down for down in case.history.intervals if (down.subject, down.state) == (f"guest:vm:{vmid}", "down")]
     assert [(down.start.us // SECOND - START, down.end.us // SECOND - START) for down in downs] == expected
     assert all("sampled every 10" in down.evidence[-1].text for down in downs)
 
@@ -69,3 +69,10 @@ def test_a_full_storage_cites_its_usage(before, after, cited):
     full = Interval("storage:nas@alpha", "full", Instant((START + 70) * SECOND), None, {"storage": "nas"})
     found = cite_storage_usage(store_from({f"alpha/{JOURNAL}": journal}), History(Cluster(), (full,)))
     assert len(found.intervals[0].evidence) == cited
+
+
+def test_samples_narrow_the_time_of_a_silent_reset(case):
+    (reset,) = (finding for finding in case.findings if finding.rule == "boot-without-shutdown")
+    assert reset.start.us == (START + 600) * SECOND
+    assert "Its metrics show that it was still running" in str(reset.summary)
+    assert "Corosync" not in str(reset.summary)
