@@ -1306,6 +1306,53 @@ class LogExcerpt(Struct, frozen=True):
     """The nodes of the omitted lines. Such a node was not silent, even if none of its lines is shown."""
 
 
+class MetricPoint(Struct, frozen=True, gc=False):
+    """A single sample, or the average of the `resolution_s` seconds that end at its time."""
+
+    at: Instant
+    value: float
+    resolution_s: int
+
+
+class MetricSeries(Struct, frozen=True, gc=False):
+    """One quantity of a subject such as `node:pve1`. `usual` is its median over the days before, if that is known."""
+
+    subject: str
+    quantity: str
+    label: str
+    usual: float | None
+    points: tuple[MetricPoint, ...]
+
+
+class MetricChart(Struct, frozen=True, gc=False):
+    """Series that share an axis, whose unit is `percent` or `bytes_per_second`."""
+
+    title: str
+    unit: str
+    series: tuple[MetricSeries, ...]
+
+
+class BackupPeriod(Struct, frozen=True, gc=False):
+    """A period in which a backup was running. `end` is None if the logs do not show it."""
+
+    start: Instant
+    end: Instant | None
+
+
+class LeadUp(Struct, frozen=True):
+    """What the metrics show around an incident. `at` is the time of the failure, and `label` is its name."""
+
+    incident: str
+    text: str
+    start: Instant
+    end: Instant
+    at: Instant
+    label: str
+    backups: tuple[BackupPeriod, ...]
+    charts: tuple[MetricChart, ...]
+    evidence: tuple[Evidence, ...]
+
+
 class Phrase(Struct, frozen=True):
     """A part of the headline. `strong` parts carry its core, and `quiet` parts repeat a time in UTC."""
 
@@ -1589,6 +1636,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     downtimes: tuple[DowntimeRow, ...] = ()
     story: tuple[StoryRow, ...] = ()
     log_excerpts: tuple[LogExcerpt, ...] = ()
+    metrics: tuple[LeadUp, ...] = ()
     guest_story: GuestStory | None = None
     next_failure: NextFailure | None = None
     metric_store: MetricStore = field(default_factory=MetricStore)

@@ -55,6 +55,7 @@ from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import NodeNames
 from pveforensics.summary.assemble import add_summary, settle_case
+from pveforensics.summary.lead_up.assemble import make_lead_ups
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
 
 if TYPE_CHECKING:
@@ -210,8 +211,18 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     advised = replace(case, findings=findings, steps=steps)
     planner = RepairPlanner(pack.procedures, reconstruction.view)
     if options.guest is not None:
-        return restrict_to_guest(settle_case(advised), options.guest, planner)
-    return _add_next_failure(add_downtimes(add_summary(advised, planner)), reconstruction)
+        return _add_lead_ups(restrict_to_guest(settle_case(advised), options.guest, planner))
+    summarized = add_downtimes(add_summary(advised, planner))
+    return _add_next_failure(_add_lead_ups(summarized), reconstruction)
+
+
+def _add_lead_ups(case: Case) -> Case:
+    """Return the case with the metrics around its incidents. If they fail, the case only gains a note."""
+    if not case.metric_store:
+        return case
+    notes = list(case.notes)
+    lead_ups = attempt(notes, case.metrics, make_lead_ups, case, loss="the charts of the metrics were left out")
+    return replace(case, metrics=lead_ups, notes=tuple(notes))
 
 
 def _date_incident_time(case: Case) -> Case:

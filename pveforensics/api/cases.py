@@ -26,7 +26,7 @@ from pveforensics.table_libraries import require_libraries
 if TYPE_CHECKING:
     import pandas as pd
 
-TableName = Literal["findings", "events", "intervals", "downtime"]
+TableName = Literal["findings", "events", "intervals", "downtime", "metrics"]
 
 _HOW_TO_GET_ALL_ROWS = {
     "events": "A JSON report keeps the cited events and a sample of the others. To get all, analyze the bundle.",
@@ -88,7 +88,7 @@ class CaseOutputs:
         return self._return_or_write(document_json(self.document).decode(), path)
 
     def to_pandas(self, table: TableName = "findings") -> pd.DataFrame:
-        """Return the `findings`, `events`, `intervals` or `downtime` as a DataFrame with times in UTC.
+        """Return the `findings`, `events`, `intervals`, `downtime` or `metrics` as a DataFrame with times in UTC.
 
         If the case holds only some of the rows, a PveForensicsWarning says how many are missing.
         """
@@ -100,6 +100,8 @@ class CaseOutputs:
         document = self.document
         if table == "findings":
             return frames.records_frame(schema.Finding, document.findings)
+        if table == "metrics":
+            return frames.metrics_frame(document)
         if table == "downtime":
             return frames.records_frame(DowntimeCells, downtime_cells(ReportContent(document)))
         if table == "events":

@@ -66,6 +66,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         downtimes=twins.convert(case.downtimes),
         story=twins.convert(case.story),
         log_excerpts=twins.convert(case.log_excerpts),
+        metrics=twins.convert(case.metrics),
         guest_story=twins.convert(case.guest_story),
         benign=twins.convert(case.benign),
         unexplained=[_unexplained(line, twins) for line in case.unexplained],

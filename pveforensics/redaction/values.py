@@ -22,7 +22,7 @@ _FIXED = frozenset(
     | {"docs", "manual", "references", "timezone", "zone", "basis", "role", "topic", "haste", "format", "name_basis"}
     | {"at", "start", "end", "first", "last", "written", "about", "course", "ending", "verdict", "signature"}
     | {"state", "effect", "ended_by", "manner", "year_sources", "cause", "step", "bound", "anchors"}
-    | {"fate", "quorum", "as_of", "component", "impact_level", "procedure", "stage"}
+    | {"fate", "quorum", "as_of", "component", "impact_level", "procedure", "stage", "quantity"}
 )
 """Fields whose values come from the program. An ordinary word in them is never a name."""
 
@@ -41,7 +41,7 @@ _HASH_LENGTHS = {"sha256": 64, "machine_id": 32}
 _ID = re.compile(r"(e|ev|f|i|r)-[0-9a-f]{12}")
 _WORD = re.compile(r"[\w:+./-]*")
 _QUOTING = (schema.Evidence, model.Evidence, schema.UnexplainedLine)
-_WITH_SUBJECT = (schema.Interval, model.Interval, schema.Finding, model.Finding)
+_WITH_SUBJECT = (schema.Interval, model.Interval, schema.Finding, model.Finding, schema.MetricSeries)
 _FINDINGS = (schema.Finding, model.Finding)
 _SUBJECT_LISTS = frozenset({"member_subjects", "needs_working"})
 _WITH_GUEST_NAME = (schema.ImpactRow, schema.GuestImpact, schema.GuestStory, ListedGuest, PredictedGuest)

@@ -152,6 +152,13 @@ class ReportContent:
         return paragraphs_of(self.summary.narrative, self.clock)
 
     @property
+    def paragraphs_with_metrics(self) -> list[Paragraph]:
+        """Return the narrative and what the metrics show, for the formats that have no charts."""
+        texts = [lead_up.text for lead_up in self.doc.metrics if lead_up.incident == self.lead_id]
+        metrics = (Paragraph("Metrics", [schema.NarrativeSentence(text=text)], self.clock) for text in texts if text)
+        return [*self.paragraphs, *metrics]
+
+    @property
     def facts(self) -> Sequence[schema.KeyFact]:
         """Return the key facts that the narrative does not already state."""
         if not self.summary.narrative:

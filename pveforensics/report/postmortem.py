@@ -127,7 +127,7 @@ class _Postmortem:
         outages, _ = listed_outages(report, len(report.summary.overview.rows))
         yield _bullets(self._prose(outage_sentences(self.clock, outage)) for outage in outages)
         yield f"The rest of this summary is about incident {outline.lead.number}." if outages and outline.lead else ""
-        for paragraph in report.paragraphs:
+        for paragraph in report.paragraphs_with_metrics:
             text = MARKDOWN.prose(paragraph.text, paragraph.clock, None)
             yield _labeled(paragraph.label, text) if paragraph.label else text
         # A report about one guest cannot rule out an outage elsewhere. Its headline says what happened to the guest.

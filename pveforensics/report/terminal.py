@@ -109,7 +109,7 @@ class _Screen:
 
     def story(self) -> Iterator[str]:
         report = self.report
-        for paragraph in report.paragraphs:
+        for paragraph in report.paragraphs_with_metrics:
             text = f"{paragraph.label}: {paragraph.text}" if paragraph.label else paragraph.text
             yield from wrap_lines(plain_prose(text, paragraph.clock), self.width)
         for fact in report.facts:

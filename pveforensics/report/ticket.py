@@ -191,7 +191,7 @@ class _Ticket:
     def _story(self) -> str:
         report = self.report
         blocks = []
-        for paragraph in report.paragraphs:
+        for paragraph in report.paragraphs_with_metrics:
             sentences = (_shortened(sentence.text, _LONGEST_SENTENCE) for sentence in paragraph.sentences)
             text = self.markup.prose(" ".join(sentences), paragraph.clock, None)
             blocks.append(self._labeled(paragraph.label, text))

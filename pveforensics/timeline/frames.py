@@ -29,6 +29,28 @@ def _column(kind: object, values: list[object]) -> pd.Series:
     return pd.Series(values, dtype=_COLUMN_TYPES.get(kind, "object"))
 
 
+class _MetricRow(msgspec.Struct, frozen=True, gc=False):
+    incident: str
+    subject: str
+    quantity: str
+    unit: str
+    usual: float | None
+    at: schema.Time
+    value: float
+    resolution_s: int
+
+
+def metrics_frame(document: schema.Document) -> pd.DataFrame:
+    """Return one row for each point in the charts of a report."""
+    rows: list[_MetricRow] = []
+    for lead_up in document.metrics:
+        for chart in lead_up.charts:
+            for series in chart.series:
+                shared = (lead_up.incident, series.subject, series.quantity, chart.unit, series.usual)
+                rows += (_MetricRow(*shared, point.at, point.value, point.resolution_s) for point in series.points)
+    return records_frame(_MetricRow, rows)
+
+
 def stored_event_frame(document: schema.Document) -> pd.DataFrame:
     """Return the events of a JSON report with the columns of the timeline. The report does not store their `program`."""
     table = event_table(restore_events(document))

@@ -140,7 +140,7 @@ def test_a_table_has_the_keys_of_the_report_also_without_rows(case, load_changed
 
 
 def test_an_unknown_table_is_answered_with_the_known_ones(case):
-    with pytest.raises(pf.UsageError, match="'findings', 'events', 'intervals' or 'downtime'"):
+    with pytest.raises(pf.UsageError, match="'findings', 'events', 'intervals', 'downtime' or 'metrics'"):
         case.to_pandas("incidents")
 
 

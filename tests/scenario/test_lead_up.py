@@ -1,0 +1,84 @@
+"""What a report says about the metrics before a failure."""
+
+import json
+
+import pytest
+from cluster_story import tarball
+from command_line import run
+from demo_cluster import demo_files
+from demo_state import LINK_LOST, epoch
+from metric_files import JOURNAL, journal_line
+
+import pveforensics
+from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
+from pveforensics.model import BackupPeriod, Event
+from pveforensics.resources import demo_bundle
+from pveforensics.summary.lead_up.backups import backup_periods
+from pveforensics.summary.lead_up.gauges import CPU, GaugeCourse, read_gauge
+from pveforensics.summary.lead_up.sentence import describe_courses
+from pveforensics.timebase import Instant
+
+START = Instant(1_800_000_000_000_000)
+
+
+@pytest.mark.parametrize(
+    ("values", "usual", "step_s", "expected"),
+    [
+        ([20, 20, 60, 99], 20, 60, "rose from 20 % to 99 % (usually 20 %) in the 2 minutes before the reset."),
+        ([95, 40, 96], 95, 60, "was 96 % (usually 95 %) before the reset."),
+        ([0, 100, 100, 100], None, 10, "was 100 % before the reset."),
+        ([0, 0, 22, 22, 98], None, 60, "rose from 22 % to 98 % in the 60 seconds before the reset."),
+        ([95, 96], None, 60, "was 96 % before the reset."),
+        ([20, 99, 20], None, 60, "peaked at 99 % and fell to 20 % before the reset."),
+        ([20, 21], 20, 60, "had 21 % CPU usage, close to its usual values."),
+        ([20, 21], None, 60, "had 21 % CPU usage."),
+        ([20, 70], 20, 60, "had 70 % CPU usage (usually 20 %)."),
+        ([20, 21], 20, 1800, "averages over 30 minutes, which do not rule out a short peak."),
+    ],
+)
+def test_the_sentence_claims_only_what_the_values_show(values, usual, step_s, expected):
+    samples = [
+        MetricSample(MetricSubject("node", "pve2"), START.plus(number * step_s), step_s, {Quantity.CPU: value})
+        for number, value in enumerate(values)
+    ]
+    points = read_gauge(CPU, samples)
+    text, _ = describe_courses([GaugeCourse(CPU, points, points, usual)], samples[-1].at, "reset", "")
+    assert text.endswith(expected)
+
+
+def test_a_backup_without_a_logged_end_gets_none():
+    kinds = ("guest_start", "guest_start", "guest_failed", "job_end")
+    events = [Event(f"backup.{kind}", "pve2", START.plus(second)) for second, kind in enumerate(kinds)]
+    assert list(backup_periods(events, ())) == [BackupPeriod(START, None), BackupPeriod(START.plus(1), START.plus(2))]
+
+
+@pytest.mark.parametrize(("share", "is_named"), [(0.9, True), (0.2, False)])
+def test_a_guest_is_named_if_it_accounts_for_most_of_a_rise(tmp_path, share, is_named):
+    lines = []
+    for step in range(20):
+        at = epoch(LINK_LOST - 200 + 10 * step)
+        lines.append(journal_line("pve2-node/gamma", at, cpu=0.1, memtotal=1000, memused=610 + 20 * step))
+        lines.append(journal_line("pve2-vm/105", at, cpu=0.1, maxmem=500, mem=50 + 20 * step * share))
+    files = {path: data for path, data in demo_files().items() if "rrd" not in path}
+    files[f"alpha/{JOURNAL}"] = "".join(f"{line.rstrip()}\n" for line in lines).encode()
+    bundle = tmp_path / "cluster.tgz"
+    bundle.write_bytes(tarball(files))
+    text = pveforensics.analyze(bundle).document.metrics[0].text
+    assert text.startswith("Memory usage on gamma rose from 61 % to 99 %")
+    assert ("mostly in VM 105" in text) is is_named
+
+
+def test_the_demo_has_its_normal_load_in_the_text_and_the_table():
+    case = pveforensics.analyze(demo_bundle())
+    assert "close to its usual values" in case.document.metrics[0].text
+    assert "Before the reset, gamma had" in case.to_markdown()
+    frame = case.to_pandas("metrics")
+    assert {"cpu", "memory_used"} <= set(frame[frame["subject"] == "node:gamma"]["quantity"])
+
+
+def test_redaction_covers_the_series(tmp_path):
+    run("analyze", str(demo_bundle()), "--redact", "--json", "report.json", cwd=tmp_path)
+    report = json.loads((tmp_path / "report.json").read_text())
+    lead_up = report["metrics"][0]
+    assert lead_up["incident"] == report["summary"]["incident"]
+    assert "gamma" not in json.dumps([lead_up, [report["evidence"][line] for line in lead_up["evidence"]]])
