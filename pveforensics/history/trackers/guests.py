@@ -265,8 +265,8 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
         guests, frozen = _follow_guests(view, changes, deaths, configured)
     stays = list(find_stays(changes))
     homes = _configured_nodes(view, configured)
-    sampled = _sampled_guests(view, guests, homes, stays)
-    found, for_rules = _explained_downtimes(view, guests, configured, sampled, deaths)
+    sampled = _sampled_guests(view, guests, homes, stays, deaths)
+    found, for_rules = _explained_downtimes(view, guests, configured, sampled)
     starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
     arrivals = last_migrations(changes) | remaining_starts(view, changes)
     starts += [start for name, start in arrivals.items() if not guests[name].found]
@@ -286,11 +286,15 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
 
 
 def _sampled_guests(
-    view: TimelineIndex, names: Iterable[str], homes: Mapping[str, str], stays: Sequence[Interval]
+    view: TimelineIndex,
+    names: Iterable[str],
+    homes: Mapping[str, str],
+    stays: Sequence[Interval],
+    deaths: Sequence[NodeDeath],
 ) -> dict[str, SampledGuest]:
     """Return the samples of each guest."""
     stays_by_guest = group_by_key((stay.subject.removeprefix("guest:"), stay) for stay in stays)
-    return {name: SampledGuest(view, name, homes.get(name, ""), stays_by_guest.get(name, ())) for name in names}
+    return {name: SampledGuest(view, name, homes.get(name, ""), stays_by_guest.get(name, ()), deaths) for name in names}
 
 
 def _running_by_samples(
@@ -317,7 +321,6 @@ def _explained_downtimes(
     guests: Mapping[str, _TrackedGuest],
     configured: Mapping[str, Snapshot],
     sampled: Mapping[str, SampledGuest],
-    deaths: Sequence[NodeDeath],
 ) -> tuple[list[Interval], list[Interval]]:
     """Return the downtimes of all guests with their explanations, and the states that rules report."""
     found: list[Interval] = []
@@ -326,7 +329,7 @@ def _explained_downtimes(
         setup = GuestSetup(name, _starts_at_boot(configured.get(name)), has_ha=name in _ha_guests(view))
         downs = [_with_missing_logs(view, _planned_with_node(view, down)) for down in guest.found]
         downs = [explain_downtime(view, down, setup) for down in downs]
-        downs = sampled[name].complete(downs, deaths)
+        downs = sampled[name].complete(downs)
         if not downs:
             continue
         node = downs[-1].fields["node_before"]

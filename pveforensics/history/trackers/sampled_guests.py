@@ -23,6 +23,9 @@ _STAMP_US = 5 * SECOND
 """pvestatd can read a state this long after the time that it gives the sample."""
 _SAMPLE_HOLDS_US = 30 * MINUTE
 """A guest is taken to run for this long after its last sample, unless something shows otherwise."""
+_COARSEST_S = 1800
+_PROVING_S = 60
+"""A longer average leaves too much time in which the guest may have been stopped."""
 
 
 class _SampleBreak(Struct, frozen=True):
@@ -36,6 +39,10 @@ class _SampleBreak(Struct, frozen=True):
     def end_us(self) -> int:
         return self.after.at.us if self.after else FOREVER_US
 
+    @property
+    def presumed(self) -> str:
+        return "yes" if self.before.resolution_s > _PROVING_S else "no"
+
     def overlaps(self, down: Interval) -> bool:
         has_begun = down.start is None or down.start.us < self.end_us
         return has_begun and (down.end is None or down.end.us > self.before.at.us)
@@ -47,26 +54,33 @@ class _SampleBreak(Struct, frozen=True):
 class SampledGuest:
     """The samples of one guest up to the end of the logs. `stays` and `home` show which node had the guest."""
 
-    def __init__(self, view: TimelineIndex, guest: str, home: str, stays: Sequence[Interval]) -> None:
+    def __init__(
+        self, view: TimelineIndex, guest: str, home: str, stays: Sequence[Interval], deaths: Sequence[NodeDeath]
+    ) -> None:
         self._view = view
         self._guest = guest
         self._home = home
         self._stays = stays
+        self._deaths = deaths
         subject = MetricSubject("guest", guest.partition(":")[2])
         store = view.timeline.metric_store
         until_us = end_of_logs_us(view) + _ROUND_US
         self._runs = [run for run in store.runs(subject) if run.first.at.us <= until_us]
         self._statuses = [sample for sample in store.latest(subject) if sample.is_running]
         self._breaks = list(_find_breaks(self._runs))
+        for death in deaths if store else ():
+            if gap := self._break_in_averages(subject, death):
+                self._breaks.append(gap)
 
-    def complete(self, logged: Sequence[Interval], deaths: Sequence[NodeDeath]) -> list[Interval]:
+    def complete(self, logged: Sequence[Interval]) -> list[Interval]:
         """Return the logged downtimes with what the samples add to them, and those that only the samples show."""
         downs = [self._with_return(self._with_stop(down)) for down in logged]
-        unlogged = [gap for gap in self._breaks if not any(map(gap.overlaps, downs))]
-        added = list(filter(None, (self._unlogged_downtime(gap, deaths) for gap in unlogged)))
-        if not added:
+        for gap in self._breaks:
+            is_known = any(map(gap.overlaps, downs))
+            if not is_known and (unlogged := self._unlogged_downtime(gap)):
+                downs.append(self._with_return(unlogged))
+        if len(downs) == len(logged):
             return downs
-        downs += map(self._with_return, added)
         return sorted(downs, key=lambda down: (down.start or down.end or Instant(FOREVER_US)).us)
 
     def running_after(self, down: Interval) -> Iterator[Interval]:
@@ -80,6 +94,34 @@ class SampledGuest:
         if is_current and not may_have_gone_down(self._view, node, last.at):
             fields = {"node": node, "basis": "seen_running"}
             yield Interval(down.subject, "running", down.end, None, fields, (cite_sample(last),))
+
+    def _break_in_averages(self, subject: MetricSubject, death: NodeDeath) -> _SampleBreak | None:
+        """Return the break at a failure of the guest's node that is older than the journals."""
+        is_in_journal = bool(self._runs) and self._runs[0].first.at.us <= death.at.us
+        if is_in_journal or not death.sure or self._node_at(death.at) != death.node:
+            return None
+        store = self._view.timeline.metric_store
+        earlier = store.samples(subject, death.at.plus(-_COARSEST_S), death.at, coarsest_s=_COARSEST_S)
+        if not earlier or not earlier[-1].is_average or not earlier[-1].is_running:
+            return None
+        return self._break_after(earlier[-1], death)
+
+    def _break_after(self, before: MetricSample, death: NodeDeath) -> _SampleBreak | None:
+        """Return the break from the last average before a failure, or None if its outcome is unknown."""
+        store = self._view.timeline.metric_store
+        surely_down = death.at.plus(death.lag_s)
+        # Most guests return with their node, so the rest of the series is rarely decoded.
+        for until in ((death.back or surely_down).plus(_COARSEST_S), None):
+            later = store.samples(before.subject, surely_down, until, coarsest_s=_COARSEST_S)
+            later = [sample for sample in later if sample.start.us >= surely_down.us]
+            if after := next((sample for sample in later if sample.is_running), None):
+                return _SampleBreak(before, None, after)
+        # The newest rows are not written yet, so the guest may have returned with its node unrecorded.
+        if death.back is not None and not any(
+            sample.at.us >= end_of_logs_us(self._view) - _ROUND_US for sample in later
+        ):
+            return None
+        return _SampleBreak(before, next(iter(later), None), None)
 
     def _node_at(self, at: Instant) -> str:
         """Return the node that had the guest at a time, or an empty string if that is unknown."""
@@ -103,7 +145,7 @@ class SampledGuest:
             if down.fields.get("unrequested") and _STAMP_US + gap.stopped.at.error_us < delay_us <= _ROUND_US:
                 return replace(down, start=gap.stopped.at, evidence=(*down.evidence, cite_sample(gap.stopped)))
         elif down.fields["presumed"] == "yes" and start.us - gap.before.at.us <= _SAMPLE_HOLDS_US:
-            fields = {**down.fields, "presumed": "no"}
+            fields = {**down.fields, "presumed": gap.presumed}
             return replace(down, fields=fields, evidence=(*down.evidence, cite_sample(gap.before)))
         return down
 
@@ -126,12 +168,12 @@ class SampledGuest:
             returns += _starts_by_uptime(self._statuses)
         return sorted(returns, key=lambda found: found[0].us)
 
-    def _unlogged_downtime(self, gap: _SampleBreak, deaths: Sequence[NodeDeath]) -> Interval | None:
+    def _unlogged_downtime(self, gap: _SampleBreak) -> Interval | None:
         """Return the downtime in a break, or None if there is no second witness."""
         node = self._node_at(gap.before.at)
-        ends = (self._proven_end(gap, death) for death in deaths if death.node == node)
+        ends = (self._proven_end(gap, death) for death in self._deaths if death.node == node)
         fields = dict.fromkeys(("node_after", "closed_by", "end_basis", "recovered_to", "planned"), "")
-        fields |= {"node_before": node, "presumed": "no", "frozen": "no", "lag_s": "0"}
+        fields |= {"node_before": node, "presumed": gap.presumed, "frozen": "no", "lag_s": "0"}
         lines = gap.evidence()
         if death := next(filter(None, ends), None):
             fields |= {"state": "node", "planned": "no", "start_basis": "node_end", "lag_s": str(death.lag_s)}

@@ -1,7 +1,7 @@
 """Samples as a witness of guests, nodes and storages."""
 
 import pytest
-from metric_files import JOURNAL, journal_line, store_from
+from metric_files import DB, JOURNAL, journal_line, rrd_file, store_from
 
 from pveforensics.history.sampled_storages import cite_storage_usage
 from pveforensics.model import Cluster, History, Interval
@@ -22,6 +22,10 @@ def guest(vmid, first, last, cpu=0.1):
     return samples(f"pve2-vm/{vmid}", first, last, maxcpu=1, cpu=cpu)
 
 
+def running_with_node(at):
+    return None if 600 < at - START < 1020 else {"maxcpu": 1, "cpu": 0.1}
+
+
 @pytest.fixture(scope="module")
 def case(tmp_path_factory):
     """Return the case of a node that logs until 300 s, runs until 600 s and boots at 900 s."""
@@ -35,7 +39,7 @@ def case(tmp_path_factory):
         guest(123, 60, 600, "U"),
         guest(124, 60, 600),
     ]
-    files = {f"etc/pve/nodes/alpha/qemu-server/{vmid}.conf": "cores: 2\nmemory: 2048\n" for vmid in range(120, 125)}
+    files = {f"etc/pve/nodes/alpha/qemu-server/{vmid}.conf": "cores: 2\nmemory: 2048\n" for vmid in range(120, 127)}
     files["syslog"] = "".join(f"2026-03-14T10:{minute:02}:00+00:00 alpha {text}\n" for minute, text in lines)
     files[JOURNAL] = "".join(journal)
     files["etc/pve/.rrd"] = f"pve2.3-vm/124:800:web:running:0:{START + 1800}:1:0.1:100:50:100:0:0:0:0:0\n"
@@ -43,6 +47,10 @@ def case(tmp_path_factory):
         path = folder / "alpha" / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(text)
+    averages = folder / "alpha" / DB / "pve2-vm"
+    averages.mkdir(parents=True)
+    (averages / "125").write_bytes(rrd_file("pve2-vm/125", START + 1800, running_with_node))
+    (averages / "126").write_bytes(rrd_file("pve2-vm/126", START + 600, running_with_node))
     return analyze([str(folder)], load_pack(examples=False))
 
 
@@ -54,12 +62,14 @@ def case(tmp_path_factory):
         pytest.param(122, [(1110, 1400)], id="sampled as stopped"),
         pytest.param(123, [], id="never ran"),
         pytest.param(124, [(600, 1000)], id="returned according to its uptime"),
+        pytest.param(125, [(600, 1020)], id="only averages"),
+        pytest.param(126, [], id="averages that end before the boot"),
     ],
 )
 def test_downtimes(case, vmid, expected):
     downs = [down for down in case.history.intervals if (down.subject, down.state) == (f"guest:vm:{vmid}", "down")]
     assert [(down.start.us // SECOND - START, down.end.us // SECOND - START) for down in downs] == expected
-    assert all("sampled every 10" in down.evidence[-1].text for down in downs)
+    assert all(down.evidence[-1].text.endswith(("every 10 s)", "over 1 min)", "over 60 s)")) for down in downs)
 
 
 @pytest.mark.parametrize(("before", "after", "cited"), [(22, 98, 2), (97, 98, 1), (22, 40, 0)])
