@@ -19,7 +19,7 @@ NODE, CLUSTER = "node", "cluster"
 ANY_NODE = "NODE"
 """The placeholder in a command for a node whose host name is unknown."""
 
-_SCRIPT_PARTS = ("node", "processes", "space", "cluster", "main")
+_SCRIPT_PARTS = ("node", "processes", "space", "cluster", "metrics", "main")
 _HOST = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9-]{0,62})(?:\.[A-Za-z0-9-]{1,63}){0,10}", re.ASCII)
 
 

@@ -83,7 +83,7 @@ attempt() {
     left=$((node_deadline - $(now)))
     [ "$left" -ge 1 ] || left=1
     # The node gets the time limit too, so that it stops even if it never notices that the connection is gone.
-    start="echo; echo $PART_BEGINS; exec timeout --foreground $left sh -s -- --as-part -o - $node_options"
+    start="echo; echo $PART_BEGINS; exec timeout --foreground $left sh -s -- --as-part -o - $part_options"
     # A collection that runs at the lowest priority, as under the systemd units, does so on every node.
     [ "$(nice 2>/dev/null)" != 19 ] || start="{ renice 19 -p \$\$; ionice -c 3 -p \$\$; } >/dev/null 2>&1; $start"
     timeout -k 3 "$left" "$@" "$start" <"$work/program" >"$inbox/received" 2>"$inbox/errors" &
@@ -200,6 +200,8 @@ size_words() { if [ "$1" -lt 1048576 ]; then echo "$((($1 + 1023) / 1024)) KiB";
 fetch() {
     began=$(now)
     node_deadline=$((began + node_limit))
+    part_options=$node_options
+    [ "$1" = "$recorder" ] || part_options="--own-metrics=$((OTHER_NODES_KIB / count)) $node_options"
     if is_this_node "$1"; then
         attempt sh -c
         await
@@ -232,6 +234,7 @@ worker() {
 
 fetch_all() {
     program >"$work/program" || require_space
+    choose_recorder
     mkdir "$work/nodes"
     workers=0
     while [ "$workers" -lt "$at_once" ] && [ "$workers" -lt "$count" ]; do

@@ -355,8 +355,13 @@ from_database() {
 
 # --- logs ----------------------------------------------------------------------------------------
 
+# add_in_place ./PATH BYTES: Add a file to the archive without copying it first.
+add_in_place() {
+    printf '%s\0' "$1" >>"$work/logs"
+    note taken "${1#./}" "$2 bytes"
+}
+
 # choose FIND-ARGUMENTS...: Select logs for the archive, newest first, up to the size limit.
-# The logs are not copied, because tar reads them in place.
 choose() {
     bounded 30 "$work/found" /dev/null find "$@" -xdev -type f ! -path '*[[:cntrl:]]*' -printf '%T@ %s ./%p\n'
     sort -rn "$work/found" >"$work/sorted"
@@ -365,8 +370,7 @@ choose() {
             note 'left out' "${path#./}" 'the size limit was reached (--max-size)'
         else
             taken=$((taken + size / 1024))
-            printf '%s\0' "$path" >>"$work/logs"
-            note taken "${path#./}" "$size bytes"
+            add_in_place "$path" "$size"
         fi
     done <"$work/sorted"
 }
@@ -379,7 +383,6 @@ logs() {
     choose var/log -maxdepth 1 \( -name wtmp -o -name wtmp.db -o -name 'dpkg.log' -o -name 'dpkg.log.1' \)
     choose var/log/apt \( -name history.log -o -name 'history.log.[12]*' -o -name term.log -o -name 'term.log.1*' \)
     choose var/lib/wtmpdb -name wtmp.db # In newer versions of wtmpdb, this is a link to var/log/wtmp.db.
-    choose var/lib/rrdcached/db/pve2-node var/lib/rrdcached/db/pve-node-* -maxdepth 1 -name "$node" -newermt "@$since"
     choose var/log/pve/tasks -mindepth 2 -newermt "@$since"
     choose var/log/vzdump -name '*.log' -newermt "@$since"
     choose var/crash -name 'dmesg.*' -size -10240k
@@ -568,6 +571,7 @@ collect_node() {
     require_space
     deadline=$(($(now) + 120))
     logs
+    metrics
     printf '# ended %s\n' "$(stamp)" >>"$base/collect/manifest.tsv"
     require_space
     write_archive packed
