@@ -93,7 +93,9 @@ class CaseOutputs:
         If the case holds only some of the rows, a PveForensicsWarning says how many are missing.
         """
         if table not in get_args(TableName):
-            raise UsageError(f"There is no table {table!r}. Use 'findings', 'events', 'intervals' or 'downtime'.")
+            raise UsageError(
+                f"There is no table {table!r}. Use 'findings', 'events', 'intervals', 'downtime' or 'metrics'."
+            )
         require_libraries("A DataFrame", "pandas", "pyarrow")
         from pveforensics.timeline import frames  # noqa: PLC0415 - Only tables need pandas.
 
