@@ -122,7 +122,7 @@ states:
     bmc_record: {fields: what part record}
     hung: {fields: by reset_by unit}
     login_hung: {shown_by: collect_manifest}
-    burdened: {fields: how memory swap load before cpus iowait disk busy latency_ms}
+    burdened: {fields: how memory swap load before cpus iowait disk busy latency_ms charted}
     cut_off_alive: {}
     last_word: {fields: source lrm mode entry, seen_by: any}
     quorum_contradiction: {fields: shown computed by members votes needed}

@@ -72,6 +72,7 @@ def test_the_demo_has_its_normal_load_in_the_text_and_the_table():
     case = pveforensics.analyze(demo_bundle())
     assert "close to its usual values" in case.document.metrics[0].text
     assert "Before the reset, gamma had" in case.to_markdown()
+    assert not any("no overload" in finding.summary for finding in case.document.findings)
     frame = case.to_pandas("metrics")
     assert {"cpu", "memory_used"} <= set(frame[frame["subject"] == "node:gamma"]["quantity"])
 

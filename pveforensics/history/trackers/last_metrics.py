@@ -13,6 +13,7 @@ from pveforensics.history.trackers.metric_samples import (
 )
 from pveforensics.history.trackers.node_life import lives_with_ends
 from pveforensics.history.trackers.overloads import find_overloads
+from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import BootManner, Interval
 from pveforensics.timebase import HOUR, SECOND, Instant
 
@@ -30,7 +31,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return `node:<n>` burdened for overloads, and for the time before a node went down unexpectedly or fell silent.
 
     `how` is `memory` if the node ran out of memory, `io` if it waited for its disks, `cpu` if it had far more work than
-    CPUs, and `none` if it was lightly loaded.
+    CPUs, and `none` if it was lightly loaded. `charted` is `yes` if the lead-up describes the load before that end.
     """
     return tuple(burden for node in view.nodes for burden in _burdens(view, node))
 
@@ -86,6 +87,9 @@ def _load_before_unclean_ends(view: TimelineIndex, node: str, samples: Sequence[
             continue
         if (found := _classify_samples(recent)) is not None:
             start, fields = found
+            since = life.end.plus(-MAX_SAMPLE_AGE_US / SECOND)
+            charted = view.timeline.metric_store.samples(MetricSubject("node", node), since, life.end)
+            fields = {**fields, "charted": "yes" if charted else "no"}
             lines = distinct_lines(recent[-1].line)
             yield Interval(f"node:{node}", "burdened", start, max(life.end, start), fields, lines)
 

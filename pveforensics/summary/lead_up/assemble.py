@@ -77,6 +77,8 @@ class _LeadUpMaker:
         self._findings = {finding.id: finding for finding in case.findings}
         self._members = {incident.id: incident.findings for incident in case.incidents}
         self._boots = group_by_key((boot.node, boot) for boot in case.history.boots)
+        burdens = (interval for interval in case.history.intervals if interval.state == "burdened")
+        self._shortages = group_by_key((burden.node, burden) for burden in burdens if burden.fields["how"] == "memory")
         self._backup_events = group_by_key((event.node, event) for event in case.events if event.kind in BACKUP_KINDS)
 
     def make(self, summary: IncidentSummary) -> LeadUp | None:
@@ -112,7 +114,11 @@ class _LeadUpMaker:
         subject = MetricSubject("node", node)
         recent = self._store.samples(subject, at.plus(-_HALF_HOUR_S), at)
         has_fine_samples = any(sample.resolution_s < _HALF_HOUR_S for sample in recent)
-        length_s = _FINE_PERIOD_S if has_fine_samples else _COARSE_PERIOD_S
+        length_s: float = _FINE_PERIOD_S if has_fine_samples else _COARSE_PERIOD_S
+        # The findings state when a memory shortage began, so the charts must go back that far.
+        for shortage in self._shortages.get(node, ()):
+            if shortage.start and shortage.end and at.seconds_since(shortage.end) <= _HALF_HOUR_S:
+                length_s = max(length_s, at.seconds_since(shortage.start))
         return _ChartPeriod(at.plus(-length_s), at, at.plus(length_s / 6))
 
     def _node_charts(self, node: str, period: _ChartPeriod) -> Iterator[_ChartDraft]:

@@ -20,7 +20,7 @@ find:
   - {as: claim, state: node.fence_claimed, on: same, between: [end.start - 3m, end.end + 5m], optional: true}
   - {as: exit, event: [watchdog_mux_exit_active, kernel_watchdog_not_stopped], on: same, between: [end.start - 1m, end.end], optional: true}
   - {as: alive, state: node.cut_off_alive, on: same, between: [end.start, end.end], optional: true}
-  - {as: burden, state: node.burdened, where: {how: none}, on: same, between: [end.start - 30m, end.end], optional: true}
+  - {as: burden, state: node.burdened, where: {how: none, charted: "no"}, on: same, between: [end.start - 30m, end.end], optional: true}
   - {as: expired, event: [watchdog_expired, watchdog_client_died, softdog_reboot, kernel_watchdog_pretimeout], on: same, between: [end.start - 2m, end.end], optional: true}
   - {as: member, state: node.outlived_log, where: {basis: peers}, on: same, between: [end.start, end.start], optional: true}
   - {as: sampled, state: node.outlived_log, where: {basis: samples}, on: same, between: [end.start, end.start], optional: true}
