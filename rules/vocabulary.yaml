@@ -35,6 +35,7 @@ files:  # Display names of files, keyed by the type of command output or configu
   storage_cfg: /etc/pve/storage.cfg
   config_db: /var/lib/pve-cluster/config.db
   pvesm_status: 'output of `pvesm status`'
+  storage_metrics: 'storage history in /var/lib/rrdcached'
   jobs_cfg: /etc/pve/jobs.cfg
   journald_conf: /etc/systemd/journald.conf
   ceph_conf: /etc/pve/ceph.conf
@@ -270,6 +271,7 @@ states:
     rules: {fields: what present why reason, shown_by: ha_rules}
     groups: {fields: what present why strangers, shown_by: ha_groups ha_rules}
     mounts: {fields: what present why storage path, shown_by: storage_cfg}
+    growth: {fields: what present why storage percent daily_percent observed_days time_left, shown_by: storage_metrics}
     capacity: {fields: what present why storage percent metadata guests, shown_by: pvesm_status lvs}
     root: {fields: what present why percent, shown_by: df}
     backup: {fields: what present why all_guests total job storage fault guests count, shown_by: jobs_cfg}

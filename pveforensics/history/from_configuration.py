@@ -30,7 +30,7 @@ from pveforensics.history.configuration.storage_uses import find_ceph_users, fin
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.placement import GuestPlacement, move_stranded_guests_back, placements
 from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
-from pveforensics.history.risks import cluster, guests
+from pveforensics.history.risks import cluster, guests, storage_growth
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.history.trackers.guest_changes import container_numbers
@@ -70,6 +70,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     node_tasks.incomplete_snapshots,
     cluster.track,
     guests.track,
+    storage_growth.track,
     dumped_states.failed_units,
     dumped_states.expired_certificates,
     dumped_states.damaged_packets,

@@ -15,7 +15,7 @@ from pveforensics.model import LIMIT, NotRead
 from pveforensics.sources.documents.dumps import load_records
 from pveforensics.sources.member_reader import MemberReader, MemberReading
 from pveforensics.sources.members import TextMember
-from pveforensics.sources.readings import Document
+from pveforensics.sources.readings import Document, UndatedSnapshot
 
 KIND = "metrics"
 
@@ -104,6 +104,9 @@ def _reading(
     member: TextMember, kind: str, series: Sequence[StoredSeries], problems: Sequence[str], lines: int = 1
 ) -> MemberReading:
     document = Document(member.path, kind, member.size, member.sha256, member.mtime, lines, member.node_hint)
+    if any(each.subject.kind == "storage" for each in series):
+        # This tells a rule that found no trend from one that had nothing to examine.
+        document = replace(document, snapshots=(UndatedSnapshot("storage_metrics", 1, ""),))
     names = tuple(name for each in series for name in each.subject.private_names())
     return MemberReading(
         document=replace(document, series=tuple(series), problems=tuple(problems), private_names=names)
