@@ -16,7 +16,7 @@ confidence: 0.95
 per: node
 merge: 0s
 find:
-  - {as: risk, state: config.growth, on: same}
+  - {as: risk, state: config.growth, on: same, where: {present: "yes"}}
 storages: "{risk.fields.storage}"
 press:
   - text: "Extend {risk.fields.storage}, or find what is growing, such as snapshots or backups without a retention limit"
@@ -57,4 +57,11 @@ examples:
     lines:
       alpha: |
         Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+    expect: {could_not_check: true}
+  - name: too few days
+    files:
+      alpha/syslog: |
+        2026-03-14T02:20:00+00:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+      alpha/var/lib/rrdcached/journal/rrd.journal.1773000000.0: |
+        update /var/lib/rrdcached/db/pve2-storage/alpha/nas 1773450000:1000:850
     expect: {could_not_check: true}
