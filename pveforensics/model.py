@@ -1196,7 +1196,7 @@ class GuestAtEnd(Struct, frozen=True):
 class AtEnd(Struct, frozen=True):
     """The cluster at the end of the logs. `ongoing` holds the ids of the failures that persist.
 
-    `statement` and `detail` are the status line of the report.
+    `statement` and `detail` are the full status, which can be read without the headline.
     """
 
     at: Instant | None = None
@@ -1207,6 +1207,8 @@ class AtEnd(Struct, frozen=True):
     detail: str = ""
     guest_nodes: Mapping[str, str] = NO_FIELDS
     """The node of every guest whose location is known, even if no incident affected it."""
+    brief: str = ""
+    """The status for use below the headline. It leaves out what the headline states."""
 
 
 class ImpactRow(Struct, frozen=True):

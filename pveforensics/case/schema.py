@@ -458,6 +458,7 @@ class AtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     ongoing: list[str] = []
     statement: str = ""
     detail: str = ""
+    brief: str = ""
     nodes: list[NodeAtEnd] = []
     guests: list[GuestAtEnd] = []
 

@@ -81,6 +81,10 @@ class ReportClock:
         """Return `02:16:05` or `13 Mar 23:58:00`."""
         return f"{self.date_if_different(us)} {self.time(us, seconds=True)}{self.zone_if_different(us)}".lstrip()
 
+    def with_zone(self, us: int) -> str:
+        """Return `02:31 CET`, or `15 Mar 02:31 CET` on another day than that of the report."""
+        return f"{self.date_if_different(us)} {self.time(us)} {self._zone_name(us)}".lstrip()
+
     def with_utc(self, us: int) -> str:
         """Return `14 Mar 02:31 (01:31 UTC)`; the date is repeated if it is another one in UTC."""
         local = f"{self.date(us)} {self.time(us)}"

@@ -192,16 +192,56 @@ class ReportContent:
             return "No other failure"
         return label_of(STATUSES, self.summary.status)
 
+    def status_heading(self, clock: ReportClock) -> str:
+        """Return the status with the time to which it applies, such as `Ongoing at 10:04 CET.`"""
+        name = self.status_name
+        # "Recovered at 10:04" would be read as the time of the recovery.
+        preposition = "at" if self.summary.status == Status.ONGOING else "as of"
+        if self.summary.status == Status.UNKNOWN:
+            name = "Recovery not confirmed" if self.lead else "Status unknown"
+        end = self.end_of_logs
+        when = "" if end is None else f" {preposition} {clock.with_zone(end)}"
+        return f"{name}{when}{'' if self.doc.complete else ' (incomplete analysis)'}."
+
+    @property
+    def status_text(self) -> str:
+        """Return what is true at the end of the logs, for use below the headline. Older reports have no brief form."""
+        at_end = self.doc.at_end
+        return at_end.brief or f"{at_end.statement} {at_end.detail}".strip()
+
+    @property
+    def impact_line(self) -> str:
+        """Return the rating for the first screen, with its reason unless the rest of that screen gives it."""
+        level = self.summary.impact_level
+        if level == "unknown":
+            return self._risk or self.impact_reason
+        return f"Impact: {level}." if self._is_rating_evident() else f"Impact: {level}. {self.impact_reason}".rstrip()
+
+    def _is_rating_evident(self) -> bool:
+        """Return whether the reason for the rating only counts the rows of the impact table or repeats an all-clear."""
+        summary = self.summary
+        if self.lead is None:
+            return summary.status == Status.NO_FAILURE and not summary.findings
+        if self.lead.impact_reason != summary.impact_reason:
+            return False
+        affected = [row for row in self.lead_impact if row.effect != "unknown"]
+        return any(row.ongoing for row in affected) if summary.status == Status.ONGOING else bool(affected)
+
     @property
     def impact_reason(self) -> str:
         """Return what follows `Impact: minor.` A serious risk that has no known impact yet adds its severity."""
+        return f"{self.summary.impact_reason} {self._risk}".strip()
+
+    @property
+    def _risk(self) -> str:
+        """Return a sentence on the severity of a serious risk that has no known impact yet, or nothing."""
         summary = self.summary
         status = self.lead.status if self.lead else summary.status
         is_risk = status in ("no_failure", "ongoing") and summary.impact_level in ("none", "unknown")
         if not is_risk or summary.severity in ("info", "low"):
-            return summary.impact_reason
+            return ""
         ending = f", because {as_sentence(summary.severity_reason)}" if summary.severity_reason else "."
-        return f"{summary.impact_reason} Risk: {summary.severity}{ending}".lstrip()
+        return f"Risk: {summary.severity}{ending}"
 
     @property
     def end_of_logs(self) -> int | None:

@@ -1,5 +1,6 @@
 """The rows of the impact table, as cells for the page and as sentences for the ticket and the terminal."""
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
@@ -27,6 +28,26 @@ class ImpactCells(NamedTuple):
     data_loss: str
     last_backup: str
     times: tuple[int, ...]
+
+
+_COLUMNS = {
+    "name": "Name",
+    "effect": "Effect",
+    "start": "From",
+    "until": "Until",
+    "duration": "Duration",
+    "data_loss": "Data loss",
+    "last_backup": "Last prior backup",
+}
+
+
+def filled_columns(rows: Sequence[ImpactCells]) -> dict[str, str]:
+    """Return the headings of the columns after "Guest" in which something is known, by the name of their cell."""
+    return {
+        cell: heading
+        for cell, heading in _COLUMNS.items()
+        if any(getattr(row, cell) not in ("", UNKNOWN) for row in rows)
+    }
 
 
 def model_row(row: schema.ImpactRow) -> ImpactRow:
