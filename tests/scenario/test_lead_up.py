@@ -28,6 +28,7 @@ START = Instant(1_800_000_000_000_000)
         ([95, 40, 96], 95, 60, "was 96 % (usually 95 %) before the reset."),
         ([0, 100, 100, 100], None, 10, "was 100 % before the reset."),
         ([0, 0, 22, 22, 98], None, 60, "rose from 22 % to 98 % in the 60 seconds before the reset."),
+        ([99] * 31, None, 60, "was 99 % before the reset, as for most of the preceding 30 minutes."),
         ([95, 96], None, 60, "was 96 % before the reset."),
         ([20, 99, 20], None, 60, "peaked at 99 % and fell to 20 % before the reset."),
         ([20, 21], 20, 60, "had 21 % CPU usage, close to its usual values."),

@@ -124,6 +124,12 @@ class GaugeCourse(NamedTuple):
             return Behavior.UNREMARKABLE if self.gauge.quantity in RATES else Behavior.ALWAYS_HIGH
         return Behavior.ROSE if last - self.base.value >= self.gauge.step else Behavior.HIGH
 
+    @property
+    def is_steady(self) -> bool:
+        """Whether most values before the failure are close to the last one."""
+        close = [point for point in self.before if abs(point.value - self.last.value) < self.gauge.step]
+        return 2 * len(close) > len(self.before)
+
     def is_usual(self, value: float) -> bool:
         """Return whether the usual value is known, and this one is close to it."""
         return self.usual is not None and abs(value - self.usual) < self.gauge.step

@@ -10,6 +10,7 @@ from pveforensics.wording import count_words
 
 _COARSE_S = 300
 _STALE_S = 45
+_SHORTEST_COMPARISON_S = 600
 
 
 def describe_courses(
@@ -47,6 +48,10 @@ def _describe_one(course: GaugeCourse, at: Instant, failure: str, grown_guest: s
     if course.behavior is Behavior.PEAKED:
         peak = course.peak
         return f"{subject} peaked at {gauge.format(peak.value)} and fell to {level} {when}.", [peak, last]
+    observed_s = last.sample.at.seconds_since(course.before[0].sample.at)
+    if course.usual is None and observed_s >= _SHORTEST_COMPARISON_S and course.is_steady:
+        # Without any comparison, a high value would read like the cause.
+        return f"{subject} was {level} {when}, as for most of the preceding {_period_words(observed_s)}.", [last]
     return f"{subject} was {level} {when}.", [last]
 
 
