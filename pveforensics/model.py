@@ -1394,6 +1394,7 @@ class NarrativeSentence(Struct, frozen=True, gc=False):
     text: str
     evidence: tuple[Evidence, ...] = ()
     link: str = ""
+    starts_paragraph: bool = False
 
 
 class FindingRole(Struct, frozen=True, gc=False):

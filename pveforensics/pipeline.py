@@ -57,6 +57,7 @@ from pveforensics.sources.readings import NodeNames
 from pveforensics.summary.assemble import add_summary, settle_case
 from pveforensics.summary.lead_up.assemble import make_lead_ups
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
+from pveforensics.summary.stories.teller import Storyteller
 
 if TYPE_CHECKING:
     from pveforensics.inventory.stock import Inventory
@@ -210,9 +211,10 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     findings, steps = give_advice(drop_node_steps(case.findings, history.backup_servers), history, case.at_end)
     advised = replace(case, findings=findings, steps=steps)
     planner = RepairPlanner(pack.procedures, reconstruction.view)
+    teller = Storyteller(pack.stories, reconstruction.view)
     if options.guest is not None:
-        return _add_lead_ups(restrict_to_guest(settle_case(advised), options.guest, planner))
-    summarized = add_downtimes(add_summary(advised, planner))
+        return _add_lead_ups(restrict_to_guest(settle_case(advised), options.guest, planner, teller))
+    summarized = add_downtimes(add_summary(advised, planner, teller))
     return _add_next_failure(_add_lead_ups(summarized), reconstruction)
 
 

@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from pveforensics.authoring.procedure_lint import procedure_problems
 from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems, why_dangerous
+from pveforensics.authoring.story_lint import story_problems
 from pveforensics.authoring.verdict_lint import find_errors_without_rule, look_problems, verdict_problems
 from pveforensics.errors import RulePackError
 from pveforensics.rulepack import clauses, rule_folders
@@ -33,6 +34,7 @@ from pveforensics.rulepack.single_files import (
     read_bases,
     unknown_base,
 )
+from pveforensics.rulepack.story_files import load_stories
 from pveforensics.rulepack.taken_names import BUILTIN, TakenName, find_taken_ids, find_taken_names
 from pveforensics.rulepack.unknown_names import (
     SYNTHETIC,
@@ -110,11 +112,15 @@ def lint_pack(only: Sequence[str] = (), more: Sequence[str] = ()) -> list[LintPr
     try:
         pack = _load_linted_pack(entries, own, every)
         procedures = load_procedures(every[0]) if every[0] in own else ()
+        stories = load_stories(every[0]) if every[0] in own else ()
     except RulePackError as error:
         return [*problems, _problem_of_error(error)]
     found = list(_run_checks(pack, problems))
     for procedure in procedures:
         found += (LintProblem(procedure.path, line, message) for line, message in procedure_problems(procedure))
+    rules = [entry for entry in entries if isinstance(entry, Rule)]
+    for story in stories:
+        found += (LintProblem(story.path, line, message) for line, message in story_problems(story, rules))
     return sorted(found, key=lambda each: (each.path, each.line, each.message))
 
 

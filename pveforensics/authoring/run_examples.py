@@ -1,6 +1,7 @@
 """Tests a rule pack by running its samples and examples through the real readers and the real pipeline."""
 
 import contextlib
+import re
 import sqlite3
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -18,6 +19,7 @@ from pveforensics.rulepack.errors import using_errors
 from pveforensics.rulepack.procedures import RepairExample
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.rulepack.single_files import unknown_base
+from pveforensics.rulepack.stories import StoryExample
 from pveforensics.sources.logs.formats.recognize import recognize
 from pveforensics.sources.logs.scan import make_matcher, scan_log
 from pveforensics.sources.logs.scan.matcher import Matcher
@@ -76,7 +78,30 @@ def run_examples(pack: RulePack, mine: RulePack | None = None) -> list[ExampleRe
     results += [_run_example(rule, example, plain) for rule in rules for example in rule.examples]
     for procedure in chosen.procedures:
         results += [_run_repair_example(procedure.id, example, plain) for example in procedure.examples]
+    for story in chosen.stories:
+        results += [_run_story_example(story.id, example, plain) for example in story.examples]
     return results
+
+
+def _run_story_example(story: str, example: StoryExample, pack: RulePack) -> ExampleResult:
+    try:
+        case = case_of_example(example, pack)
+    except Exception as error:  # noqa: BLE001 - An exception in any stage is reported as a failed example.
+        return ExampleResult(story, example.name, ok=False, message=f"{type(error).__name__}: {error}")
+    message = compare_narrative(example, case)
+    return ExampleResult(story, example.name, not message, message)
+
+
+def compare_narrative(example: StoryExample, case: Case) -> str:
+    """Return how the narratives of a case differ from what an example of a story expects, or an empty string."""
+    text = " ".join(sentence.text for incident in case.summary.incidents for sentence in incident.narrative)
+    text = re.sub(r"\d{4}-\d\d-\d\d ([\d:]+) UTC", r"\1", text)
+    remaining = text
+    for phrase in example.says:
+        if phrase not in remaining:
+            return f"expected '{phrase}' in this order; got {text or 'no narrative'}"
+        remaining = remaining.partition(phrase)[2]
+    return next((f"expected no '{phrase}'; got {text}" for phrase in example.never if phrase in text), "")
 
 
 def _run_repair_example(procedure: str, example: RepairExample, pack: RulePack) -> ExampleResult:

@@ -577,6 +577,7 @@ class NarrativeSentence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     text: str = ""
     link: str = ""
     evidence: list[str] = []
+    starts_paragraph: bool = False
 
 
 class IncidentCause(msgspec.Struct, frozen=True, kw_only=True, gc=False):

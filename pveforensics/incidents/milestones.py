@@ -48,6 +48,11 @@ class Milestone(Struct, frozen=True):
     is_recovery: bool = False
     why: str = ""
 
+    @property
+    def is_boot(self) -> bool:
+        """Whether the step is the beginning of a boot."""
+        return self.sentences == _BOOTED
+
 
 def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
     """Yield the milestones of the nodes that went down in an incident, and of its guests."""

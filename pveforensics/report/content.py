@@ -51,8 +51,18 @@ def paragraphs_of(narrative: Sequence[schema.NarrativeSentence], clock: ReportCl
     for label in ("", *NARRATIVE_PARTS.values()):
         if sentences := by_label.get(label):
             times = (time for sentence in sentences for time in times_in(sentence.text, clock))
-            paragraphs.append(Paragraph(label, sentences, clock.for_list(times)))
+            shared_clock = clock.for_list(times)
+            paragraphs += [Paragraph(label, part, shared_clock) for part in _split_paragraphs(sentences)]
     return paragraphs
+
+
+def _split_paragraphs(sentences: Sequence[schema.NarrativeSentence]) -> list[list[schema.NarrativeSentence]]:
+    parts: list[list[schema.NarrativeSentence]] = []
+    for sentence in sentences:
+        if sentence.starts_paragraph or not parts:
+            parts.append([])
+        parts[-1].append(sentence)
+    return parts
 
 
 class ReportContent:

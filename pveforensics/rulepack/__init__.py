@@ -19,6 +19,7 @@ from pveforensics.rulepack.parsed_form import ParsedForm, PathChange, change_ent
 from pveforensics.rulepack.procedures import Procedure
 from pveforensics.rulepack.shadowing import mark_shadowed
 from pveforensics.rulepack.signatures import Signature
+from pveforensics.rulepack.stories import StoryTemplate
 from pveforensics.rulepack.taken_names import TakenNames, find_taken_names
 
 FOLDERS = ("events", "findings", "questions", "benign")
@@ -58,6 +59,7 @@ class RulePack(NamedTuple):
     folders: tuple[str, ...] = ()
     """The directories of the pack, from which the routine messages are read when a line needs them."""
     procedures: tuple[Procedure, ...] = ()
+    stories: tuple[StoryTemplate, ...] = ()
 
     @property
     def entries(self) -> tuple[Rule | Question | BenignRule, ...]:
@@ -70,7 +72,7 @@ class RulePack(NamedTuple):
             return self
         roots = [Path(folder).resolve() for folder in folders]
 
-        def is_chosen(entry: Signature | Rule | Question | BenignRule | Procedure) -> bool:
+        def is_chosen(entry: Signature | Rule | Question | BenignRule | Procedure | StoryTemplate) -> bool:
             return any(map(Path(entry.path).resolve().is_relative_to, roots))
 
         return self._replace(
@@ -79,6 +81,7 @@ class RulePack(NamedTuple):
             questions=tuple(filter(is_chosen, self.questions)),
             benign=tuple(filter(is_chosen, self.benign)),
             procedures=tuple(filter(is_chosen, self.procedures)),
+            stories=tuple(filter(is_chosen, self.stories)),
         )
 
 
@@ -95,7 +98,7 @@ def load_pack(extra: Sequence[str] = (), *, examples: bool = True) -> RulePack:
 
 def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
     """Read a pack from its files, without the cache. Raises RulePackError with file and line."""
-    from pveforensics.rulepack import load, procedure_files, routine_files, single_files, verdicts  # noqa: PLC0415 - YAML is slow.
+    from pveforensics.rulepack import load, procedure_files, routine_files, single_files, story_files, verdicts  # noqa: PLC0415 - YAML is slow.
 
     signatures = load.load_signatures(folders)
     findings, questions, benign = (load.load_folder(folders, name) for name in ("findings", "questions", "benign"))
@@ -121,6 +124,7 @@ def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
         error_structure=single_files.load_error_structure(folders[0]),
         folders=tuple(map(str, folders)),
         procedures=procedure_files.load_procedures(folders[0]),
+        stories=story_files.load_stories(folders[0]),
     )
     # The first directory is the shipped pack. Only the entries of other packs need the remaining steps.
     added = [each for each in pack.entries if not Path(each.path).is_relative_to(folders[0])]
@@ -160,6 +164,7 @@ def _read_without_examples(folders: tuple[Path, ...], sha256: str) -> RulePack:
         signatures=tuple(replace(signature, samples=()) for signature in pack.signatures),
         rules=tuple(replace(rule, examples=()) for rule in pack.rules),
         procedures=tuple(replace(procedure, examples=()) for procedure in pack.procedures),
+        stories=tuple(replace(story, examples=()) for story in pack.stories),
     )
 
 
@@ -171,6 +176,7 @@ def _change_paths(pack: RulePack, change: PathChange) -> RulePack:
         questions=change_entry_paths(pack.questions, change),
         benign=change_entry_paths(pack.benign, change),
         procedures=change_entry_paths(pack.procedures, change),
+        stories=change_entry_paths(pack.stories, change),
         folders=tuple(map(change, pack.folders)),
     )
 

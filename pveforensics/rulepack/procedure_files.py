@@ -61,7 +61,8 @@ def _parse_example(data: Any, origin: YamlPlace) -> RepairExample:
 
 _TEXTS = fields.parse_one_or_more(fields.parse_text)
 _CONDITIONS = fields.parse_one_or_more(fields.accept_name("a fact, or fact=value|value", r"[a-z][a-z0-9_]*(=.*)?"))
-_SELECTION: Table = {"when": _CONDITIONS, "unless": _CONDITIONS, "each": fields.parse_text, "pve": fields.parse_scalar}
+CONDITIONS: Table = {"when": _CONDITIONS, "unless": _CONDITIONS}
+_SELECTION: Table = {**CONDITIONS, "each": fields.parse_text, "pve": fields.parse_scalar}
 _INCLUDE: Table = {**_SELECTION, "include": fields.parse_identifier}
 _TEXT: Table = {**_SELECTION, "text": Required(fields.parse_text)}
 _STEP: Table = {
@@ -73,10 +74,13 @@ _STEP: Table = {
     "last": fields.parse_flag,
 }
 _EXPECT: Table = {"repair": fields.parse_flag, **dict.fromkeys(("commands", "never", "says"), _TEXTS)}
-_EXAMPLE: Table = {
+EXAMPLE_BUNDLE: Table = {
     "name": Required(fields.parse_text),
     "base": fields.parse_identifier,
     **dict.fromkeys(("lines", "files"), fields.parse_named_texts),
+}
+_EXAMPLE: Table = {
+    **EXAMPLE_BUNDLE,
     "expect": Required(lambda data, origin: fields.parse_mapping(_EXPECT, data, origin)),
 }
 _PROCEDURE: Table = {

@@ -41,6 +41,7 @@ from pveforensics.summary.overview import add_overview, count_outages_in_headlin
 from pveforensics.summary.recent_changes import describe_recent_changes
 from pveforensics.summary.status_line import write_status_line
 from pveforensics.summary.steps import arrange_steps
+from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.story import write_story
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import (
@@ -54,9 +55,9 @@ from pveforensics.wording import name_guests
 ChooseOpening = Callable[[CaseIndex, TimePhrases, Sequence[AssessedIncident]], Opening]
 
 
-def add_summary(case: Case, planner: RepairPlanner | None = None) -> Case:
+def add_summary(case: Case, planner: RepairPlanner | None = None, teller: Storyteller | None = None) -> Case:
     """Return a case that has `at_end` and its advice with the summary, the impact, the story and ordered actions."""
-    return write_summary(settle_case(case), choose_opening, planner)
+    return write_summary(settle_case(case), choose_opening, planner, teller)
 
 
 def settle_case(case: Case) -> Case:
@@ -64,7 +65,9 @@ def settle_case(case: Case) -> Case:
     return add_mechanisms(settle_causes(drop_proxmox_steps(case)))
 
 
-def write_summary(case: Case, choose: ChooseOpening, planner: RepairPlanner | None = None) -> Case:
+def write_summary(
+    case: Case, choose: ChooseOpening, planner: RepairPlanner | None = None, teller: Storyteller | None = None
+) -> Case:
     """Return a case whose causes are settled with its summary, led by the opening that `choose` returns."""
     index = CaseIndex(without_accepted(case))
     times = TimePhrases(index.clock, index.start, index.end)
@@ -72,15 +75,23 @@ def write_summary(case: Case, choose: ChooseOpening, planner: RepairPlanner | No
     if planner is not None:
         case = planner.add_repairs(case, index, incidents)
     opening = choose(index, times, incidents)
-    return write_first_screen(describe_incidents(case, index, incidents, opening), index, incidents, opening)
+    case = describe_incidents(case, index, incidents, opening, teller)
+    return write_first_screen(case, index, incidents, opening)
 
 
-def describe_incidents(case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident], opening: Opening) -> Case:
+def describe_incidents(
+    case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident], opening: Opening, teller: Storyteller | None
+) -> Case:
     """Return the case with the summary, the impact and the story of each of these incidents."""
     times = TimePhrases(index.clock, index.start, index.end)
+    teller = teller or Storyteller()
+    summaries = [
+        summarize_incident(index, incident, times, teller.write_narrative(index, incident)) for incident in incidents
+    ]
     return replace(
         case,
-        summary=Summary(incidents=tuple(summarize_incident(index, incident, times) for incident in incidents)),
+        summary=Summary(incidents=tuple(summaries)),
+        notes=(*case.notes, *dict.fromkeys(teller.notes)),
         impact=tuple(row for incident in incidents for row in incident.impact),
         story=_merge_stories(index, opening, incidents),
     )

@@ -21,6 +21,12 @@ def describe_impact(rows: Sequence[ImpactRow], most_names: int = _MOST_NAMES) ->
     return list(_impact_sentences(rows, most_names)) if rows else []
 
 
+def group_by_outcome(rows: Sequence[ImpactRow]) -> list[Sequence[ImpactRow]]:
+    """Return the rows that share a sentence of `describe_impact`, in its order."""
+    groups = group_by_key((_outcome(row), row) for row in rows)
+    return [groups[outcome] for outcome in _SENTENCES if outcome in groups]
+
+
 def _impact_sentences(rows: Sequence[ImpactRow], most_names: int) -> Iterator[str]:
     groups = group_by_key((_outcome(row), row) for row in rows)
     for outcome, (singular, plural) in _SENTENCES.items():

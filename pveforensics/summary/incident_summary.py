@@ -11,6 +11,7 @@ from pveforensics.model import (
     Finding,
     ImpactLevel,
     IncidentSummary,
+    NarrativeSentence,
     Status,
 )
 from pveforensics.summary.cause import summarize_cause
@@ -18,7 +19,6 @@ from pveforensics.summary.clauses import describe, title_of, write_clause
 from pveforensics.summary.headline import plain_text, write_headline
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_without_guests
-from pveforensics.summary.narrative import write_narrative
 from pveforensics.summary.times import TimePhrases
 from pveforensics.wording import sort_names
 
@@ -35,7 +35,9 @@ _LABELS = {
 }
 
 
-def summarize_incident(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> IncidentSummary:
+def summarize_incident(
+    logs: LogContext, incident: AssessedIncident, times: TimePhrases, narrative: tuple[NarrativeSentence, ...]
+) -> IncidentSummary:
     """Return the summary of one incident, which is the same whether or not it leads the report."""
     view = incident.view
     title = describe(view.group, logs.count_nodes())
@@ -55,7 +57,7 @@ def summarize_incident(logs: LogContext, incident: AssessedIncident, times: Time
         impact_level=incident.rating.level,
         impact_reason=incident.rating.reason,
         chart_label=_chart_label(incident),
-        narrative=write_narrative(logs, incident),
+        narrative=narrative,
         headline=plain_text(write_headline(logs, incident, times)),
         cause=summarize_cause(logs, incident),
         category=incident.category,

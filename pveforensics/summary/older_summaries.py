@@ -21,6 +21,7 @@ from pveforensics.summary.gaps import add_gaps
 from pveforensics.summary.incident_summary import summarize_incident
 from pveforensics.summary.other_problems import list_other_problems
 from pveforensics.summary.overview import add_overview
+from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.times import TimePhrases
 
 _DECISIONS = ("headline", "cause", "category", "rank")
@@ -36,7 +37,7 @@ def extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
     missing = _DECISIONS if has_impact_levels else (*_DECISIONS, *_DESCRIPTIONS)
     entries = {stored.incident: stored for stored in case.summary.incidents}
     for incident in incidents:
-        derived = summarize_incident(index, incident, times)
+        derived = summarize_incident(index, incident, times, Storyteller().write_narrative(index, incident))
         entries[incident.id] = replace(entries[incident.id], **{key: getattr(derived, key) for key in missing})
     # The headline of a report with several incidents may count them, so it is not that of its leader alone.
     if lead is not None and len(entries) == 1:

@@ -7,13 +7,10 @@ from pveforensics.timebase import (
     SECOND,
     Instant,
     Meaning,
-    duration_words,
 )
 from pveforensics.wording import date_words, is_same_day, time_words
 
 Sentence = tuple[Phrase, ...]
-
-_SHORT_GAP_US = 5 * MINUTE
 
 
 def timeline_time(moment: Instant) -> str:
@@ -24,18 +21,8 @@ def timeline_time(moment: Instant) -> str:
     return f" {preposition} this time"
 
 
-def opening_time(moment: Instant, previous: Instant | None = None) -> str:
-    """Return the words that open a sentence with its time, such as `At 2026-03-14 01:15:03 UTC` or `After 21 s`.
-
-    The time since the `previous` sentence is given only if it is short and both times are exact.
-    """
-    if previous is not None and _is_exact(moment) and _is_exact(previous):
-        gap_us = moment.us - previous.us
-        if abs(gap_us) <= max(SECOND, moment.error_us + previous.error_us):
-            return "At about the same time"
-        if 0 < gap_us < _SHORT_GAP_US:
-            # The reader compares this with timestamps, which have whole seconds.
-            return f"After {duration_words(moment.us // SECOND - previous.us // SECOND)}"
+def opening_time(moment: Instant) -> str:
+    """Return the words that open a sentence with its time, such as `At 2026-03-14 01:15:03 UTC`."""
     phrase = sentence_time(moment)
     return phrase[0].upper() + phrase[1:]
 
@@ -50,10 +37,6 @@ def sentence_time(moment: Instant) -> str:
     elif moment.meaning is Meaning.ITSELF and moment.is_approximate:
         preposition = "at about"
     return f"{preposition} {moment.utc_words()}"
-
-
-def _is_exact(moment: Instant) -> bool:
-    return moment.meaning is Meaning.ITSELF and not moment.is_approximate
 
 
 class TimePhrases:

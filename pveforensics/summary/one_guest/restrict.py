@@ -38,10 +38,13 @@ from pveforensics.summary.assemble import describe_incidents, write_first_screen
 from pveforensics.summary.impact import describe_impact, describe_planned_downtime
 from pveforensics.summary.one_guest.lookup import find_guest
 from pveforensics.summary.one_guest.opening import GuestOpener
+from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.wording import count_words, guest_label
 
 
-def restrict_to_guest(advised: Case, given: str, planner: RepairPlanner | None = None) -> Case:
+def restrict_to_guest(
+    advised: Case, given: str, planner: RepairPlanner | None = None, teller: Storyteller | None = None
+) -> Case:
     """Return the case `advised`, whose causes are settled, with the summary of one guest.
 
     Raises UsageError unless `given` names exactly one guest.
@@ -62,7 +65,7 @@ def restrict_to_guest(advised: Case, given: str, planner: RepairPlanner | None =
     case = replace(case, steps=_steps_of_story(case))
     if planner is not None:
         case = planner.add_repairs(case, counted, assessed)
-    case = describe_incidents(case, counted, incidents, opening)
+    case = describe_incidents(case, counted, incidents, opening, teller)
     downtimes = tuple(row for row in add_downtimes(case).downtimes if row.guest == guest)
     case = _with_impact_on_guest(write_first_screen(case, scope, incidents, opening), index, story)
     detail = case.at_end.detail

@@ -60,7 +60,7 @@ def test_a_pack_without_examples_differs_in_nothing_else(folder, monkeypatch):
     assert first.signatures == tuple(replace(each, samples=()) for each in whole.signatures)
     assert first.rules == tuple(replace(each, examples=()) for each in whole.rules)
     assert first.procedures == tuple(replace(each, examples=()) for each in whole.procedures)
-    assert first._replace(procedures=whole.procedures)[2:] == whole[2:]
+    assert first._replace(procedures=whole.procedures, stories=whole.stories)[2:] == whole[2:]
     assert len(list(folder.iterdir())) == 2
 
 

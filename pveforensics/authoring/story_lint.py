@@ -1,0 +1,47 @@
+"""Checks the names in a story. A misspelled fact counts as unknown, so its sentence would silently disappear."""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from pveforensics.findings.sentences import OPTIONAL
+from pveforensics.rulepack.clauses import Rule
+from pveforensics.rulepack.fields import suggest_word
+from pveforensics.rulepack.stories import STORY_FACT, SentenceTemplate, StoryTemplate
+from pveforensics.summary.stories.facts import describe_facts, list_fact_modules
+
+_STRAY_MARK = re.compile(r"\{[^{} ]*\}?|\}|\[\[|\]\]")
+
+
+def story_problems(story: StoryTemplate, rules: Sequence[Rule]) -> Iterator[tuple[int, str]]:
+    """Yield the line and the message of each problem."""
+    if missing := list(_unknown("module of facts", story.facts, list_fact_modules())):
+        yield from ((story.line, problem) for problem in missing)
+        return
+    facts = describe_facts(story.facts)
+    rule_ids = {rule.id for rule in rules}
+    problems = [*_unknown("rule", story.rules, rule_ids), *_unknown("fact", (*story.when, *story.unless), facts)]
+    if not any(example.says for example in story.examples):
+        problems.append("examples: add one with `says`")
+    yield from ((story.line, problem) for problem in problems)
+    coverable = rule_ids | {rule.class_ for rule in rules}
+    for sentence in story.sentences:
+        yield from ((sentence.line, problem) for problem in _sentence_problems(sentence, facts, coverable))
+
+
+def _sentence_problems(sentence: SentenceTemplate, facts: Mapping[str, str], coverable: set[str]) -> Iterator[str]:
+    names = [*sentence.when, *sentence.unless, *sentence.cite, sentence.at]
+    for alternative in sentence.alternatives:
+        names += (*alternative.when, *alternative.unless)
+        names += (placeholder["name"] for placeholder in STORY_FACT.finditer(alternative.text))
+        prose = STORY_FACT.sub("", OPTIONAL.sub(r"\1", alternative.text))
+        if stray := _STRAY_MARK.search(prose):
+            yield f"text: '{stray[0]}' is not a valid placeholder"
+    yield from _unknown("fact", filter(None, names), facts)
+    yield from _unknown("rule or class", sentence.covers, coverable)
+
+
+def _unknown(kind: str, names: Iterable[str], known: Iterable[str]) -> Iterator[str]:
+    """Yield a message for each unknown name. A name may be that of a condition such as `lock=backup`."""
+    choices = frozenset(known)
+    for name in sorted({condition.partition("=")[0] for condition in names} - choices):
+        yield f"unknown {kind} '{name}'{suggest_word(name, choices)}"

@@ -1,0 +1,137 @@
+"""The parts of every narrative that are not steps in time: why it became an outage, and what is unknown."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from pveforensics.incidents.certainty import claimed_causes
+from pveforensics.incidents.failures import confidence_word, failure_time, is_failure
+from pveforensics.incidents.fences import (
+    describe_earlier_fault,
+)
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.root_cause import (
+    cause_name,
+    find_lead_up,
+)
+from pveforensics.model import (
+    Course,
+    Finding,
+    NarrativeRole,
+)
+from pveforensics.summary.accepted_findings import mark_if_accepted
+from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of, write_clause
+from pveforensics.summary.gaps import describe_deciding_evidence
+from pveforensics.summary.last_messages import describe_repetition, recurs_until_end
+from pveforensics.summary.stories.general import stated_reason
+from pveforensics.summary.stories.plot import with_equals
+from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.times import sentence_time
+from pveforensics.timebase import duration_words
+
+
+def tell_contributing(logs: LogContext, incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
+    """Yield why the fault became an outage. A fault without an outage needs no such explanation."""
+    view = incident.view
+    if not incident.is_outage:
+        return
+    if earlier_fault := describe_earlier_fault(incident.fence.lost_votes):
+        yield Statement(NarrativeRole.CONTRIBUTING, earlier_fault, lines_of(view.group))
+    # Failed replication explains a loss of data, not the outage.
+    lead_up = [finding for finding in find_lead_up(view) if finding.class_ != "replication_failure"]
+    yield from _tell_lead_up(
+        logs, view, [finding for finding in lead_up if finding.id not in covered], NarrativeRole.CONTRIBUTING
+    )
+    for uplink in incident.lost_uplinks[:1]:
+        text = f"NIC {uplink.nic} is {uplink.description}."
+        yield Statement(NarrativeRole.CONTRIBUTING, text, uplink.evidence)
+    for risk in incident.risks[:1]:
+        if risk.id not in covered and incident.has_contributed(risk):
+            text = mark_if_accepted(_describe_risk(logs, view, risk), risk)
+            yield Statement(NarrativeRole.CONTRIBUTING, text, lines_of([risk]))
+
+
+def _describe_risk(logs: LogContext, view: IncidentView, risk: Finding) -> str:
+    """Return a risk as a sentence. The title of a placement risk is a forecast, which is wrong once it came true."""
+    has_come_true = any(link.cause == risk.id for link in view.incident.links)
+    state = write_clause([risk], "present", logs.count_nodes())
+    if has_come_true and state and risk.class_ == "ha_replication_mismatch":
+        return as_sentence(state + stated_reason(risk))
+    return as_sentence(title_of(risk))
+
+
+def tell_old_replica(logs: LogContext, incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
+    """Yield the failed replication because of which a guest was restarted with old data."""
+    lead_up = (finding for finding in find_lead_up(incident.view) if finding.id not in covered)
+    jobs = [finding for finding in lead_up if finding.class_ == "replication_failure"]
+    return _tell_lead_up(logs, incident.view, jobs, NarrativeRole.EFFECT, "The replica was out of date because ")
+
+
+def _tell_lead_up(
+    logs: LogContext, view: IncidentView, lead_up: Sequence[Finding], role: NarrativeRole, opening: str = ""
+) -> Iterator[Statement]:
+    """Yield the earlier failure that made the consequences worse, and how long before the main one it began."""
+    failed = failure_time(view.head)
+    for finding in lead_up[:1]:
+        if failed is not None and finding.start is not None:
+            group = with_equals(view, finding)
+            clause = describe(group, logs.count_nodes())
+            if opening:
+                clause = opening + in_mid_sentence(clause, logs.nodes)
+            lead = duration_words(failed.seconds_since(finding.start))
+            first = "first " if finding.intermittent or len(group) > 1 else ""
+            text = as_sentence(f"{clause}, {first}{sentence_time(finding.start)}, {lead} before the outage")
+            yield Statement(role, text, lines_of(group))
+
+
+def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield the tasks on other nodes that failed in the same way at about that time, and a later recurrence."""
+    for task in incident.similar_tasks:
+        if at := failure_time(task):
+            clause = describe([task], logs.count_nodes())
+            text = as_sentence(f"{clause} with the same error {sentence_time(at)}")
+            yield Statement(NarrativeRole.EFFECT, text, lines_of([task]), "the same error", at)
+    if finding := incident.recurrence:
+        yield Statement(NarrativeRole.EFFECT, describe_repetition(logs, finding), lines_of([finding]))
+
+
+def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield what the logs leave open about the cause, and what would settle it."""
+    root = incident.cause.finding
+    if root.headline.because or root.headline.detail or root.headline.known:
+        return
+    texts = list(_describe_open_reason(logs, incident))
+    deciding = describe_deciding_evidence(incident.view.head, root)
+    # The sentences follow the label "Still unknown", so the first one has to name what is unknown.
+    if deciding and not texts:
+        texts.append("The exact cause.")
+    yield from (Statement(NarrativeRole.UNKNOWN, text) for text in (*texts, *deciding))
+
+
+def tell_open_end(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield that a lasting failure is neither known to persist nor known to be over."""
+    head = incident.view.head
+    is_lasting_failure = is_failure(head) and head.course is not Course.EVENT
+    is_settled = bool(incident.ongoing) or incident.is_main_failure_over
+    if is_lasting_failure and not is_settled and not recurs_until_end(logs, head):
+        yield Statement(NarrativeRole.UNKNOWN, "The logs do not show whether the problem is over.")
+
+
+def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:
+    """Yield sentences on why the first fault happened, if its rule weighs several causes and none is certain."""
+    root = incident.cause.finding
+    is_explained = root in incident.view.group and incident.cause.reason is not None
+    if is_explained or not root.causes or not is_failure(root) or _has_cause_elsewhere(incident.view, root):
+        return
+    clause = describe(with_equals(incident.view, root), logs.count_nodes())
+    yield f"Why {in_mid_sentence(clause, logs.nodes)}."
+    if causes := claimed_causes(root):
+        names = " or ".join(cause_name(cause.cause) for cause in causes)
+        yield f"{confidence_word(causes[0].confidence).capitalize()} reason: {names}."
+
+
+def _has_cause_elsewhere(view: IncidentView, root: Finding) -> bool:
+    """Return whether a finding that this view leaves out explains the first fault."""
+    shown = {finding.id for finding in view.findings}
+    links = (link for link in view.incident.links if link.effect == root.id)
+    return any(link.cause not in shown for link in links)

@@ -1,0 +1,86 @@
+"""What a module of facts can read, and what it returns."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import TypeAlias
+
+from msgspec import Struct
+
+from pveforensics.history.configuration import Configuration
+from pveforensics.history.configuration.build import configuration_of_view
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.start_times import first_seen
+from pveforensics.model import Evidence, Finding
+from pveforensics.summary.stories.guests import label_guests
+from pveforensics.summary.stories.statements import lines_of
+from pveforensics.timebase import Instant
+from pveforensics.wording import list_nodes
+
+FactValue: TypeAlias = str | bool | Sequence[str]
+
+
+class StoryFact(Struct, frozen=True):
+    """A value with the lines that show it and its time. An empty or false value is unknown."""
+
+    value: FactValue = True
+    evidence: Sequence[Evidence] = ()
+    at: Instant | None = None
+    findings: Sequence[Finding] = ()
+    """The findings that need no further sentence once this fact has been used."""
+    guests: Sequence[str] = ()
+    """The guests whose state needs no further sentence then. Their restarts are still told."""
+    count: int | None = None
+    """How many things the value names, if it is a phrase such as `all 3 nodes`."""
+
+
+StoryFacts: TypeAlias = Mapping[str, StoryFact | FactValue | None]
+
+
+def read_configuration(view: TimelineIndex) -> Configuration:
+    """Return the configuration, which is built once for all stories."""
+    return view.remember(read_configuration, lambda: configuration_of_view(view))
+
+
+class StoryContext(Struct, frozen=True):
+    """The equal findings that a story is about, with their incident, the case and the command output."""
+
+    index: CaseIndex
+    incident: AssessedIncident
+    group: Sequence[Finding]
+    view: TimelineIndex
+
+    @property
+    def finding(self) -> Finding:
+        """The most important finding of the group."""
+        head = self.incident.view.head
+        return head if head in self.group else self.group[0]
+
+    @property
+    def configuration(self) -> Configuration:
+        """The configuration as it was collected."""
+        return read_configuration(self.view)
+
+    def findings_of(self, *rules_or_classes: str) -> list[Finding]:
+        """Return the findings of the incident that have one of these rules or classes."""
+        wanted = set(rules_or_classes)
+        return [finding for finding in self.incident.view.findings if wanted & {finding.rule, finding.class_}]
+
+    def fact_of(self, findings: Sequence[Finding], value: FactValue = True) -> StoryFact | None:
+        """Return a fact that stands for these findings, with their lines and their first time."""
+        if not findings:
+            return None
+        at = min(filter(None, (first_seen(self.index, finding) for finding in findings)), default=None)
+        lines = lines_of(findings)
+        dating = self.index.lines_at(at, lines) if at else ()
+        return StoryFact(value, (*dating, *lines), at, findings)
+
+    def name_guests(self, guests: Iterable[str]) -> StoryFact:
+        """Return a fact such as `VM 100 (dc01)` or `12 guests`."""
+        names = {guest: self.index.record_of(guest).name for guest in guests}
+        return StoryFact(label_guests(names), count=len(names))
+
+    def name_nodes(self, nodes: Iterable[str]) -> StoryFact:
+        """Return a fact such as `alpha and beta` or `all 3 nodes`."""
+        names = set(nodes)
+        return StoryFact(list_nodes(names, self.index.count_nodes()), count=len(names))

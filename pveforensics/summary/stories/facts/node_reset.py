@@ -1,0 +1,35 @@
+"""The facts about a node that went down without a shutdown."""
+
+from pveforensics.incidents.failures import failure_time
+from pveforensics.model import Finding
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.timebase import SECOND
+
+FACTS = {
+    "log_end": "The last line of the only node, if a complete system log ends there without any part of a shutdown.",
+    "has_hint": "The logs have a message or a known bug that may explain the reset.",
+    "has_later_fault": "A second fault kept the node from returning to service.",
+}
+
+
+def find_facts(context: StoryContext) -> StoryFacts:
+    """Return how the log of the node ends."""
+    headline = context.finding.headline
+    is_single = len(context.group) == 1 and len(context.finding.nodes) == 1
+    return {
+        "log_end": _find_log_end(context, context.finding) if is_single else None,
+        "has_hint": bool(headline.lead or headline.known or headline.detail),
+        "has_later_fault": context.incident.later_fault is not None,
+    }
+
+
+def _find_log_end(context: StoryContext, finding: Finding) -> StoryFact | None:
+    """Return the last line. The log of one unit or a list of boots cannot show that no reason was logged."""
+    node, at = finding.nodes[0], failure_time(finding)
+    if at is None or not at.meaning.is_earliest or not context.view.covered(node, at, at):
+        return None
+    ends = context.index.series(f"node:{node}", "ended").starts.around(at, SECOND)
+    outlived = context.index.series(f"node:{node}", "outlived_log").spans.around(at, SECOND)
+    if outlived or not ends or any(end.fields.get("cut") for end in ends):
+        return None
+    return context.fact_of([finding])

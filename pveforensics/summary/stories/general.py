@@ -1,0 +1,190 @@
+"""The general form of a failure that has no story: its time, the clause of its rule, and its reason.
+
+A logged event is stated as a fact. Only the step from one event to the next is an inference, so only that is hedged.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.incidents.certainty import doubt_about
+from pveforensics.incidents.failures import failure_time, is_risk
+from pveforensics.incidents.fences import (
+    describe_lost_locks,
+    describe_survivors,
+)
+from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.root_cause import (
+    find_ancestors,
+)
+from pveforensics.incidents.start_times import first_seen
+from pveforensics.model import (
+    CONFIRMED,
+    LIKELY,
+    Ending,
+    Finding,
+    NarrativeRole,
+)
+from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
+from pveforensics.summary.headline import quote_error
+from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.times import opening_time, sentence_time
+from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.wording import name_guests, repeats_error
+
+QUOTED_WORDS = 30
+_LEAD_UP_US = 5 * MINUTE
+
+_Group = Sequence[Finding]
+
+
+class GeneralForm:
+    """Writes the passages of one incident from the headlines of its rules."""
+
+    def __init__(self, logs: LogContext, incident: AssessedIncident) -> None:
+        self._logs = logs
+        self._incident = incident
+        self._view = incident.view
+        self._root = incident.cause.finding
+        self._cause_ids = {finding.id for finding in find_ancestors(self._view)}
+
+    def tell(self, group: _Group) -> Iterator[Statement]:
+        """Yield the passage about equal findings. Only the first fault gets the words of the log."""
+        reason = describe_reason(self._incident, group)
+        head = self._view.head
+        is_main = head in group
+        if self._root in group:
+            first = head if is_main else self._root
+            yield self._state(group, NarrativeRole.TRIGGER, reason)
+            yield from self._quote(first)
+            yield from self.tell_hints([first])
+            yield from self._tell_repeats(group)
+        elif is_main:
+            yield self._state(group, NarrativeRole.EFFECT, reason)
+            yield from self.tell_hints([head])
+        elif group[0].id in self._cause_ids:
+            yield self._state(group, NarrativeRole.MECHANISM, reason)
+            yield from self._tell_repeats(group, NarrativeRole.MECHANISM)
+        else:
+            # Any other consequence has the reason that the narrative has just described.
+            has_own_reason = group[0].class_ == "ha_failure" or self._incident.later_fault in group
+            yield self._state(group, NarrativeRole.EFFECT, reason if has_own_reason else "")
+        if is_main:
+            yield from self._about_fence(
+                describe_lost_locks(self._incident.fence.last_minutes), NarrativeRole.MECHANISM
+            )
+        yield from self._tell_confirmation(group)
+
+    def tell_hints(self, findings: _Group) -> Iterator[Statement]:
+        """Yield the known bugs that match these findings, and what else points to the cause of the first fault."""
+        for finding in findings:
+            lead = finding.headline.lead if finding.rule == self._root.rule else ""
+            for text in filter(None, (lead, finding.headline.known)):
+                yield Statement(NarrativeRole.MECHANISM, as_sentence(text), lines_of([finding]))
+
+    def tell_survivors(self) -> Iterator[Statement]:
+        """Yield which nodes a fence left alone."""
+        texts = describe_survivors(self._incident.fence.last_minutes, self._logs.nodes)
+        return self._about_fence(texts, NarrativeRole.EFFECT)
+
+    def _state(self, group: _Group, role: NarrativeRole, reason: str = "") -> Statement:
+        """Return the sentence about a group of equal findings, which opens with their time if that is known."""
+        logs = self._logs
+        at = self._time_of(group)
+        clause = self._clause_of(group, at)
+        lines = lines_of(group)
+        if at is not None:
+            lines = [*logs.lines_at(at, lines), *lines]
+            clause = f"{opening_time(at)}, {in_mid_sentence(clause, logs.nodes)}"
+        text = as_sentence(f"{clause}{reason}")
+        headline = group[0].headline
+        phrases = map(name_guests, (headline.says, headline.many, headline.now, headline.now_many))
+        link = next((phrase for phrase in phrases if phrase and phrase in text), "")
+        return Statement(role, text, lines, link, at)
+
+    def _tell_confirmation(self, group: _Group) -> Iterator[Statement]:
+        """Yield when HA confirmed a fence that only its manager reports. That is minutes after the node was lost."""
+        confirmations = [at for fence in group if (at := self._logs.fence_confirmed_at(fence))]
+        if len(confirmations) == len(group):
+            at = max(confirmations)
+            lines = self._logs.lines_at(at, lines_of(group)) or lines_of(group)
+            text = f"HA confirmed the fencing {sentence_time(at)}."
+            yield Statement(NarrativeRole.MECHANISM, text, lines, "confirmed the fencing", at)
+
+    def _time_of(self, group: _Group) -> Instant | None:
+        """Return when the first of equal findings showed, or None if that time would confuse the order.
+
+        A setting has no time, and a cause that was only noticed after the main failure began at an unknown one.
+        A consequence that was logged before the main failure would read as its cause.
+        """
+        failures = (finding for finding in group if not is_risk(finding) or self._logs.is_from_logs(finding))
+        at = min(filter(None, (first_seen(self._logs, finding) for finding in failures)), default=None)
+        failed = failure_time(self._view.head)
+        if at is None or failed is None or self._view.head in group:
+            return at
+        if group[0].id not in self._cause_ids:
+            return at if at.us // SECOND >= failed.us // SECOND else None
+        can_precede = at.us <= failed.us or (failed.meaning.is_earliest and not at.meaning.is_latest)
+        return at if can_precede else None
+
+    def _clause_of(self, group: _Group, at: Instant | None) -> str:
+        """Return what happened. A state that only undated output or a setting shows is in the present tense."""
+        size = self._logs.count_nodes()
+        is_state = at is None and not any(map(self._logs.is_from_logs, group))
+        clause = (write_clause(group, "present", size) if is_state else "") or describe(group, size)
+        if doubt_about(group[0]):
+            word = "likely" if group[0].confidence >= LIKELY else "possible"
+            return f"It is {word} that {in_mid_sentence(clause, self._logs.nodes)}"
+        return clause
+
+    def _tell_repeats(self, group: _Group, role: NarrativeRole = NarrativeRole.TRIGGER) -> Iterator[Statement]:
+        """Yield until when a fault kept recurring, so that a long lead-up does not read like one event."""
+        first = self._time_of(group)
+        ends = [(at, finding) for finding in group if (at := finding.end or failure_time(finding))]
+        if first is None or not ends:
+            return
+        last, latest = max(ends, key=lambda end: end[0])
+        is_repeated = latest.intermittent or len(group) > len({finding.nodes for finding in group})
+        if is_repeated and last.us - first.us >= _LEAD_UP_US:
+            lines = self._logs.lines_at(last, lines_of([latest])) or latest.evidence[-1:]
+            # The end of a failure that recovered is not one of its messages.
+            link = "happened repeatedly" if latest.ending is Ending.RECOVERY else "logged repeatedly"
+            subject = "This" if latest.ending is Ending.RECOVERY else "This was"
+            yield Statement(role, f"{subject} {link} until {last.utc_words()}.", lines, link)
+
+    def _quote(self, finding: Finding) -> Iterator[Statement]:
+        """Yield the words of the log, if they add something."""
+        headline, lines = finding.headline, lines_of([finding])
+        # After a service has failed for a stated reason, its detail is only what other services logged about that.
+        is_aftermath = bool(headline.because) and finding.class_ == "service_failure"
+        is_repetition = repeats_error(describe([finding], self._logs.count_nodes()), headline.detail)
+        if headline.detail and not is_aftermath and not is_repetition:
+            text = f"The log states: {quote_error(headline.detail, QUOTED_WORDS)}."
+            yield Statement(NarrativeRole.TRIGGER, text, lines, link="The log states")
+
+    def _about_fence(self, texts: Sequence[str], role: NarrativeRole) -> Iterator[Statement]:
+        """Yield sentences that rest on the last minute before the fences of the main failure."""
+        lines = [line for minute in self._incident.fence.last_minutes for line in minute.evidence]
+        yield from (Statement(role, text, lines or lines_of(self._view.group)) for text in texts)
+
+
+def describe_reason(incident: AssessedIncident, group: _Group) -> str:
+    """Return the words that join a failure to its cause, with the certainty of that step."""
+    explanation, head = incident.cause.reason, incident.view.head
+    if head not in group:
+        return stated_reason(group[0])
+    has_earlier_cause = incident.cause.finding not in group
+    is_told = explanation is not None and explanation.finding is not None and has_earlier_cause
+    is_weighed_only = has_earlier_cause and not head.headline.because
+    if explanation is not None and not is_told and (explanation.is_complete or not is_weighed_only):
+        return f"{explanation.conjunction} {name_guests(explanation.clause)}"
+    if not has_earlier_cause:
+        return ""
+    certainty = incident.cause.confidence or 0
+    if certainty >= CONFIRMED:
+        return " as a result"
+    return ", likely as a result" if certainty >= LIKELY else ", possibly as a result"
+
+
+def stated_reason(finding: Finding) -> str:
+    """Return the reason that the lines of a finding state, beginning with ` because`, or nothing."""
+    return f" because {name_guests(finding.headline.because)}" if finding.headline.because else ""

@@ -1,0 +1,203 @@
+"""The part of every narrative that tells what happened to the guests: who was restarted, and why the others were not."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.durations import joint_duration
+from pveforensics.incidents.failures import failure_time
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, join_names
+from pveforensics.summary.impact import describe_impact, group_by_outcome
+from pveforensics.summary.stories.recovery import time_of_last
+from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.times import sentence_time
+from pveforensics.timebase import SECOND, Instant, Meaning
+from pveforensics.wording import guest_label, list_guests, list_nodes, name_guests, sort_names
+
+_MOST_NAMES = 3
+_MOST_WAVES = 3
+_PAUSE_BETWEEN_WAVES_US = 90 * SECOND
+_FAILED_STARTS = ("start-fails", "guest-start-failed")
+
+_STAYS_DOWN = {
+    "no_onboot": (
+        "{} stayed down because it is not set to start at boot.",
+        "{} stayed down because they are not set to start at boot.",
+    ),
+    "start_at_boot_failed": (
+        "{} stayed down because its start at boot failed.",
+        "{} stayed down because their start at boot failed.",
+    ),
+}
+_STAYS_DOWN_WITHOUT_HA = {
+    "no_onboot": (
+        "{} is neither managed by HA nor set to start at boot.",
+        "{} are neither managed by HA nor set to start at boot.",
+    ),
+    "start_at_boot_failed": (
+        "HA does not manage {}, and its start at boot failed.",
+        "HA does not manage {}, and their start at boot failed.",
+    ),
+    "node_down": (
+        "HA does not manage {}, so no other node started it.",
+        "HA does not manage {}, so no other node started them.",
+    ),
+}
+
+_Rows = Sequence[ImpactRow]
+
+
+def label_guests(names: Mapping[str, str]) -> str:
+    """Return `VM 100 (dc01) and VM 101` for the names of a few guests by ID, or `12 guests`."""
+    if len(names) > _MOST_NAMES:
+        return list_guests(names, _MOST_NAMES)
+    return join_names([guest_label(guest, names[guest]) for guest in sort_names(names)])
+
+
+class GuestPart:
+    """Writes the sentences about the guests of one incident, in which the findings in `covered` have been told."""
+
+    def __init__(self, incident: AssessedIncident, covered: Collection[str]) -> None:
+        self._outages = {outage.guest: outage for outage in incident.guests}
+        known = [row for row in incident.impact if row.effect != "unknown" or row.restart == "doubled"]
+        self._restarted = sorted(filter(_is_restarted, known), key=_end_us)
+        self._others = [row for row in known if not _is_restarted(row)]
+        self.failed_starts = _find_failed_starts(incident, self._restarted, covered)
+
+    def tell_restarts(self) -> list[Statement]:
+        """Return when and where the guests were started again, and with which data."""
+        delayed = [row for row in self._restarted if row.guest in self.failed_starts]
+        prompt = [row for row in self._restarted if row.guest not in self.failed_starts]
+        statements = [self._tell_second_start(row) for row in delayed]
+        for rows in group_by_key((row.end_bound == "earliest", row) for row in prompt).values():
+            statements += map(self._tell_wave, _split_into_waves(rows))
+        statements.sort(key=lambda statement: statement.at.us if statement.at else 0)
+        with_old_data = [row for row in self._restarted if row.data_age_s]
+        return statements + [_about(with_old_data, text) for text in describe_impact(with_old_data)]
+
+    def tell_effects(self, described: Collection[str]) -> Iterator[Statement]:
+        """Yield what the failure did to the guests that kept running, unless they have been `described`."""
+        yield from _sum_up([row for row in self._others if row.effect != "down" and row.guest not in described])
+
+    def tell_still_down(self, described: Collection[str], managed: Collection[str] | None) -> Iterator[Statement]:
+        """Yield why guests were not restarted. `managed` has the HA resources, or is None if there are none to go by."""
+        down = (row for row in self._others if row.effect == "down" and row.guest not in described)
+        for wording, rows in group_by_key((_why_still_down(row, managed), row) for row in down).items():
+            if wording is None:
+                yield from _sum_up(rows)
+            else:
+                singular, plural = wording
+                yield _about(rows, (singular if len(rows) == 1 else plural).format(_label(rows)))
+
+    def _tell_wave(self, rows: _Rows) -> Statement:
+        """Return the sentence about guests that came back at about the same time."""
+        at = _time_of_return(rows)
+        guests = _label(rows)
+        was = "was" if len(rows) == 1 else "were"
+        bounds = {row.end_bound for row in rows}
+        if "earliest" in bounds:
+            clause = f"HA ordered the start of {guests}"
+        elif "latest" in bounds:
+            clause = f"{guests} {was} running again"
+        elif all(map(self._was_recovered_by_ha, rows)):
+            clause = f"HA restarted {guests}"
+        else:
+            clause = f"{guests} {was} restarted"
+        text = f"{clause}{self._destination(rows)} {sentence_time(at)}{_describe_downtime(rows)}."
+        return Statement(NarrativeRole.RECOVERY, text, _last_lines(rows), guests, at)
+
+    def _tell_second_start(self, row: ImpactRow) -> Statement:
+        failure = self.failed_starts[row.guest][0]
+        at = _time_of_return([row])
+        reason = f" because {name_guests(failure.headline.because)}" if failure.headline.because else ""
+        text = (
+            f"{_label([row])} first failed to start{reason}, and was running{self._destination([row])} "
+            f"{sentence_time(at)}."
+        )
+        lines = [*lines_of([failure])[:2], *_last_lines([row])]
+        return Statement(NarrativeRole.RECOVERY, text, lines, "first failed to start", at)
+
+    def _was_recovered_by_ha(self, row: ImpactRow) -> bool:
+        outage = self._outages.get(row.guest)
+        return outage is not None and bool(outage.interval.fields.get("recovered_to"))
+
+    def _destination(self, rows: _Rows) -> str:
+        """Return words such as ` on beta` if all of these guests came back on other nodes."""
+        outages = [self._outages[row.guest] for row in rows if row.guest in self._outages]
+        nodes = [outage.node_after for outage in outages if outage.node_after not in ("", outage.node_before)]
+        return f" on {list_nodes(nodes)}" if len(nodes) == len(rows) else ""
+
+
+def _find_failed_starts(incident: AssessedIncident, rows: _Rows, covered: Collection[str]) -> dict[str, list[Finding]]:
+    """Return the failed starts that preceded the restart of each guest, unless they are too many to tell singly."""
+    failures = [finding for rule in _FAILED_STARTS for finding in incident.view.findings if finding.rule == rule]
+    by_guest = group_by_key((failure.guests, failure) for failure in failures)
+    found = {}
+    for row in rows:
+        own = [failure for failure in by_guest.get((row.guest,), ()) if _is_during(failure, row)]
+        if own and row.end_bound != "earliest" and not any(failure.id in covered for failure in own):
+            found[row.guest] = sorted(own, key=lambda failure: not failure.headline.because)
+    return found if len(found) < _MOST_NAMES else {}
+
+
+def _is_during(failure: Finding, row: ImpactRow) -> bool:
+    at = failure_time(failure)
+    return at is not None and row.start is not None and row.start.us <= at.us < _end_us(row)
+
+
+def _is_restarted(row: ImpactRow) -> bool:
+    return row.effect == "down" and row.end is not None
+
+
+def _end_us(row: ImpactRow) -> int:
+    return row.end.us if row.end else 0
+
+
+def _split_into_waves(rows: _Rows) -> Sequence[_Rows]:
+    """Split restarts at the pauses between them, so that one late guest does not hide that the others were back."""
+    waves = [[rows[0]]]
+    for row in rows[1:]:
+        if _end_us(row) - _end_us(waves[-1][-1]) > _PAUSE_BETWEEN_WAVES_US and len(waves) < _MOST_WAVES:
+            waves.append([])
+        waves[-1].append(row)
+    return waves
+
+
+def _time_of_return(rows: _Rows) -> Instant:
+    at = time_of_last([row.end.meant_as(Meaning.ITSELF) for row in rows if row.end])
+    return at.meant_as(Meaning.DETECTED) if any(row.end_bound == "latest" for row in rows) else at
+
+
+def _describe_downtime(rows: _Rows) -> str:
+    """Return words such as `, after 81 s of downtime`, or nothing if no duration is true of all rows."""
+    if len(rows) == 1 and rows[0].outage_count > 1:
+        return f", after going down {rows[0].outage_count} times"
+    duration = joint_duration(rows)
+    return f", after {duration} of downtime" if duration else ""
+
+
+def _why_still_down(row: ImpactRow, managed: Collection[str] | None) -> tuple[str, str] | None:
+    if not row.ongoing or row.presumed:
+        return None
+    is_without_ha = managed is not None and row.guest not in managed
+    return (_STAYS_DOWN_WITHOUT_HA if is_without_ha else _STAYS_DOWN).get(row.stays_down)
+
+
+def _sum_up(rows: _Rows) -> Iterator[Statement]:
+    """Yield a sentence for each outcome, in the words of the impact table but with the names of the guests."""
+    for equal in group_by_outcome(rows):
+        ids = list_guests((row.guest for row in equal), _MOST_NAMES)
+        for text in describe_impact(equal):
+            yield _about(equal, text.replace(ids, _label(equal), 1))
+
+
+def _about(rows: _Rows, text: str) -> Statement:
+    return Statement(NarrativeRole.EFFECT, text, _last_lines(rows), _label(rows))
+
+
+def _label(rows: _Rows) -> str:
+    return label_guests({row.guest: row.name for row in rows})
+
+
+def _last_lines(rows: _Rows) -> list[Evidence]:
+    return [line for row in reversed(rows) for line in reversed(row.evidence)]

@@ -1,0 +1,118 @@
+"""Chooses the failures of an incident that its narrative mentions in addition to the first and the main one."""
+
+from collections.abc import Collection, Sequence
+from itertools import chain
+
+from pveforensics.findings.time_order import start_us
+from pveforensics.grouping import group_by_key
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.incident_view import (
+    IncidentView,
+    is_mirror,
+    is_same_failure,
+    is_same_job,
+    weigh_finding,
+)
+from pveforensics.incidents.linking.links import reach_all
+from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.root_cause import (
+    find_ancestors,
+)
+from pveforensics.incidents.start_times import first_seen
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    Criticality,
+    Finding,
+    ImpactRow,
+)
+from pveforensics.timebase import MINUTE
+
+_MOST_STEPS_BETWEEN = 2
+_MOST_CONSEQUENCES = 2
+_SIGNS_OF_LOST_NODE = frozenset({"network_failure", "quorum_loss", "node_lost"})
+
+_Group = Sequence[Finding]
+
+
+def with_equals(view: IncidentView, finding: Finding) -> list[Finding]:
+    """Return a finding together with those of the incident that the same sentence describes."""
+    others = (other for other in view.findings if other.id != finding.id)
+    return [finding, *(other for other in others if is_same_failure(finding, other))]
+
+
+def find_steps_between(view: IncidentView, covered: Collection[Finding]) -> list[_Group]:
+    """Return the weightiest failures between the first fault and the main failure, in order of time."""
+    steps = sorted(filter(is_failure, find_ancestors(view)), key=weigh_finding, reverse=True)
+    return _choose_distinct(view, steps, covered, _MOST_STEPS_BETWEEN)
+
+
+def find_consequences(logs: LogContext, incident: AssessedIncident, covered: Collection[Finding]) -> list[_Group]:
+    """Return the worst failures that the `covered` ones led to, and those of the incident that persist."""
+    view, later = incident.view, incident.later_fault
+    effects = reach_all((finding.id for finding in covered), view.effects_of)
+    with_old_data = {row.guest for row in incident.impact if row.data_age_s or row.restart == "doubled"}
+    by_jobs = group_by_key((finding.jobs, finding) for finding in view.findings if finding.jobs)
+    candidates = []
+    for finding in filter(is_failure, view.findings):
+        is_serious_effect = finding.id in effects and finding.criticality.rank >= Criticality.HIGH.rank
+        matters = is_serious_effect or finding.id in logs.ongoing or finding is later
+        if matters and not _adds_nothing(view, finding, by_jobs[finding.jobs], with_old_data):
+            candidates.append(finding)
+    candidates.sort(key=lambda finding: (finding is not later, finding.id not in logs.ongoing, -weigh_finding(finding)))
+    chosen = _choose_distinct(view, candidates, covered, _MOST_CONSEQUENCES)
+    return [group for group in chosen if not _began_earlier(logs, view, group)]
+
+
+def guests_described_by(group: _Group, impact: Sequence[ImpactRow]) -> set[str]:
+    """Return the guests of which the general sentence about these findings says all that their rows would."""
+    about_guests = (finding for finding in group if finding.headline.about == "guests")
+    stated = {(guest, finding.impact.effect) for finding in about_guests for guest in finding.guests}
+    kept_running = (row for row in impact if row.effect != "down" or row.restart == "doubled")
+    return {row.guest for row in kept_running if (row.guest, row.effect) in stated}
+
+
+def _began_earlier(logs: LogContext, view: IncidentView, group: _Group) -> bool:
+    """Return whether a side effect began so long before the main failure that it would read as the cause."""
+    at = min(filter(None, (first_seen(logs, finding) for finding in group)), default=None)
+    failed = min(filter(None, (first_seen(logs, finding) for finding in view.group)), default=None)
+    if at is None or failed is None:
+        return False
+    is_only_last_sign = at.meaning.is_latest and view.head.class_ in NODE_ENDING_CLASSES
+    return failed.us - at.us > (0 if is_only_last_sign else MINUTE)
+
+
+def _choose_distinct(view: IncidentView, findings: _Group, covered: Collection[Finding], most: int) -> list[_Group]:
+    """Return the first findings that add something to each other and to the `covered` ones, in order of time."""
+    chosen: list[Finding] = []
+    for finding in findings:
+        if not any(_is_alike(finding, other) for other in chain(chosen, covered)):
+            chosen.append(finding)
+        if len(chosen) == most:
+            break
+    chosen.sort(key=lambda finding: (finding.start is None, start_us(finding)))
+    return [with_equals(view, finding) for finding in chosen]
+
+
+def _adds_nothing(view: IncidentView, consequence: Finding, of_same_jobs: _Group, with_old_data: set[str]) -> bool:
+    """Return whether a consequence restates a failure or the impact, or is the noise of a node that went down."""
+    head = view.head
+    if _has_later_report(consequence, of_same_jobs):
+        return True
+    if head.class_ in NODE_ENDING_CLASSES and consequence.class_ in _SIGNS_OF_LOST_NODE:
+        is_on_survivors = set(consequence.nodes).isdisjoint(node for lost in view.group for node in lost.nodes)
+        return not (consequence.class_ == "quorum_loss" and is_on_survivors)
+    if {head.class_, consequence.class_} == {"replication_divergence", "replication_failure"}:
+        return True
+    return bool(consequence.guests) and with_old_data.issuperset(consequence.guests)
+
+
+def _is_alike(one: Finding, other: Finding) -> bool:
+    """Return whether a sentence about one finding would repeat a sentence about the other."""
+    return one.rule == other.rule or is_mirror(one, other) or is_same_job(one, other)
+
+
+def _has_later_report(job: Finding, findings: _Group) -> bool:
+    """Return whether a logged run says when a job failed. The status of the job is dated by its last success."""
+    reports = (other for other in findings if is_same_job(job, other) and other.rule != job.rule)
+    return any(start_us(report) > start_us(job) for report in reports)

@@ -1,0 +1,176 @@
+"""Assembles the narrative of an incident: a passage for each failure that matters, and the shared parts."""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from functools import cached_property
+
+from msgspec.structs import replace
+
+from pveforensics.grouping import group_by_key
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.tracker_runs import attempt
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.certainty import doubt_about
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import Finding, NarrativeRole, NarrativeSentence
+from pveforensics.rulepack.stories import SharedPart, StoryTemplate
+from pveforensics.summary.stories import background, plot
+from pveforensics.summary.stories.context import StoryContext, read_configuration
+from pveforensics.summary.stories.facts import gather_facts
+from pveforensics.summary.stories.fill import FilledSentence, fill_story
+from pveforensics.summary.stories.general import GeneralForm
+from pveforensics.summary.stories.guests import GuestPart
+from pveforensics.summary.stories.recovery import describe_end, describe_return
+from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
+
+_LABELED_ROLES = (NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN)
+
+_Group = Sequence[Finding]
+
+
+class Storyteller:
+    """Holds what stories need apart from the case. A stored report lacks it, and gets the general form."""
+
+    def __init__(self, stories: Iterable[StoryTemplate] = (), view: TimelineIndex | None = None) -> None:
+        ordered = sorted(stories, key=lambda story: story.id)
+        self._by_rule = group_by_key((rule, story) for story in ordered for rule in story.rules)
+        self._view = view
+        self.notes: list[str] = []
+
+    def write_narrative(self, index: CaseIndex, incident: AssessedIncident) -> tuple[NarrativeSentence, ...]:
+        """Return the sentences about one incident in reading order, each once."""
+        by_text: dict[str, NarrativeSentence] = {}
+        for statement in _Narration(self, index, incident).write():
+            by_text.setdefault(statement.text, statement.finish())
+        return tuple(by_text.values())
+
+    def fill(self, index: CaseIndex, incident: AssessedIncident, group: _Group) -> list[FilledSentence]:
+        """Return the sentences of the first story that can tell a group of equal findings, if there is one."""
+        if self._view is None:
+            return []
+        context = StoryContext(index, incident, group, self._view)
+        for story in self._by_rule.get(context.finding.rule, ()):
+            if doubt_about(context.finding) and not story.hedges:
+                continue
+            loss = f"the story {story.id} was left out"
+            facts = attempt(self.notes, None, gather_facts, story.facts, context, loss=loss)
+            sentences = list(fill_story(story, facts, lines_of(group))) if facts else []
+            if any(sentence.statement.role not in (*_LABELED_ROLES, NarrativeRole.RECOVERY) for sentence in sentences):
+                return sentences
+        return []
+
+    @cached_property
+    def managed_by_ha(self) -> Collection[str] | None:
+        """The guests that HA manages, or None if the bundle shows no HA resources."""
+        resources = read_configuration(self._view).resources if self._view else None
+        return {resource.sid for resource in resources} if resources else None
+
+
+class _Narration:
+    """Writes one narrative, and records what has been said so that nothing is said twice."""
+
+    def __init__(self, teller: Storyteller, index: CaseIndex, incident: AssessedIncident) -> None:
+        self._teller = teller
+        self._index = index
+        self._incident = incident
+        self._general = GeneralForm(index, incident)
+        self._covered: dict[str, Finding] = {}
+        self._with_recovery: set[str] = set()
+        self._described_guests: set[str] = set()
+        self._replaced: set[str] = set()
+        self._labeled: list[Statement] = []
+
+    def write(self) -> Iterator[Statement]:
+        """Yield what happened, why it became an outage, and what is unknown. A claim without a line is left out."""
+        events = [statement for statement in self._tell_events() if statement.evidence]
+        if events:
+            events[0] = replace(events[0], role=NarrativeRole.TRIGGER, starts_paragraph=False)
+        yield from without_repeated_times(events)
+        labeled = self._labeled
+        if SharedPart.CONTRIBUTING not in self._replaced:
+            labeled += background.tell_contributing(self._index, self._incident, self._covered)
+        if SharedPart.UNKNOWN not in self._replaced:
+            labeled += background.tell_open_cause(self._index, self._incident)
+        labeled += background.tell_open_end(self._index, self._incident)
+        yield from (claim for claim in labeled if claim.role is NarrativeRole.CONTRIBUTING and claim.evidence)
+        yield from (question for question in labeled if question.role is NarrativeRole.UNKNOWN)
+
+    def _tell_events(self) -> list[Statement]:
+        index, incident = self._index, self._incident
+        chain = self._tell_chain()
+        guests = GuestPart(incident, self._covered)
+        if SharedPart.GUESTS not in self._replaced:
+            self._cover(failure for failures in guests.failed_starts.values() for failure in failures)
+        consequences = [self._tell(group) for group in plot.find_consequences(index, incident, self._covered.values())]
+        effects: list[Statement] = []
+        restarts: list[Statement] = []
+        still_down: list[Statement] = []
+        if SharedPart.GUESTS not in self._replaced:
+            effects += guests.tell_effects(self._described_guests)
+            restarts += guests.tell_restarts()
+            still_down += guests.tell_still_down(self._described_guests, self._teller.managed_by_ha)
+        if SharedPart.SURVIVORS not in self._replaced:
+            effects += self._general.tell_survivors()
+        restarts += background.tell_old_replica(index, incident, self._covered)
+        events = merge_by_time([*chain, effects, *consequences, self._tell_recovery(), restarts])
+        # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
+        end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
+        return [*events[:end], *still_down, *events[end:], *background.tell_related(index, incident)]
+
+    def _tell_chain(self) -> list[list[Statement]]:
+        """Return the passages from the first fault to the main failure, whose story may cover the earlier ones."""
+        view = self._incident.view
+        main = self._tell(view.group)
+        first = self._tell(plot.with_equals(view, self._incident.cause.finding))
+        between = [self._tell(group) for group in plot.find_steps_between(view, self._covered.values())]
+        return [first, *between, main]
+
+    def _tell(self, group: _Group) -> list[Statement]:
+        """Return the story of equal findings, or else their general form. It is empty if they have been told."""
+        if group[0].id in self._covered:
+            return []
+        self._cover(group)
+        if sentences := self._teller.fill(self._index, self._incident, group):
+            passage = self._record(sentences, group)
+        else:
+            passage = list(self._general.tell(group))
+            self._described_guests.update(plot.guests_described_by(group, self._incident.impact))
+        if self._incident.later_fault in group:
+            passage[0] = replace(passage[0], starts_paragraph=True)
+        return passage
+
+    def _record(self, sentences: Sequence[FilledSentence], group: _Group) -> list[Statement]:
+        """Record what the sentences of a story cover, and return its passage with the hints of the rule."""
+        findings = (*self._incident.view.findings, *self._incident.risks)
+        root = self._incident.cause.finding
+        was_root_pending = root.id not in self._covered
+        passage: list[Statement] = []
+        for statement, template, facts in sentences:
+            (self._labeled if statement.role in _LABELED_ROLES else passage).append(statement)
+            self._replaced.update(template.replaces)
+            self._cover(finding for finding in findings if {finding.rule, finding.class_} & set(template.covers))
+            for fact in facts:
+                self._cover(fact.findings)
+                self._described_guests.update(fact.guests)
+        roles = [statement.role for statement in passage]
+        end = len(passage)
+        if NarrativeRole.RECOVERY in roles:
+            end = roles.index(NarrativeRole.RECOVERY)
+            self._with_recovery.update(finding.id for finding in group)
+        hinted = [root, group[0]] if was_root_pending and root.id in self._covered else group[:1]
+        return [*passage[:end], *self._general.tell_hints(hinted), *passage[end:]]
+
+    def _tell_recovery(self) -> list[Statement]:
+        """Return when the nodes came back or the main failure ended, unless a story has said so."""
+        if SharedPart.RECOVERY in self._replaced:
+            return []
+        view = self._incident.view
+        pending = self._covered.keys() - self._with_recovery
+        steps = [step for step in self._incident.milestones if step.is_recovery and not step.guest]
+        back = {step.node for step in steps if step.finding.id in self._with_recovery}
+        if returns := [step for step in steps if step.finding.id in pending and step.node not in back]:
+            return [describe_return(self._index, returns)]
+        end = describe_end(self._index, view.group) if view.head.id in pending else None
+        return [end] if end else []
+
+    def _cover(self, findings: Iterable[Finding]) -> None:
+        self._covered.update((finding.id, finding) for finding in findings)
