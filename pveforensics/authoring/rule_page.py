@@ -25,7 +25,9 @@ from pveforensics.rulepack.clauses import (
     Where,
     all_clauses,
 )
+from pveforensics.rulepack.stories import StoryTemplate
 from pveforensics.rulepack.yamlfile import read_rule_text
+from pveforensics.summary.stories.facts import describe_facts
 from pveforensics.timebase import duration_words
 
 _WEIGHTS = """\
@@ -84,6 +86,9 @@ def show_entry(name: str, extra: Sequence[str] = ()) -> str:
     for procedure in pack.procedures:
         if procedure.id == identity:
             return f"# {procedure.path}:{procedure.line}\n{_source_text(Path(procedure.path), procedure.line)}"
+    for story in pack.stories:
+        if story.id == identity:
+            return _story_page(story)
     for signature in pack.signatures:
         if signature.id == identity:
             return f"# {signature.path}:{signature.line}\n{_source_text(Path(signature.path), signature.line)}"
@@ -95,6 +100,12 @@ def _entry_page(entry: Rule | Question | clauses.BenignRule, pack: RulePack) -> 
     if isinstance(entry, Rule):
         return _rule_page(entry, pack)
     return _question_page(entry, pack) if isinstance(entry, Question) else ""
+
+
+def _story_page(story: StoryTemplate) -> str:
+    """Return the source of a story, after comments on the facts that it can use."""
+    facts = "".join(f"#   {name}: {text}\n" for name, text in describe_facts(story.facts).items())
+    return f"# {story.path}:{story.line}\n# Facts:\n{facts}{_source_text(Path(story.path), story.line)}"
 
 
 def _source_text(path: Path, line: int) -> str:

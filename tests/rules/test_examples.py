@@ -12,13 +12,19 @@ from invariants import find_contradictions
 from msgspec.structs import replace
 from scrambled_pack import PACK, SCRAMBLED, decisions
 
-from pveforensics.authoring.run_examples import case_of_example, compare_repairs, compare_with_example, run_examples
+from pveforensics.authoring.run_examples import (
+    case_of_example,
+    compare_narrative,
+    compare_repairs,
+    compare_with_example,
+    run_examples,
+)
 from pveforensics.errors import InputError
 from pveforensics.model import Case
 from pveforensics.rulepack.clauses import Example, Rule
 
 UNFILLED = re.compile(r"\[\[|\{\w+[.}]|<[A-Za-z][^<>|]*>|\bunknown time\b")
-NOTHING = PACK._replace(signatures=(), rules=(), benign=(), procedures=())
+NOTHING = PACK._replace(signatures=(), rules=(), benign=(), procedures=(), stories=())
 
 
 class Analyzed(NamedTuple):
@@ -90,6 +96,14 @@ def test_each_example_of_a_procedure_gives_the_expected_repair_in_a_sound_report
     for example in procedure.examples:
         case = case_of_example(example, PACK)
         assert compare_repairs(procedure.id, example, case.repairs) == "", example.name
+        assert find_contradictions(case) == [], example.name
+
+
+@pytest.mark.parametrize("story", PACK.stories, ids=lambda story: story.id)
+def test_each_example_of_a_story_gives_the_expected_narrative_in_a_sound_report(story):
+    for example in story.examples:
+        case = case_of_example(example, PACK)
+        assert compare_narrative(example, case) == "", example.name
         assert find_contradictions(case) == [], example.name
 
 

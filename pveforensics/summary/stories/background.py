@@ -28,6 +28,7 @@ from pveforensics.summary.stories.plot import with_equals
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import duration_words
+from pveforensics.wording import without_parentheses
 
 
 def tell_contributing(logs: LogContext, incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
@@ -124,7 +125,7 @@ def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Itera
     if is_explained or not root.causes or not is_failure(root) or _has_cause_elsewhere(incident.view, root):
         return
     clause = describe(with_equals(incident.view, root), logs.count_nodes())
-    yield f"Why {in_mid_sentence(clause, logs.nodes)}."
+    yield f"Why {in_mid_sentence(without_parentheses(clause), logs.nodes)}."
     if causes := claimed_causes(root):
         names = " or ".join(cause_name(cause.cause) for cause in causes)
         yield f"{confidence_word(causes[0].confidence).capitalize()} reason: {names}."

@@ -52,13 +52,17 @@ class GeneralForm:
         reason = describe_reason(self._incident, group)
         head = self._view.head
         is_main = head in group
+        minutes = self._incident.fence.last_minutes if is_main else ()
+        lost_locks = self._about_fence(describe_lost_locks(minutes), NarrativeRole.MECHANISM)
         if self._root in group:
             first = head if is_main else self._root
             yield self._state(group, NarrativeRole.TRIGGER, reason)
             yield from self._quote(first)
             yield from self.tell_hints([first])
             yield from self._tell_repeats(group)
+            yield from lost_locks
         elif is_main:
+            yield from lost_locks
             yield self._state(group, NarrativeRole.EFFECT, reason)
             yield from self.tell_hints([head])
         elif group[0].id in self._cause_ids:
@@ -68,10 +72,6 @@ class GeneralForm:
             # Any other consequence has the reason that the narrative has just described.
             has_own_reason = group[0].class_ == "ha_failure" or self._incident.later_fault in group
             yield self._state(group, NarrativeRole.EFFECT, reason if has_own_reason else "")
-        if is_main:
-            yield from self._about_fence(
-                describe_lost_locks(self._incident.fence.last_minutes), NarrativeRole.MECHANISM
-            )
         yield from self._tell_confirmation(group)
 
     def tell_hints(self, findings: _Group) -> Iterator[Statement]:

@@ -2,17 +2,20 @@
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
+from msgspec import Struct
+
 from pveforensics.grouping import group_by_key
-from pveforensics.incidents.durations import joint_duration
+from pveforensics.incidents.durations import bounded_duration, joint_duration
 from pveforensics.incidents.failures import failure_time
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, join_names
+from pveforensics.model import NODE_ENDING_CLASSES, Evidence, Finding, ImpactRow, NarrativeRole, join_names
 from pveforensics.summary.impact import describe_impact, group_by_outcome
+from pveforensics.summary.stories.general import stated_reason
 from pveforensics.summary.stories.recovery import time_of_last
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import SECOND, Instant, Meaning
-from pveforensics.wording import guest_label, list_guests, list_nodes, name_guests, sort_names
+from pveforensics.wording import guest_label, list_guests, list_nodes, sort_names
 
 _MOST_NAMES = 3
 _MOST_WAVES = 3
@@ -54,10 +57,21 @@ def label_guests(names: Mapping[str, str]) -> str:
     return join_names([guest_label(guest, names[guest]) for guest in sort_names(names)])
 
 
+class StartSettings(Struct, frozen=True):
+    """What starts the guests according to the collected configuration."""
+
+    managed: Collection[str] = ()
+    """The HA resources. Without any, HA is not worth mentioning."""
+    manual: Collection[str] = ()
+    """The guests that neither HA nor the boot of their node starts."""
+
+
 class GuestPart:
     """Writes the sentences about the guests of one incident, in which the findings in `covered` have been told."""
 
-    def __init__(self, incident: AssessedIncident, covered: Collection[str]) -> None:
+    def __init__(self, incident: AssessedIncident, covered: Collection[str], settings: StartSettings) -> None:
+        self._incident = incident
+        self._settings = settings
         self._outages = {outage.guest: outage for outage in incident.guests}
         known = [row for row in incident.impact if row.effect != "unknown" or row.restart == "doubled"]
         self._restarted = sorted(filter(_is_restarted, known), key=_end_us)
@@ -71,51 +85,68 @@ class GuestPart:
         statements = [self._tell_second_start(row) for row in delayed]
         for rows in group_by_key((row.end_bound == "earliest", row) for row in prompt).values():
             statements += map(self._tell_wave, _split_into_waves(rows))
-        statements.sort(key=lambda statement: statement.at.us if statement.at else 0)
-        with_old_data = [row for row in self._restarted if row.data_age_s]
-        return statements + [_about(with_old_data, text) for text in describe_impact(with_old_data)]
+        return sorted(statements, key=lambda statement: statement.at.us if statement.at else 0)
 
     def tell_effects(self, described: Collection[str]) -> Iterator[Statement]:
         """Yield what the failure did to the guests that kept running, unless they have been `described`."""
         yield from _sum_up([row for row in self._others if row.effect != "down" and row.guest not in described])
 
-    def tell_still_down(self, described: Collection[str], managed: Collection[str] | None) -> Iterator[Statement]:
-        """Yield why guests were not restarted. `managed` has the HA resources, or is None if there are none to go by."""
+    def tell_still_down(self, described: Collection[str]) -> Iterator[Statement]:
+        """Yield why guests were not restarted, unless they have been `described`."""
         down = (row for row in self._others if row.effect == "down" and row.guest not in described)
-        for wording, rows in group_by_key((_why_still_down(row, managed), row) for row in down).items():
+        for wording, rows in group_by_key((self._why_still_down(row), row) for row in down).items():
             if wording is None:
                 yield from _sum_up(rows)
             else:
                 singular, plural = wording
                 yield _about(rows, (singular if len(rows) == 1 else plural).format(_label(rows)))
 
+    def _why_still_down(self, row: ImpactRow) -> tuple[str, str] | None:
+        if not row.ongoing or row.presumed:
+            return None
+        if not self._settings.managed or row.guest in self._settings.managed:
+            return _STAYS_DOWN.get(row.stays_down)
+        # What went wrong after the boot belongs to the paragraph about the second fault.
+        is_told_later = row.stays_down == "start_at_boot_failed" and self._incident.later_fault is not None
+        return _STAYS_DOWN_WITHOUT_HA.get("node_down" if is_told_later else row.stays_down)
+
     def _tell_wave(self, rows: _Rows) -> Statement:
         """Return the sentence about guests that came back at about the same time."""
         at = _time_of_return(rows)
-        guests = _label(rows)
-        was = "was" if len(rows) == 1 else "were"
+        clause, link = self._describe_start(rows)
+        text = f"{clause} {sentence_time(at)}{_describe_downtime(rows)}.{_describe_old_data(rows)}"
+        return Statement(NarrativeRole.RECOVERY, text, _last_lines(rows), link, at)
+
+    def _describe_start(self, rows: _Rows) -> tuple[str, str]:
+        """Return a clause that claims no more than the lines show, and the words that link to these."""
         bounds = {row.end_bound for row in rows}
         if "earliest" in bounds:
-            clause = f"HA ordered the start of {guests}"
-        elif "latest" in bounds:
-            clause = f"{guests} {was} running again"
-        elif all(map(self._was_recovered_by_ha, rows)):
-            clause = f"HA restarted {guests}"
-        else:
-            clause = f"{guests} {was} restarted"
-        text = f"{clause}{self._destination(rows)} {sentence_time(at)}{_describe_downtime(rows)}."
-        return Statement(NarrativeRole.RECOVERY, text, _last_lines(rows), guests, at)
+            return f"HA ordered the start of {self._with_destinations(rows)}", "ordered the start"
+        if "latest" not in bounds and all(map(self._was_recovered_by_ha, rows)):
+            return f"HA restarted {self._with_destinations(rows)}", "restarted"
+        was, does = ("was", "does") if len(rows) == 1 else ("were", "do")
+        was_node_lost = self._incident.view.head.class_ in NODE_ENDING_CLASSES
+        are_manual = was_node_lost and all(row.guest in self._settings.manual for row in rows)
+        remark = f", which {does} not start at boot," if are_manual else ""
+        verb = "running again" if "latest" in bounds else "restarted"
+        return f"{_label(rows)}{remark} {was} {verb}{self._destination(rows)}", verb
 
     def _tell_second_start(self, row: ImpactRow) -> Statement:
         failure = self.failed_starts[row.guest][0]
         at = _time_of_return([row])
-        reason = f" because {name_guests(failure.headline.because)}" if failure.headline.because else ""
         text = (
-            f"{_label([row])} first failed to start{reason}, and was running{self._destination([row])} "
-            f"{sentence_time(at)}."
+            f"{_label([row])} first failed to start{stated_reason(failure)}. "
+            f"It came up{self._destination([row])} {sentence_time(at)}.{_describe_old_data([row])}"
         )
         lines = [*lines_of([failure])[:2], *_last_lines([row])]
         return Statement(NarrativeRole.RECOVERY, text, lines, "first failed to start", at)
+
+    def _with_destinations(self, rows: _Rows) -> str:
+        """Return words such as `VM 100 on beta and VM 101 on gamma`."""
+        if len(rows) > _MOST_NAMES:
+            return _label(rows) + self._destination(rows)
+        by_destination = group_by_key((self._destination([row]), row) for row in rows)
+        return join_names([_label(equal) + destination for destination, equal in sorted(by_destination.items())])
 
     def _was_recovered_by_ha(self, row: ImpactRow) -> bool:
         outage = self._outages.get(row.guest)
@@ -176,11 +207,15 @@ def _describe_downtime(rows: _Rows) -> str:
     return f", after {duration} of downtime" if duration else ""
 
 
-def _why_still_down(row: ImpactRow, managed: Collection[str] | None) -> tuple[str, str] | None:
-    if not row.ongoing or row.presumed:
-        return None
-    is_without_ha = managed is not None and row.guest not in managed
-    return (_STAYS_DOWN_WITHOUT_HA if is_without_ha else _STAYS_DOWN).get(row.stays_down)
+def _describe_old_data(rows: _Rows) -> str:
+    """Return a further sentence on those of the restarted guests that came back with old data, or nothing."""
+    outdated = [row for row in rows if row.data_age_s]
+    if not outdated:
+        return ""
+    age = bounded_duration(max(row.data_age_s or 0 for row in outdated), "at_most")
+    if len(outdated) < len(rows):
+        return f" The data of {list_guests(row.guest for row in outdated)} was {age} old."
+    return f" {'Its' if len(rows) == 1 else 'Their'} data was {age} old."
 
 
 def _sum_up(rows: _Rows) -> Iterator[Statement]:

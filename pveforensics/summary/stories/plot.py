@@ -26,7 +26,7 @@ from pveforensics.model import (
     Finding,
     ImpactRow,
 )
-from pveforensics.timebase import MINUTE
+from pveforensics.timebase import MINUTE, SECOND
 
 _MOST_STEPS_BETWEEN = 2
 _MOST_CONSEQUENCES = 2
@@ -102,6 +102,9 @@ def _adds_nothing(view: IncidentView, consequence: Finding, of_same_jobs: _Group
     if head.class_ in NODE_ENDING_CLASSES and consequence.class_ in _SIGNS_OF_LOST_NODE:
         is_on_survivors = set(consequence.nodes).isdisjoint(node for lost in view.group for node in lost.nodes)
         return not (consequence.class_ == "quorum_loss" and is_on_survivors)
+    if head.class_ == "kernel_crash" and consequence.class_ == "unclean_boot" and consequence.nodes == head.nodes:
+        # A node can survive an oops, so a reset is news unless it followed at once.
+        return abs(start_us(consequence) - start_us(head)) < SECOND
     if {head.class_, consequence.class_} == {"replication_divergence", "replication_failure"}:
         return True
     return bool(consequence.guests) and with_old_data.issuperset(consequence.guests)

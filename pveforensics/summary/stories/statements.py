@@ -10,6 +10,7 @@ from pveforensics.timebase import SECOND, Instant
 
 _MOST_LINES = 3
 _OUTLIVES_LAST_LINE_S = 90
+_SAME_TIME = {"At": "At the same time", "At about": "At about the same time", "By": "By then"}
 
 
 class Statement(Struct, frozen=True):
@@ -41,24 +42,27 @@ def merge_by_time(passages: Iterable[Sequence[Statement]]) -> list[Statement]:
     for passage in passages:
         for second, statement in _assign_seconds(passage, latest_fault_s):
             keyed.append((second, statement))
-            if statement.role is not NarrativeRole.RECOVERY:
+            if not _is_recovery(statement):
                 latest_fault_s = max(latest_fault_s, second)
     return [statement for _, statement in sorted(keyed, key=lambda entry: entry[0])]
 
 
 def _assign_seconds(passage: Sequence[Statement], undated_s: int) -> Iterator[tuple[int, Statement]]:
     """Yield each statement with the second by which it is sorted. A passage without any time gets `undated_s`."""
-    times = [statement.at.us // SECOND for statement in passage if statement.at and not _is_recovery(statement)]
-    second = min(times, default=undated_s)
+    times = [statement.at for statement in passage if statement.at and not _is_recovery(statement)]
+    second = _second_of(min(times), undated_s) if times else undated_s
     previous_s = undated_s
     for statement in passage:
         if statement.at is not None:
-            second = statement.at.us // SECOND
-            # A node outlives its last line, so what its peers logged just after that line can precede its reset.
-            if statement.at.meaning.is_earliest and 0 < previous_s - second <= _OUTLIVES_LAST_LINE_S:
-                second = previous_s
-            previous_s = second
+            second = previous_s = _second_of(statement.at, previous_s)
         yield second, statement
+
+
+def _second_of(at: Instant, previous_s: int) -> int:
+    """Return the second of a time. A node outlives its last line, so what peers logged just after that stays first."""
+    second = at.us // SECOND
+    may_follow = at.meaning.is_earliest and previous_s - second <= _OUTLIVES_LAST_LINE_S
+    return max(second, previous_s) if may_follow else second
 
 
 def _is_recovery(statement: Statement) -> bool:
@@ -66,12 +70,11 @@ def _is_recovery(statement: Statement) -> bool:
 
 
 def without_repeated_times(statements: Iterable[Statement]) -> Iterator[Statement]:
-    """Yield the statements, with "At the same time" in place of a time that opened the previous one too."""
+    """Yield the statements, with words such as "At the same time" for a time that opened the previous one too."""
     previous = ""
     for statement in statements:
-        opening, comma, rest = statement.text.partition(", ")
-        is_time = statement.at is not None and opening == f"At {statement.at.utc_words()}"
-        yield (
-            replace(statement, text=f"At the same time{comma}{rest}") if is_time and opening == previous else statement
-        )
+        opening, _, rest = statement.text.partition(", ")
+        preposition = opening.removesuffix(f" {statement.at.utc_words()}") if statement.at else ""
+        is_repeated = opening == previous and preposition in _SAME_TIME
+        yield replace(statement, text=f"{_SAME_TIME[preposition]}, {rest}") if is_repeated else statement
         previous = opening

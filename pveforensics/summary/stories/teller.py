@@ -1,6 +1,6 @@
 """Assembles the narrative of an incident: a passage for each failure that matters, and the shared parts."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 
 from msgspec.structs import replace
@@ -18,7 +18,7 @@ from pveforensics.summary.stories.context import StoryContext, read_configuratio
 from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm
-from pveforensics.summary.stories.guests import GuestPart
+from pveforensics.summary.stories.guests import GuestPart, StartSettings
 from pveforensics.summary.stories.recovery import describe_end, describe_return
 from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
 
@@ -59,10 +59,16 @@ class Storyteller:
         return []
 
     @cached_property
-    def managed_by_ha(self) -> Collection[str] | None:
-        """The guests that HA manages, or None if the bundle shows no HA resources."""
-        resources = read_configuration(self._view).resources if self._view else None
-        return {resource.sid for resource in resources} if resources else None
+    def start_settings(self) -> StartSettings:
+        """What starts the guests, as far as the bundle has their configuration."""
+        if self._view is None:
+            return StartSettings()
+        configuration = read_configuration(self._view)
+        managed = {resource.sid for resource in configuration.resources or ()}
+        without_onboot = {
+            guest.sid for guest in configuration.guests.values() if guest.options and guest.options.get("onboot") != "1"
+        }
+        return StartSettings(managed, without_onboot - managed if configuration.whole else ())
 
 
 class _Narration:
@@ -97,7 +103,7 @@ class _Narration:
     def _tell_events(self) -> list[Statement]:
         index, incident = self._index, self._incident
         chain = self._tell_chain()
-        guests = GuestPart(incident, self._covered)
+        guests = GuestPart(incident, self._covered, self._teller.start_settings)
         if SharedPart.GUESTS not in self._replaced:
             self._cover(failure for failures in guests.failed_starts.values() for failure in failures)
         consequences = [self._tell(group) for group in plot.find_consequences(index, incident, self._covered.values())]
@@ -107,7 +113,7 @@ class _Narration:
         if SharedPart.GUESTS not in self._replaced:
             effects += guests.tell_effects(self._described_guests)
             restarts += guests.tell_restarts()
-            still_down += guests.tell_still_down(self._described_guests, self._teller.managed_by_ha)
+            still_down += guests.tell_still_down(self._described_guests)
         if SharedPart.SURVIVORS not in self._replaced:
             effects += self._general.tell_survivors()
         restarts += background.tell_old_replica(index, incident, self._covered)

@@ -66,10 +66,47 @@ def test_a_long_lead_up_has_its_last_time():
     assert told(account(hangs), "trigger")[1] == f"This was logged repeatedly until {DAY} 02:09:00 UTC."
 
 
+def after_reset(*downtimes):
+    intervals = [interval for pair in downtimes for interval in pair]
+    return told(account(reset(), intervals=intervals, nodes=[rebooted("alpha")]), "effect", "recovery")
+
+
 def test_the_guests_follow_the_failure():
-    case = account(reset(), intervals=downtime("vm:105", 600, 680), nodes=[rebooted("alpha")])
-    assert told(case, "effect") == ["VM 105 was down for 80 s."]
-    assert told(case, "recovery") == [f"VM 105 was started on beta at {DAY} 02:11:20 UTC."]
+    assert after_reset(downtime("vm:105", 600, 680)) == [
+        f"VM 105 was restarted on beta at {DAY} 02:11:20 UTC, after 80 s of downtime."
+    ]
+
+
+def test_a_start_is_claimed_only_as_far_as_it_is_logged():
+    (recovered,) = after_reset(downtime("vm:105", 600, 680, recovered_to="beta"))
+    (ordered,) = after_reset(downtime("vm:105", 600, 680, recovered_to="beta", end_basis="handed_to_lrm"))
+    (seen,) = after_reset(downtime("vm:105", 600, 680, recovered_to="beta", end_basis="seen_running"))
+    assert recovered.startswith("HA restarted VM 105 on beta at ")
+    assert ordered.startswith("HA ordered the start of VM 105 on beta at ")
+    assert seen.startswith("VM 105 was running again on beta by ")
+
+
+def test_many_guests_are_counted_and_a_late_one_is_named():
+    prompt = [downtime(f"vm:{100 + number}", 600, 670 + number) for number in range(5)]
+    first, second = after_reset(downtime("vm:200", 600, 1200), *prompt)
+    assert first == f"5 guests were restarted on beta by {DAY} 02:11:14 UTC, after up to 74 s of downtime."
+    assert second.startswith(f"VM 200 was restarted on beta at {DAY} 02:20:00 UTC")
+
+
+def test_a_failed_first_start_is_told_with_the_restart():
+    headline = Headline(about="guests", says="could not be started", because="bridge vmbr1 did not exist")
+    keys = {"rule": "start-fails", "class_": "ha_failure", "course": Course.EVENT, "guests": ("vm:105",)}
+    findings = (reset(), finding("gamma", 650, 650, headline=headline, **keys))
+    case = account(
+        *findings, incidents=chain(*findings), intervals=downtime("vm:105", 600, 680), nodes=[rebooted("alpha")]
+    )
+    assert told(case, "effect", "recovery") == [
+        f"VM 105 first failed to start because bridge vmbr1 did not exist. It came up on beta at {DAY} 02:11:20 UTC."
+    ]
+
+
+def test_a_time_is_not_repeated():
+    assert told(account(nic_hang(), finding(start=540)), "effect")[0].startswith("At the same time, alpha lost quorum")
 
 
 def test_a_hang_of_guests_is_told_once():
