@@ -1252,6 +1252,7 @@ class ImpactRow(Struct, frozen=True):
     """`blocked`, `unwritable` or `failing` if the guest counts as hung because its storage failed while it ran."""
     uptime_s: float = 0.0
     """The part of `duration_s` in which the guest is known to have run between its downtimes."""
+    lacks_backup_job: bool = False
 
     @property
     def affected_s(self) -> float:

@@ -489,6 +489,7 @@ class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     outage_count: int = 1
     observed: str = ""
     uptime_s: float = 0.0
+    lacks_backup_job: bool = False
 
 
 class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -209,6 +209,16 @@ class CaseIndex:
         """Return the record of a guest, which is empty if only a finding or a message names it."""
         return self.guests.get(guest) or GuestRecord(guest)
 
+    def name_of_guest(self, guest: str) -> str:
+        """Return the name of a guest, or an empty string."""
+        return self.record_of(guest).name
+
+    @cached_property
+    def guests_without_backup_job(self) -> frozenset[str]:
+        """The guests that the configuration shows to be in no backup job."""
+        risks = (risk for node in self.nodes for risk in self.intervals(f"config:backup@{node}", "backup"))
+        return frozenset(guest for risk in risks for guest in risk.fields.get("guest_ids", "").split())
+
     def events(self, node: str, *kinds: str) -> list[Event]:
         """Return a node's events of the given kinds."""
         return [event for kind in kinds for event in self._events.get((node, kind), ())]

@@ -122,6 +122,7 @@ def complete_row(index: CaseIndex, row: ImpactRow) -> ImpactRow:
     """Return a row with the name and last backup of its guest and with its duration."""
     backups = (backup.at for backup in index.involvement(row.incident, row.guest).backups if backup.age_s is not None)
     row = replace(row, name=row.name or index.record_of(row.guest).name, last_backup=next(backups, None))
+    row = replace(row, lacks_backup_job=row.guest in index.guests_without_backup_job)
     return _with_duration(row, _observed_until(index, row))
 
 

@@ -19,6 +19,9 @@ class LogContext(Protocol):
     def count_nodes(self) -> int:
         """Return the size of the cluster, or 0 if it is unknown."""
 
+    def name_of_guest(self, guest: str) -> str:
+        """Return the name of a guest, or an empty string."""
+
     def is_from_logs(self, finding: Finding) -> bool:
         """Return whether a finding cites a log, and not only command output or configuration."""
 

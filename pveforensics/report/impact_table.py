@@ -13,6 +13,12 @@ from pveforensics.wording import guest_label
 
 UNKNOWN = "Unknown"
 ONGOING = "Ongoing"
+_OBSERVATIONS = {
+    "not_started": "Could not be started",
+    "stopped": "Stopped at the end of the logs",
+    "spared": "No downtime logged",
+    "on_storage": "Has a disk on the affected storage",
+}
 _BOUND_WORDS = {"about": "About", "detected": "About", "earliest": "Not before", "latest": "No later than"}
 
 
@@ -75,14 +81,19 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
     return ImpactCells(
         guest=guest_label(row.guest),
         name=row.name,
-        effect=row.text or UNKNOWN,
+        effect=_effect_cell(row),
         start=_time_cell(row.start, row.start_bound),
         until=ONGOING if row.ongoing else _time_cell(row.end, row.end_bound),
         duration=duration_text(row) or UNKNOWN,
         data_loss=_data_loss(row),
-        last_backup=timestamp(row.last_backup),
+        last_backup=timestamp(row.last_backup, "No backup job" if row.lacks_backup_job else UNKNOWN),
         times=tuple(known_times(row.start, row.end, row.last_backup)),
     )
+
+
+def _effect_cell(row: schema.ImpactRow) -> str:
+    """Return the effect on a guest, or else what the bundle does show about it."""
+    return _OBSERVATIONS.get(row.observed, UNKNOWN) if row.text in ("", UNKNOWN) else row.text
 
 
 def _time_cell(time: str | None, bound: str) -> str:
@@ -120,7 +131,7 @@ def impact_sentence(row: schema.ImpactRow) -> str:
         "Until": cells.until if cells.until == UNKNOWN else _lower_first(cells.until),
         "Duration": cells.duration,
         "Data loss": cells.data_loss if cells.data_loss == UNKNOWN else cells.data_loss.lower(),
-        "Last prior backup": cells.last_backup,
+        "Last prior backup": timestamp(row.last_backup),
     }
     parts = [f"{name}: {value}." for name, value in known.items() if value != UNKNOWN]
     effect = "The effect is unknown" if cells.effect == UNKNOWN else cells.effect

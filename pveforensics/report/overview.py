@@ -8,6 +8,7 @@ from pveforensics.grouping import group_by_key
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
+from pveforensics.summary.clauses import in_mid_sentence
 from pveforensics.wording import count_words
 
 MOST_DATES = 4
@@ -43,6 +44,16 @@ def listed_outages(report: ReportContent, most: int) -> tuple[list[ListedOutage]
     return shown, rest
 
 
+def other_outages(report: ReportContent, most: int) -> tuple[list[ListedOutage], list[ListedOutage]]:
+    """Return the same without the leading incident, which the first screen tells. A row with its repeats stays."""
+
+    def without_lead(outages: Sequence[ListedOutage]) -> list[ListedOutage]:
+        return [outage for outage in outages if list(outage.row.incidents) != [report.lead_id]]
+
+    shown, rest = listed_outages(report, most)
+    return without_lead(shown), without_lead(rest)
+
+
 def _look_up(report: ReportContent, ids: Sequence[str]) -> list[schema.IncidentSummary]:
     return [report.summaries[key] for key in ids if key in report.summaries]
 
@@ -70,18 +81,38 @@ def outage_sentences(clock: ReportClock, outage: ListedOutage) -> str:
     parts = (
         as_sentence(f"{capitalize(row.impact_level)} impact, {dates}{earlier}: {row.title}"),
         row.pattern,
-        "It is ongoing." if outage.is_ongoing else row.duration and f"Duration: {row.duration}.",
-        row.effect or "The effect on guests is unknown.",
-        f"Cause: {row.cause}" if row.cause else "The cause is unknown.",
+        _describe_outcome(outage),
     )
     return " ".join(filter(None, parts))
 
 
+def _describe_outcome(outage: ListedOutage) -> str:
+    """Return what is known about the duration, the effect and the cause. A duration is given once."""
+    row = outage.row
+    duration = "" if row.duration in row.effect else f"Duration: {row.duration}."
+    parts = ("It is ongoing." if outage.is_ongoing else duration, row.effect, row.cause and f"Cause: {row.cause}")
+    return " ".join(filter(None, parts))
+
+
+def _relative_to_lead(report: ReportContent, outage: ListedOutage) -> str:
+    """Return an outage as `Earlier, at about 09:52, ...`. One that has repeats or no time is listed with its dates."""
+    clock = report.clock
+    start = time_us(outage.incidents[0].start)
+    lead_start = time_us(report.lead.start) if report.lead else None
+    if start is None or lead_start is None or start == lead_start or len(outage.incidents) > 1:
+        return outage_sentences(clock, outage)
+    day = f"on {clock.date(start)} " if clock.date_if_different(start) else ""
+    when = f"{day}at about {clock.time(start)}{clock.zone_if_different(start)}"
+    title = in_mid_sentence(outage.row.title, outage.incidents[0].nodes)
+    opening = as_sentence(f"{'Earlier' if start < lead_start else 'Later'}, {when}, {title}")
+    return f"{opening} {_describe_outcome(outage)}".rstrip()
+
+
 def overview_lines(report: ReportContent, most: int) -> list[str]:
-    """Return the items of the overview for a text: the outages, and a count of what only the page lists."""
-    shown, rest = listed_outages(report, most)
+    """Return the items of the overview for a text: the other outages, and a count of what only the page lists."""
+    shown, rest = other_outages(report, most)
     omitted = [count_words(sum(len(outage.incidents) for outage in rest), "more incident")] if rest else []
     if warnings := report.summary.overview.warnings:
         omitted.append(f"{count_words(len(warnings), 'warning')} without logged downtime")
     pointer = [f"The full report lists {' and '.join(omitted)}."] if omitted else []
-    return [*(outage_sentences(report.clock, outage) for outage in shown), *pointer]
+    return [*(_relative_to_lead(report, outage) for outage in shown), *pointer]

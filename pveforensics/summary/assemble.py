@@ -33,13 +33,15 @@ from pveforensics.summary.accepted_findings import (
 )
 from pveforensics.summary.cause import describe_root_cause
 from pveforensics.summary.gaps import add_gaps
-from pveforensics.summary.headline import plain_text, write_headline
+from pveforensics.summary.headline import find_stated_facts, plain_text, write_headline
+from pveforensics.summary.headline_names import add_guest_names
 from pveforensics.summary.impact import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
 from pveforensics.summary.other_problems import describe_selection, list_other_problems
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
 from pveforensics.summary.recent_changes import describe_recent_changes
-from pveforensics.summary.status_line import write_status_line
+from pveforensics.summary.stated import StatedFacts
+from pveforensics.summary.status_line import write_brief_status, write_status_line
 from pveforensics.summary.steps import arrange_steps
 from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.story import write_story
@@ -109,12 +111,24 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     detail = f"{detail} {describe_ongoing_accepted(case)}".strip()
     summary = _summarize(index, opening, status, incidents, case.summary.incidents)
     summary = add_overview(index, summary, incidents, opening.counted)
+    brief = write_brief_status(index, status, leading, _stated_above_status(index, opening, summary), case.impact)
+    brief = f"{brief} {describe_ongoing_accepted(case)}".strip()
     return replace(
         case,
         summary=replace(summary, facts=(*summary.facts, *describe_accepted(case))),
-        at_end=replace(index.case.at_end, statement=statement, detail=detail),
+        at_end=replace(index.case.at_end, statement=statement, detail=detail, brief=brief),
         steps=choose_prevention(arrange_steps(case, leading, lead.status if lead else opening.status, lead), lead),
     )
+
+
+def _stated_above_status(index: CaseIndex, opening: Opening, summary: Summary) -> StatedFacts:
+    """Return what the headline and the list of other problems say about the end of the logs."""
+    listed = {problem.incident for problem in summary.other_problems}
+    stated = StatedFacts(frozenset(entry.head for entry in summary.incidents if entry.incident in listed))
+    if opening.incident is None:
+        return stated
+    times = TimePhrases(index.clock, index.start, index.end)
+    return stated | find_stated_facts(index, opening.incident, times, opening.headline)
 
 
 def choose_opening(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
@@ -160,9 +174,10 @@ def _summarize(
     findings = _findings_behind_headline(opening, lead)
     worst = most_severe(findings, lead.view.head if lead else findings[0]) if findings else None
     rating = lead.rating if lead else _rate_without_incident(index, findings, status)
+    headline = add_guest_names(index, lead, opening.headline) if lead else opening.headline
     summary = Summary(
-        headline=plain_text(opening.headline),
-        headline_parts=opening.headline,
+        headline=plain_text(headline),
+        headline_parts=headline,
         severity=worst.criticality if worst else Criticality.INFO,
         severity_reason=name_guests(worst.severity_reason) if worst else "",
         impact_level=rating.level,

@@ -29,7 +29,8 @@ from pveforensics.model import (
 )
 from pveforensics.reasons import is_shortened_command
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
-from pveforensics.summary.impact import describe_impact
+from pveforensics.summary.impact import describe_impact, rows_of_worst_effect
+from pveforensics.summary.stated import StatedFacts, stated_by_failures
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 from pveforensics.wording import list_guests, list_nodes, name_guests
@@ -228,6 +229,32 @@ def write_headline(
     return _first_that_fits([*options, full], most_words)
 
 
+def find_stated_facts(
+    logs: LogContext, incident: AssessedIncident, times: TimePhrases, headline: Sentence
+) -> StatedFacts:
+    """Return what a headline says about the end of the logs, which depends on the parts that were chosen for it."""
+    view = incident.view
+    worst_rows = rows_of_worst_effect(_rows_that_add_news(view, incident.impact))
+    parts: list[tuple[Iterable[Phrase], StatedFacts]] = [
+        (_impact_options(view, incident.impact), _stated_by_rows(worst_rows)),
+        (_blocked_guests(logs, incident), _stated_by_rows(incident.impact)),
+        (_absent_nodes(incident), StatedFacts(nodes=frozenset(incident.absent_nodes))),
+        (_remaining_failure(logs, incident), stated_by_failures(_remaining_group(logs, incident))),
+    ]
+    groups = [view.group, [incident.later_fault]] if incident.later_fault else [view.group]
+    parts += [(_state_open_failure(logs, group, times)[:1], stated_by_failures(group)) for group in groups]
+    stated = StatedFacts()
+    for options, facts in parts:
+        if any(option in headline for option in options):
+            stated |= facts
+    return stated
+
+
+def _stated_by_rows(rows: Iterable[ImpactRow]) -> StatedFacts:
+    lasting = (row for row in rows if row.ongoing and (row.effect == "down" or row.disk_access))
+    return StatedFacts(guests=frozenset(row.guest for row in lasting))
+
+
 def _first_that_fits(options: Sequence[Sentence], most_words: int) -> Sentence:
     """Return the first option with at most this many words, or else the last one."""
     return next((option for option in options if count_headline_words(option) <= most_words), options[-1])
@@ -282,14 +309,15 @@ def _conjunction(explanation: Explanation, qualifier: str) -> str:
 
 
 def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
-    """Yield the sentence on guests, then without a reason, without their names, and without the age of their data."""
+    """Yield the sentence on guests, then without their names, and without the age of their data."""
     rows = _rows_that_add_news(view, rows)
-    without_reasons = [replace(row, stays_down="") if row.ongoing else row for row in rows]
-    for described, most_names in ((rows, 3), (without_reasons, 3), (without_reasons, 1)):
+    # The story says why a guest stays down.
+    described = [replace(row, stays_down="") if row.ongoing else row for row in rows]
+    for most_names in (3, 1):
         for sentence in describe_impact(described, most_names)[:1]:
             yield Phrase(f" {sentence}", strong=True)
     yield from _affected_in_brief(rows)
-    # The impact line below the headline gives the age, so a small one need not displace the cause.
+    # The impact table gives the age, so a small one need not displace the cause.
     is_slightly_old = all(row.end and 0 < (row.data_age_s or 0) < _OLD_DATA_S for row in rows)
     if rows and is_slightly_old:
         source = "an older replica" if len(rows) == 1 else "older replicas"
@@ -379,16 +407,21 @@ def _ha_failure(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
 
 def _remaining_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[Phrase]:
     """Yield the worst failure that persists, where the first sentence is about one that does not."""
+    group = _remaining_group(logs, incident)
+    if group and (clause := write_clause(group, "present", logs.count_nodes())):
+        yield Phrase(f" {as_sentence(clause)}", strong=True)
+
+
+def _remaining_group(logs: LogContext, incident: AssessedIncident) -> list[Finding]:
     if any(finding.id in logs.ongoing for finding in incident.view.group):
-        return
+        return []
     reason = incident.cause.reason
     stated = (reason.finding if reason else None, incident.later_fault if _is_led_by_later_fault(incident) else None)
     others = [failure for failure in incident.ongoing if failure not in stated]
     worst = max(others, key=weigh_finding, default=None)
-    if worst is not None and worst.criticality.rank >= Criticality.MEDIUM.rank:
-        group = [each for each in others if is_same_failure(worst, each)]
-        if clause := write_clause(group, "present", logs.count_nodes()):
-            yield Phrase(f" {as_sentence(clause)}", strong=True)
+    if worst is None or worst.criticality.rank < Criticality.MEDIUM.rank:
+        return []
+    return [failure for failure in others if is_same_failure(worst, failure)]
 
 
 def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequence[ImpactRow]:

@@ -27,6 +27,19 @@ def group_by_outcome(rows: Sequence[ImpactRow]) -> list[Sequence[ImpactRow]]:
     return [groups[outcome] for outcome in _SENTENCES if outcome in groups]
 
 
+def rows_of_worst_effect(rows: Sequence[ImpactRow]) -> Sequence[ImpactRow]:
+    """Return the rows that the first sentence of `describe_impact` is about."""
+    groups = group_by_key((_outcome(row), row) for row in rows)
+    return next((groups[outcome] for outcome in _SENTENCES if outcome in groups), ())
+
+
+def describe_backup_coverage(rows: Sequence[ImpactRow]) -> list[str]:
+    """Return a sentence on the harmed guests that no backup job covers, if there are any."""
+    guests = {row.guest for row in rows if row.lacks_backup_job and row.effect != "unknown"}
+    listed = list_guests(guests) if len(guests) <= _MOST_NAMES else f"{len(guests):,} of the affected guests"
+    return [f"No backup job covers {listed}."] if guests else []
+
+
 def _impact_sentences(rows: Sequence[ImpactRow], most_names: int) -> Iterator[str]:
     groups = group_by_key((_outcome(row), row) for row in rows)
     for outcome, (singular, plural) in _SENTENCES.items():

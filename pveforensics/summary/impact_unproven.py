@@ -15,6 +15,10 @@ _SENTENCES = {
         "{} are stopped, but the logs do not show that this incident stopped them.",
     ),
     "spared": ("No downtime is logged for {} in this incident.", "No downtime is logged for {} in this incident."),
+    "on_storage": (
+        "{} has a disk on the affected storage. Only the guest's own log would show the effect.",
+        "{} have disks on the affected storage. Only the guests' own logs would show the effect.",
+    ),
     "unknown": (
         "It is unknown whether this incident caused downtime for {}.",
         "It is unknown whether this incident caused downtime for {}.",

@@ -17,7 +17,8 @@ from pveforensics.model import (
 from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.clauses import describe, title_of, write_clause
 from pveforensics.summary.headline import plain_text, write_headline
-from pveforensics.summary.impact import describe_impact
+from pveforensics.summary.headline_names import add_guest_names
+from pveforensics.summary.impact import describe_backup_coverage, describe_impact
 from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_without_guests
 from pveforensics.summary.times import TimePhrases
 from pveforensics.wording import sort_names
@@ -58,7 +59,7 @@ def summarize_incident(
         impact_reason=incident.rating.reason,
         chart_label=_chart_label(incident),
         narrative=narrative,
-        headline=plain_text(write_headline(logs, incident, times)),
+        headline=plain_text(add_guest_names(logs, incident, write_headline(logs, incident, times))),
         cause=summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,
@@ -96,5 +97,5 @@ def _summarize_impact(incident: AssessedIncident) -> str:
     rows, rating = incident.impact, incident.rating
     if not rows and rating.level is ImpactLevel.NONE:
         return rating.reason
-    sentences = [*describe_impact(rows), *describe_unproven_effects(rows)]
+    sentences = [*describe_impact(rows), *describe_unproven_effects(rows), *describe_backup_coverage(rows)]
     return " ".join(sentences) or describe_without_guests(incident.view.findings, incident.nodes_without_guests)

@@ -25,7 +25,7 @@ def describe_recurrence(risks: Sequence[Finding], repeats: str) -> KeyFact | Non
 
 
 def describe_configuration_risk(index: CaseIndex, view: IncidentView | None = None) -> KeyFact | None:
-    """Return the worst configuration risk. Next to the incident `view`, only a serious one outside of it counts."""
+    """Return the worst configuration risk. Next to the incident `view`, only one that bears on it counts."""
     in_incident = {finding.id for finding in view.findings} if view else set()
     findings = (finding for finding in index.case.counted_findings if finding.id not in in_incident)
     risks = [finding for finding in findings if is_risk(finding) and _is_notable_risk(finding, view)]
@@ -37,9 +37,14 @@ def describe_configuration_risk(index: CaseIndex, view: IncidentView | None = No
 
 
 def _is_notable_risk(risk: Finding, view: IncidentView | None) -> bool:
-    """Return whether a risk is serious enough. One that has already had an effect, such as a lost alert, needs less."""
+    """Return whether a risk belongs on the first screen. One that has had an effect, such as a lost alert, does."""
     has_had_effect = risk.course is Course.EVENT and risk.start is not None and not risk.reading
-    least = Criticality.MEDIUM if view is None or has_had_effect else Criticality.HIGH
+    if view is None or has_had_effect:
+        return risk.criticality.rank >= Criticality.MEDIUM.rank
+    head = view.head
+    is_about_same_guest = head.headline.about == "guests" and not set(head.guests).isdisjoint(risk.guests)
+    is_related = is_about_same_guest or risk.class_ == head.class_
+    least = Criticality.HIGH if is_related else Criticality.CATASTROPHIC
     return risk.criticality.rank >= least.rank
 
 

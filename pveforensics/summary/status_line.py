@@ -17,9 +17,11 @@ from pveforensics.model import (
     NODE_ENDING_CLASSES,
     AtEnd,
     Course,
+    Ending,
     Finding,
     GuestAtEnd,
     GuestState,
+    ImpactRow,
     NodeAtEnd,
     NodeState,
     Status,
@@ -30,6 +32,8 @@ from pveforensics.summary.last_messages import (
     recurs_until_end,
     seconds_of_silence,
 )
+from pveforensics.summary.stated import StatedFacts
+from pveforensics.summary.status_totals import count_running_guests, has_regained_quorum, list_failed_units
 from pveforensics.timebase import duration_words
 from pveforensics.wording import count_words, list_guests, list_nodes, start_with_nodes
 
@@ -60,35 +64,118 @@ _UNKNOWN_GUESTS = {"unknown": ("It is unknown whether {} is running.", "It is un
 _CUT_OFF = ("network_failure", "quorum_loss", "node_lost")
 """While such a failure lasts, its sentence is the state of its nodes. They may be running, but hardly online."""
 
+_IMPAIR_RUNNING_GUESTS = ("storage_failure", "network_failure")
+_NEVER_STOPPED = ("on_storage", "spared")
+_UNDATED = "The bundle has no system log that dates the state of the nodes."
+_NO_STATE = "The state of the nodes is unknown."
+
 _Patterns = dict[str, tuple[str, str]]
 
 
 def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Finding]) -> tuple[str, str]:
     """Return the main statement and the detail below it. Nodes that are online never hide an ongoing failure."""
+    bad, at_end = _describe_problems(index, leading, StatedFacts())
+    good = _describe_working(index, at_end)
+    unknown = _describe_unknown(index, at_end)
+    if at_end.at is None and not good and not bad:
+        unknown = [_UNDATED]
+    bad += _describe_doubt(index, status, leading, has_known_effect=bool(bad))
+    statement, *rest = [part for part in (bad, good, unknown) if part] or [[_NO_STATE]]
+    return " ".join(statement), " ".join(sentence for part in rest for sentence in part)
+
+
+def write_brief_status(
+    index: CaseIndex, status: Status, leading: Sequence[Finding], stated: StatedFacts, impact: Sequence[ImpactRow]
+) -> str:
+    """Return the status for a reader who has just read the `stated` facts, with totals where these are known."""
+    bad, at_end = _describe_problems(index, leading, stated)
+    good = _describe_totals(index, at_end, leading) or _describe_working(index, _without_stated(at_end, stated))
+    qualified = _qualified_states(index, at_end)
+    if alive := [guest for guest, state in qualified if state == "without_storage" and guest in stated.guests]:
+        good.append(f"{_name_guests(alive)} {'has' if len(alive) == 1 else 'have'} not been stopped.")
+    unknown = _describe_unknown(index, _with_guests_in_doubt(at_end, impact))
+    if at_end.at is None and not good and not bad:
+        unknown = [_UNDATED]
+    doubt = _describe_doubt(index, status, leading, has_known_effect=bool(bad or stated.guests or stated.nodes))
+    otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
+    return " ".join((*bad, *doubt, *good, *unknown)) or otherwise
+
+
+def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: StatedFacts) -> tuple[list[str], AtEnd]:
+    """Return the sentences on what is wrong and not yet stated, and the states that remain to be described."""
     at_end = _without_unrelated_guests(index, _without_placeholders(index), leading)
     size = index.count_nodes()
-    failures = _group_ongoing_failures(index, leading)
-    bad = [*_ongoing_failures(failures, size), *_node_sentences(at_end, _BAD_NODES, size)]
-    at_end = _without_described_guests(at_end, failures[:_MOST_FAILURES])
-    bad += _guest_sentences(at_end, _BAD_GUESTS, dict(_qualified_states(index, at_end)))
-    at_end = _without_cut_off_nodes(at_end, failures[:_MOST_FAILURES])
-    good = [
-        *_node_sentences(at_end, _GOOD_NODES, size),
-        *_running_guests(at_end),
-        *_guest_sentences(at_end, _STOPPED_GUESTS),
+    ongoing = [
+        failure for failure in index.look_up(at_end.ongoing) if not _is_shown_by_states(failure, index.case.at_end)
     ]
-    unknown = [
-        *_node_sentences(_without_hosts(at_end), _UNKNOWN_NODES, size),
-        *_guest_sentences(at_end, _UNKNOWN_GUESTS),
-    ]
-    if at_end.at is None and not good and not bad:
-        unknown = ["The bundle has no system log that dates the state of the nodes."]
+    known = [failure for failure in ongoing if failure.id in stated.findings]
+    units, others = list_failed_units([failure for failure in ongoing if failure.id not in stated.findings])
+    failures = _group_failures(_without_jobs_of(known, others), leading)
+    described = [known, *failures[:_MOST_FAILURES]]
+    at_end = _without_described_guests(at_end, described)
+    news = _without_stated(at_end, stated)
+    sentences = [units] if units else []
+    sentences += _ongoing_failures(failures, size)
+    sentences += _node_sentences(news, _BAD_NODES, size)
+    sentences += _guest_sentences(news, _BAD_GUESTS, dict(_qualified_states(index, news)))
+    return sentences, _without_cut_off_nodes(at_end, described)
+
+
+def _describe_working(index: CaseIndex, at_end: AtEnd) -> list[str]:
+    nodes = _node_sentences(at_end, _GOOD_NODES, index.count_nodes())
+    return [*nodes, *_running_guests(at_end), *_guest_sentences(at_end, _STOPPED_GUESTS)]
+
+
+def _describe_totals(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> list[str]:
+    """Return the state of the nodes with the number of running guests, or nothing if that number is unknown."""
+    # Guests on a failed storage or network may be running, but their number would read as an all-clear.
+    is_misleading = any(failure.class_ in _IMPAIR_RUNNING_GUESTS for failure in index.look_up(at_end.ongoing))
+    guests = "" if is_misleading else count_running_guests(index)
+    if not guests:
+        return []
+    if has_regained_quorum(index, at_end, leading):
+        return [f"The cluster has quorum, and {guests}."]
+    nodes = list(_node_sentences(at_end, _GOOD_NODES, index.count_nodes()))
+    return [f"{nodes[0].removesuffix('.')}, and {guests}."] if len(nodes) == 1 else [*nodes, as_sentence(guests)]
+
+
+def _describe_unknown(index: CaseIndex, at_end: AtEnd) -> list[str]:
+    nodes = _node_sentences(_without_hosts(at_end), _UNKNOWN_NODES, index.count_nodes())
+    return [*nodes, *_guest_sentences(at_end, _UNKNOWN_GUESTS)]
+
+
+def _describe_doubt(
+    index: CaseIndex, status: Status, leading: Sequence[Finding], *, has_known_effect: bool
+) -> list[str]:
+    """Return a sentence on why the status is uncertain, if it is."""
     if rests_on_partial_export(index):
-        bad.append("The export is incomplete, so the actual state may differ.")
-    elif status is Status.UNKNOWN and leading:
-        bad.append(_describe_unknown_outcome(index, leading, has_known_effect=bool(bad)))
-    statement, *rest = [part for part in (bad, good, unknown) if part] or [["The state of the nodes is unknown."]]
-    return " ".join(statement), " ".join(sentence for part in rest for sentence in part)
+        return ["The export is incomplete, so the actual state may differ."]
+    if status is not Status.UNKNOWN or not leading:
+        return []
+    unsettled = (finding for finding in leading if finding.ending is Ending.SILENCE)
+    if guests := {guest for loss in unsettled if loss.impact.effect == "data_lost" for guest in loss.guests}:
+        return [f"It is unknown whether the lost data of {list_guests(guests)} has been restored."]
+    return [_describe_unknown_outcome(index, leading, has_known_effect=has_known_effect)]
+
+
+def _without_stated(at_end: AtEnd, stated: StatedFacts) -> AtEnd:
+    nodes = tuple(node for node in at_end.nodes if node.name not in stated.nodes)
+    guests = tuple(guest for guest in at_end.guests if guest.guest not in stated.guests)
+    return replace(at_end, nodes=nodes, guests=guests)
+
+
+def _without_jobs_of(known: Sequence[Finding], failures: Sequence[Finding]) -> list[Finding]:
+    """Leave out the failures that only say again that the job of a known failure is failing."""
+    by_jobs = group_by_key((failure.jobs, failure) for failure in known if failure.jobs)
+    return [failure for failure in failures if not any(is_same_job(first, failure) for first in by_jobs[failure.jobs])]
+
+
+def _with_guests_in_doubt(at_end: AtEnd, impact: Sequence[ImpactRow]) -> AtEnd:
+    """Leave out the guests of unknown state if nothing suggests that they ever stopped."""
+    untouched = {row.guest for row in impact if row.observed in _NEVER_STOPPED}
+    untouched -= {row.guest for row in impact if row.observed not in _NEVER_STOPPED}
+    guests = (guest for guest in at_end.guests if guest.state is not GuestState.UNKNOWN or guest.guest not in untouched)
+    return replace(at_end, guests=tuple(guests))
 
 
 def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, has_known_effect: bool) -> str:
@@ -117,13 +204,10 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
     return "It is unknown whether the problem persists."
 
 
-def _group_ongoing_failures(index: CaseIndex, leading: Sequence[Finding]) -> list[list[Finding]]:
-    """Return the ongoing failures with equal ones together, those of the leading incident first."""
-    at_end = index.case.at_end
+def _group_failures(failures: Sequence[Finding], leading: Sequence[Finding]) -> list[list[Finding]]:
+    """Return the failures with equal ones together, those of the leading incident first."""
     leading_ids = {finding.id for finding in leading}
-    findings = [index.findings[key] for key in at_end.ongoing]
-    findings = [each for each in findings if not _is_shown_by_states(each, at_end)]
-    findings.sort(key=lambda each: (each.id not in leading_ids, -weigh_finding(each)))
+    findings = sorted(failures, key=lambda failure: (failure.id not in leading_ids, -weigh_finding(failure)))
     groups: list[list[Finding]] = []
     # Only failures of one job, or with one headline, are compared, because every guest can have a failure of its own.
     firsts_by_jobs: dict[tuple[str, ...], list[Finding]] = defaultdict(list)

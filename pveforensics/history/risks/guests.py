@@ -207,7 +207,8 @@ def _guests_without_backup(
     in_order = sorted((guest for guest, _ in unprotected), key=lambda guest: guest.sid)
     of_cluster = {"all_guests": name_guests(in_order, 12), "total": str(len(in_order))}
     for risk in _by_node("backup", "none", unprotected, tuple(selections[:2]) or dump.evidence[:1]):
-        yield replace(risk, fields={**risk.fields, **of_cluster})
+        guest_ids = " ".join(guest.sid for guest in in_order if guest.node == risk.node)
+        yield replace(risk, fields={**risk.fields, **of_cluster, "guest_ids": guest_ids})
 
 
 def _is_backed_up_by(job: Mapping[str, str], guest: Guest) -> bool:
