@@ -274,7 +274,7 @@ states:
     growth: {fields: what present why storage percent daily_percent observed_days time_left, shown_by: storage_metrics}
     capacity: {fields: what present why storage percent metadata guests, shown_by: pvesm_status lvs}
     root: {fields: what present why percent, shown_by: df}
-    backup: {fields: what present why all_guests total job storage fault guests count, shown_by: jobs_cfg}
+    backup: {fields: what present why all_guests guest_ids total job storage fault guests count, shown_by: jobs_cfg}
     unwatched: {fields: what present why guests count, shown_by: ha_resources}
     cache: {fields: what present why guest disks, shown_by: guest_config}
     replication: {fields: what present why guest target others, shown_by: replication_cfg}

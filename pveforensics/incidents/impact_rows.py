@@ -90,8 +90,12 @@ def _row_of_guest(
 
 def are_operations(findings: Sequence[Finding]) -> bool:
     """Return whether nothing but tasks and jobs failed."""
-    failures = filter(is_failure, findings)
-    return all(failure.class_ in SPARE_RUNNING_GUESTS or failure.rule in RULES_ABOUT_COPIES for failure in failures)
+    return all(map(_is_operation, filter(is_failure, findings)))
+
+
+def _is_operation(failure: Finding) -> bool:
+    concerns_only_replica = failure.class_ == "replication_divergence" and failure.impact.effect == "unknown"
+    return concerns_only_replica or failure.class_ in SPARE_RUNNING_GUESTS or failure.rule in RULES_ABOUT_COPIES
 
 
 def _was_off_during(index: CaseIndex, guest: str, failure: Finding) -> bool:

@@ -203,7 +203,7 @@ class ReportContent:
         return label_of(STATUSES, self.summary.status)
 
     def status_heading(self, clock: ReportClock) -> str:
-        """Return the status with the time to which it applies, such as `Ongoing at 10:04 CET.`"""
+        """Return the status with the time to which it applies, such as `Ongoing at 10:04 CET`."""
         name = self.status_name
         # "Recovered at 10:04" would be read as the time of the recovery.
         preposition = "at" if self.summary.status == Status.ONGOING else "as of"
@@ -310,10 +310,8 @@ class ReportContent:
         return "No immediate action was identified."
 
     def _describe_recovery(self) -> str:
-        """Return why nothing is urgent. If a node is online, the status line begins with that."""
+        """Return why nothing is urgent."""
         states = {node.state for node in self.doc.at_end.nodes}
-        if "online" in states:
-            return self.doc.at_end.statement
         if states == {"shut_down"}:
             return "The logs show the recovery and a later planned shutdown."
         return "The logs show the recovery."

@@ -94,7 +94,7 @@ def _describe_outcome(outage: ListedOutage) -> str:
     return " ".join(filter(None, parts))
 
 
-def _relative_to_lead(report: ReportContent, outage: ListedOutage) -> str:
+def describe_other_outage(report: ReportContent, outage: ListedOutage) -> str:
     """Return an outage as `Earlier, at about 09:52, ...`. One that has repeats or no time is listed with its dates."""
     clock = report.clock
     start = time_us(outage.incidents[0].start)
@@ -115,4 +115,4 @@ def overview_lines(report: ReportContent, most: int) -> list[str]:
     if warnings := report.summary.overview.warnings:
         omitted.append(f"{count_words(len(warnings), 'warning')} without logged downtime")
     pointer = [f"The full report lists {' and '.join(omitted)}."] if omitted else []
-    return [*(_relative_to_lead(report, outage) for outage in shown), *pointer]
+    return [*(describe_other_outage(report, outage) for outage in shown), *pointer]

@@ -174,7 +174,11 @@ def _describe_effect(incident: AssessedIncident) -> str:
     """Return the effect on guests in at most two sentences, or nothing if it is unknown."""
     if incident.impact and all(row.effect in ("hung", "unreachable") for row in incident.impact):
         return incident.rating.reason
-    if sentences := describe_impact(incident.impact, 2):
+    head = incident.view.head
+    # The title of such an incident has the age of the data.
+    named = head.guests if head.rule == "newer-data-was-overwritten" else ()
+    rows = [replace(row, data_age_s=None) if row.guest in named else row for row in incident.impact]
+    if sentences := describe_impact(rows, 2):
         return " ".join(sentences[:2])
     return "" if incident.rating.level is ImpactLevel.UNKNOWN else incident.rating.reason
 

@@ -17,7 +17,6 @@ from pveforensics.model import (
     NODE_ENDING_CLASSES,
     AtEnd,
     Course,
-    Ending,
     Finding,
     GuestAtEnd,
     GuestState,
@@ -66,6 +65,8 @@ _CUT_OFF = ("network_failure", "quorum_loss", "node_lost")
 
 _IMPAIR_RUNNING_GUESTS = ("storage_failure", "network_failure")
 _NEVER_STOPPED = ("on_storage", "spared")
+_NO_RECOVERY = "A recovery could not be confirmed."
+_NO_FULL_RECOVERY = "A full recovery could not be confirmed."
 _UNDATED = "The bundle has no system log that dates the state of the nodes."
 _NO_STATE = "The state of the nodes is unknown."
 
@@ -89,14 +90,15 @@ def write_brief_status(
 ) -> str:
     """Return the status for a reader who has just read the `stated` facts, with totals where these are known."""
     bad, at_end = _describe_problems(index, leading, stated)
-    good = _describe_totals(index, at_end, leading) or _describe_working(index, _without_stated(at_end, stated))
-    qualified = _qualified_states(index, at_end)
-    if alive := [guest for guest, state in qualified if state == "without_storage" and guest in stated.guests]:
-        good.append(f"{_name_guests(alive)} {'has' if len(alive) == 1 else 'have'} not been stopped.")
+    good = _describe_totals(index, at_end, leading, stated)
+    good = good or _describe_working(index, _without_stated(at_end, stated))
+    good += _describe_running_without_storage(index, at_end, stated)
     unknown = _describe_unknown(index, _with_guests_in_doubt(at_end, impact))
     if at_end.at is None and not good and not bad:
         unknown = [_UNDATED]
     doubt = _describe_doubt(index, status, leading, has_known_effect=bool(bad or stated.guests or stated.nodes))
+    # The heading of the status already says that the recovery is not confirmed.
+    doubt = [sentence for sentence in doubt if sentence not in (_NO_RECOVERY, _NO_FULL_RECOVERY)]
     otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
     return " ".join((*bad, *doubt, *good, *unknown)) or otherwise
 
@@ -126,17 +128,27 @@ def _describe_working(index: CaseIndex, at_end: AtEnd) -> list[str]:
     return [*nodes, *_running_guests(at_end), *_guest_sentences(at_end, _STOPPED_GUESTS)]
 
 
-def _describe_totals(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> list[str]:
+def _describe_totals(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding], stated: StatedFacts) -> list[str]:
     """Return the state of the nodes with the number of running guests, or nothing if that number is unknown."""
     # Guests on a failed storage or network may be running, but their number would read as an all-clear.
     is_misleading = any(failure.class_ in _IMPAIR_RUNNING_GUESTS for failure in index.look_up(at_end.ongoing))
-    guests = "" if is_misleading else count_running_guests(index)
+    states = {guest.guest: guest.state for guest in index.case.at_end.guests}
+    explained = {guest for guest, state in states.items() if state is GuestState.DOWN}
+    explained.update(guest for guest in stated.guests if states.get(guest) is GuestState.STOPPED)
+    guests = "" if is_misleading else count_running_guests(index, explained)
     if not guests:
         return []
     if has_regained_quorum(index, at_end, leading):
         return [f"The cluster has quorum, and {guests}."]
     nodes = list(_node_sentences(at_end, _GOOD_NODES, index.count_nodes()))
     return [f"{nodes[0].removesuffix('.')}, and {guests}."] if len(nodes) == 1 else [*nodes, as_sentence(guests)]
+
+
+def _describe_running_without_storage(index: CaseIndex, at_end: AtEnd, stated: StatedFacts) -> Iterator[str]:
+    """Yield that guests are still running, but only after the headline has said that their storage failed."""
+    cut_off = {guest for guest, state in _qualified_states(index, at_end) if state == "without_storage"}
+    if running := (cut_off & stated.guests) - index.paused_guests:
+        yield f"{_name_guests(list(running))} {'is' if len(running) == 1 else 'are'} still running."
 
 
 def _describe_unknown(index: CaseIndex, at_end: AtEnd) -> list[str]:
@@ -152,10 +164,10 @@ def _describe_doubt(
         return ["The export is incomplete, so the actual state may differ."]
     if status is not Status.UNKNOWN or not leading:
         return []
-    unsettled = (finding for finding in leading if finding.ending is Ending.SILENCE)
-    if guests := {guest for loss in unsettled if loss.impact.effect == "data_lost" for guest in loss.guests}:
-        return [f"It is unknown whether the lost data of {list_guests(guests)} has been restored."]
-    return [_describe_unknown_outcome(index, leading, has_known_effect=has_known_effect)]
+    losses = (finding for finding in leading if finding.impact.effect == "data_lost")
+    if guests := {guest for loss in losses if not index.has_recovered(loss) for guest in loss.guests}:
+        return [f"The logs do not show whether the data of {list_guests(guests)} has been recovered."]
+    return _describe_unknown_outcome(index, leading, has_known_effect=has_known_effect)
 
 
 def _without_stated(at_end: AtEnd, stated: StatedFacts) -> AtEnd:
@@ -166,8 +178,12 @@ def _without_stated(at_end: AtEnd, stated: StatedFacts) -> AtEnd:
 
 def _without_jobs_of(known: Sequence[Finding], failures: Sequence[Finding]) -> list[Finding]:
     """Leave out the failures that only say again that the job of a known failure is failing."""
-    by_jobs = group_by_key((failure.jobs, failure) for failure in known if failure.jobs)
-    return [failure for failure in failures if not any(is_same_job(first, failure) for first in by_jobs[failure.jobs])]
+    failing = {failure.jobs for failure in known if _is_failing_job(failure)}
+    return [failure for failure in failures if not (_is_failing_job(failure) and failure.jobs in failing)]
+
+
+def _is_failing_job(failure: Finding) -> bool:
+    return bool(failure.jobs) and (failure.class_ == "replication_failure" or failure.rule == "no-common-snapshot")
 
 
 def _with_guests_in_doubt(at_end: AtEnd, impact: Sequence[ImpactRow]) -> AtEnd:
@@ -178,8 +194,8 @@ def _with_guests_in_doubt(at_end: AtEnd, impact: Sequence[ImpactRow]) -> AtEnd:
     return replace(at_end, guests=tuple(guests))
 
 
-def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, has_known_effect: bool) -> str:
-    """Return a sentence on what exactly is unknown about the recovery from the leading findings.
+def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, has_known_effect: bool) -> list[str]:
+    """Return the sentences on what exactly is unknown about the recovery from the leading findings.
 
     `has_known_effect` means that the status line already names something that is still wrong.
     """
@@ -187,21 +203,21 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
         # Where the logs show a retry that failed too, only what followed that one is unknown.
         is_repeated = any(each.intermittent for each in leading)
         attempt = "an attempt after the last failure" if is_repeated else "a later attempt"
-        return f"It is unknown whether {attempt} succeeded."
+        return [f"It is unknown whether {attempt} succeeded."]
     if all(finding.class_ == "evidence_gap" for finding in leading):
-        return "It is unknown whether the restart was planned."
+        return ["It is unknown whether the restart was planned."]
     if any(each.class_ in NODE_ENDING_CLASSES for each in leading):
-        return "A full recovery could not be confirmed."
+        return [_NO_FULL_RECOVERY]
     if any(recurs_until_end(index, finding) for finding in leading):
-        return "The failure was still occurring at the end of the logs."
+        return ["The failure was still occurring at the end of the logs."]
     if recurrence := find_recurrence(index, leading):
-        return describe_repetition(index, recurrence)
+        return [describe_repetition(index, recurrence)]
     if has_known_effect:  # After "VM 101 is down", doubt about "the problem" would read as doubt about that.
-        return "It is unknown whether the cause has been fixed."
+        return ["It is unknown whether the cause has been fixed."]
     if silence_s := seconds_of_silence(index, leading):
         silence = duration_words(silence_s)
-        return f"A recovery could not be confirmed. No further such message was logged in the {silence} that followed."
-    return "It is unknown whether the problem persists."
+        return [_NO_RECOVERY, f"No further such message was logged in the {silence} that followed."]
+    return ["It is unknown whether the problem persists."]
 
 
 def _group_failures(failures: Sequence[Finding], leading: Sequence[Finding]) -> list[list[Finding]]:

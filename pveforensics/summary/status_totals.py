@@ -1,7 +1,6 @@
 """The parts of the status that sum up many things: the failed services of a node, quorum, and the running guests."""
 
-from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
@@ -46,21 +45,27 @@ def has_regained_quorum(index: CaseIndex, at_end: AtEnd, leading: Sequence[Findi
     return all(output and output.start and output.start > lost for output in outputs)
 
 
-def count_running_guests(index: CaseIndex) -> str:
-    """Return a clause such as `7 of 8 guests are running`, or nothing unless the state of every guest is known."""
-    existing = (record for record in index.guests.values() if record.configured_on or record.listings)
-    records = [record for record in existing if not record.is_template]
-    # A bundle may have the guests of only some nodes, and their number would be read as that of the cluster.
-    covers_cluster = len({record.configured_on for record in records} - {""}) == index.size.nodes
-    if len(records) < _FEWEST_COUNTED_GUESTS or not covers_cluster or index.case.guest_story is not None:
+def _find_all_guests(index: CaseIndex) -> set[str]:
+    """Return the guests of the whole cluster, or none if the bundle may have those of only some nodes."""
+    existing = [record for record in index.guests.values() if record.configured_on or record.listings]
+    hosts = {record.configured_on for record in existing} - {""}
+    if len(hosts) != index.size.nodes:
+        return set()
+    return {record.guest for record in existing if not record.is_template}
+
+
+def count_running_guests(index: CaseIndex, explained: Collection[str]) -> str:
+    """Return a clause such as `7 of 8 guests are running`, if all the others are among the `explained` guests.
+
+    A guest that has long been stopped, or whose state is unknown, would make the count read as a larger outage.
+    """
+    guests = _find_all_guests(index)
+    if len(guests) < _FEWEST_COUNTED_GUESTS or not guests.issuperset(explained):
         return ""
-    guests = {record.guest for record in records}
-    guests.update(state.guest for state in index.case.at_end.guests if state.state is not GuestState.STOPPED)
-    states = Counter(find_state_of_guest(index, guest).state for guest in guests)
-    # A guest that hangs has a process, so it would be wrong on either side of the count.
-    if states[GuestState.UNKNOWN] or states[GuestState.HUNG]:
+    others = {guest for guest in guests if find_state_of_guest(index, guest).state is not GuestState.RUNNING}
+    if not others.issubset(explained):
         return ""
-    running = states[GuestState.RUNNING]
+    running = len(guests) - len(others)
     if running == len(guests):
         return f"all {running:,} guests are running"
     if not running:

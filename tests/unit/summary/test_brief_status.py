@@ -1,0 +1,90 @@
+"""The headline names the guests, and the status below it adds only what is new."""
+
+import pytest
+from invariants import find_unknown_columns
+from lived_in import lived_in_case
+from msgspec.structs import replace
+from small_cases import account, downtime, finding, interval, rebooted, reset
+
+from pveforensics.case.document import make_document
+from pveforensics.model import Headline
+from pveforensics.report.content import read_report
+from pveforensics.report.impact_table import filled_columns, impact_cells
+from pveforensics.report.overview import overview_lines
+from pveforensics.summary.assemble import add_summary
+
+HOMES = {"vm:101": "alpha", "vm:102": "beta", "vm:103": "gamma"}
+
+
+def with_history(case, **keys):
+    return add_summary(replace(case, history=replace(case.history, **keys)))
+
+
+def listed(guest, status):
+    return interval(f"guest:{guest}", "listed", 3590, 3590, node=HOMES[guest], status=status)
+
+
+def one_guest_down(*intervals, failure=None):
+    down = [*downtime("vm:101", 600, None, state="node"), listed("vm:101", "stopped")]
+    return account(failure or reset(), intervals=[*down, *intervals], nodes=[rebooted("alpha")])
+
+
+def test_only_the_full_status_repeats_the_headline():
+    case = lived_in_case("qemu-process-killed")
+    assert case.summary.headline.startswith("VM 103 (fileserver) has been down since")
+    assert case.at_end.brief == "All 3 nodes are online, and 7 of 8 guests are running."
+    assert case.at_end.statement == "VM 103 is down."
+
+
+def test_the_failed_units_of_a_node_are_one_sentence():
+    units = "pve-firewall, pve-guests, pve-ha-crm, pve-ha-lrm, pvescheduler and pvestatd"
+    assert lived_in_case("half-repaired").at_end.brief.startswith(f"On hv01, {units} are not running. All 3 nodes")
+
+
+def test_the_status_names_a_guest_for_which_the_headline_has_no_room():
+    case = one_guest_down(failure=replace(reset(), headline=Headline(says="was reset" + " again" * 23)))
+    assert "VM 101" not in case.summary.headline
+    assert "VM 101 is down." in case.at_end.brief
+
+
+@pytest.mark.parametrize(
+    ("third", "homes", "is_counted"),
+    [
+        ([listed("vm:103", "running")], HOMES, True),
+        ([listed("vm:103", "stopped")], HOMES, False),
+        ([], HOMES, False),
+        ([listed("vm:103", "running")], {"vm:101": "alpha"}, False),
+    ],
+)
+def test_guests_are_counted_only_if_all_are_accounted_for(third, homes, is_counted):
+    case = with_history(one_guest_down(listed("vm:102", "running"), *third), guest_nodes=homes)
+    total = ", and 2 of 3 guests are running" if is_counted else ""
+    assert case.at_end.brief == f"All 3 nodes are online{total}."
+
+
+@pytest.mark.parametrize(("collected", "has_quorum"), [(3590, True), (100, False)])
+def test_quorum_is_stated_only_from_output_after_its_loss(collected, has_quorum):
+    outputs = [interval(f"working:quorum@{node}", "working", collected, collected) for node in HOMES.values()]
+    case = account(finding(), intervals=[*outputs, *(listed(guest, "running") for guest in HOMES)])
+    assert ("The cluster has quorum" in with_history(case, guest_nodes=HOMES).at_end.brief) is has_quorum
+
+
+@pytest.mark.parametrize(("name", "label"), [("web", "VM 101 (web)"), ("VM101", "VM 101"), ("a " * 30, "VM 101")])
+def test_the_headline_has_a_name_that_is_useful_and_fits(name, label):
+    case = with_history(one_guest_down(), guest_names={"vm:101": name})
+    assert case.summary.headline.endswith(f" {label} is still down.")
+
+
+def test_the_rest_of_the_first_screen_does_not_retell_the_leading_incident():
+    report = read_report(make_document(lived_in_case("qemu-process-killed")))
+    assert report.status_heading(report.clock) == "Ongoing at 10:07 CET."
+    assert report.impact_line == "Impact: critical."
+    assert overview_lines(report, 5)[0].startswith("Earlier, at about 10:01, all 3 nodes were reset")
+    cells = [impact_cells(row) for row in report.lead_impact]
+    assert [row.last_backup for row in cells] == ["No backup job"]
+    assert "data_loss" not in filled_columns(cells)
+
+
+def test_the_invariant_finds_a_column_of_only_unknown():
+    rows = "<tr><th>A</th><th>B</th></tr><tr><td>Unknown</td><td>Unknown</td></tr><tr><td>1</td><td>Unknown</td></tr>"
+    assert list(find_unknown_columns(f"<table>{rows}</table>")) == ["B"]
