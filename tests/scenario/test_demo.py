@@ -20,7 +20,7 @@ def test_the_shipped_bundle_is_the_composed_one():
 def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
     report = json.loads(pveforensics.analyze(demo_bundle()).to_json())
     assert report["summary"]["status"] == "recovered"
-    assert report["summary"]["headline"].endswith("lost its link. VM 105 restarted from an older replica.")
+    assert report["summary"]["headline"].endswith("lost its link. VM 105 (shop) restarted from an older replica.")
     assert [row["label"] for row in report["story"] if row["label"]] == [
         "NIC eno1 on gamma lost its link",
         "gamma lost quorum",

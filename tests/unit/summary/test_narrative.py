@@ -195,13 +195,13 @@ def test_tasks_that_fail_alike_on_other_nodes_are_told_together():
     assert told(case, "effect") == [f"A backup on beta failed with the same error at {DAY} 02:09:10 UTC."]
 
 
-def test_only_a_serious_risk_is_named_next_to_an_unrelated_incident():
+def test_only_a_catastrophic_risk_is_named_next_to_an_unrelated_incident():
     def risks(criticality):
         case = account(finding(), replace(single_link(), rule="other", criticality=criticality))
         return [fact.answer for fact in case.summary.facts if fact.topic == "risk"]
 
-    assert risks(Criticality.HIGH) == ["Corosync has only one link."]
-    assert risks(Criticality.MEDIUM) == []
+    assert risks(Criticality.CATASTROPHIC) == ["Corosync has only one link."]
+    assert risks(Criticality.HIGH) == []
 
 
 def test_the_last_failed_run_of_a_job_is_not_the_time_of_its_recovery():

@@ -42,7 +42,7 @@ def test_the_headline_names_the_newest_outage_and_the_impact_is_that_of_the_wors
 @pytest.mark.parametrize("output", [terminal_summary, markdown_summary])
 def test_the_texts_list_the_outages(output):
     text = " ".join(output(make_document(several_outages())).split())
-    assert "Major impact, 18 Mar 02:00: beta was reset by its watchdog." in text
+    assert "Earlier, on 18 Mar at about 02:00, beta was reset by its watchdog." in text
     assert "2 warnings without logged downtime" in text
 
 
