@@ -57,7 +57,8 @@ def analyze(
         typer.Option(
             "-v",
             "--verbose",
-            help="Print the checksum of the report, statistics, skipped files and notes to standard error.",
+            help="Print all sections of the summary. "
+            "Also print the checksum of the report, statistics, skipped files and notes to standard error.",
         ),
     ] = False,
 ) -> None:
@@ -134,7 +135,7 @@ def analyze(
             _write_events(files, timeline, case.events, redaction)
     if not quiet:
         is_stdout_taken = STDOUT in paths
-        reports.print_summary(content, report, redaction, is_stdout_taken=is_stdout_taken)
+        reports.print_summary(content, report, redaction, is_stdout_taken=is_stdout_taken, verbose=verbose)
         collecting.announce_archive(collection, is_stdout_taken=is_stdout_taken)
         accepting.print_wrapped(accept_notice)
         notices.warn_about_missing_year(case.nodes)
@@ -159,6 +160,7 @@ def demo(
     show: arguments.Open = False,
     now: arguments.Now = None,
     quiet: arguments.Quiet = False,
+    verbose: arguments.AllSections = False,
 ) -> None:
     """Analyze the included demo bundle and write a sample report.
 
@@ -166,7 +168,7 @@ def demo(
     """
     from pveforensics.resources import demo_bundle
 
-    analyze([str(demo_bundle())], output=output, show=show, now=now, quiet=quiet)
+    analyze([str(demo_bundle())], output=output, show=show, now=now, quiet=quiet, verbose=verbose)
 
 
 def _write_events(files: OutputSet, path: str, events: Sequence["Event"], redaction: Redaction) -> None:

@@ -138,6 +138,9 @@ Now = Annotated[
         callback=run_stamp,
     ),
 ]
+AllSections = Annotated[
+    bool, typer.Option("-v", "--verbose", help="Print all sections of the summary, also on a terminal.")
+]
 Quiet = Annotated[
     bool,
     typer.Option("-q", "--quiet", help="Print only errors and any output that is explicitly sent to standard output."),
@@ -188,7 +191,7 @@ Postmortem = Annotated[
     typer.Option(
         "--postmortem",
         metavar="FILE",
-        help="Write a complete post-mortem in Markdown to FILE. Once you have edited it, it is never overwritten.",
+        help="Write a post-mortem of one outage in Markdown to FILE. Once you have edited it, it is never overwritten.",
     ),
 ]
 Jira = Annotated[

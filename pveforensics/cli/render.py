@@ -34,6 +34,7 @@ def render(
     redact_map: RedactMap = None,
     show: arguments.Open = False,
     quiet: arguments.Quiet = False,
+    verbose: arguments.AllSections = False,
 ) -> None:
     """Create the HTML report from a saved JSON report.
 
@@ -63,7 +64,7 @@ def render(
     with redaction.writing() as files:
         reports.write_reports(files, content, report, texts, follow=output is not None)
     if not quiet:
-        reports.print_summary(content, report, redaction, is_stdout_taken=STDOUT in (output, *texts))
+        reports.print_summary(content, report, redaction, is_stdout_taken=STDOUT in (output, *texts), verbose=verbose)
         notices.warn_about_pdf_name(report)
     if show:
         reports.open_in_browser(report)

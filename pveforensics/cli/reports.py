@@ -50,7 +50,7 @@ def reject_json_name(output: str | None) -> None:
 
 
 def print_summary(
-    content: "ReportContent", report: str, redaction: Redaction, *, is_stdout_taken: bool = False
+    content: "ReportContent", report: str, redaction: Redaction, *, is_stdout_taken: bool, verbose: bool
 ) -> None:
     """Print the terminal summary and the file names. If an output went to standard output, only name the map."""
     if is_stdout_taken:
@@ -58,10 +58,14 @@ def print_summary(
         return
     import shutil
 
-    from pveforensics.report.terminal import terminal_summary
+    from pveforensics.report.terminal import terminal_answer, terminal_summary
 
     width = shutil.get_terminal_size().columns
-    summary = terminal_summary(content, width, colour=outputs.wants_colour(), wraps_logs=sys.stdout.isatty())
+    is_terminal = sys.stdout.isatty()
+    if is_terminal and not verbose:
+        summary = terminal_answer(content, width, colour=outputs.wants_colour())
+    else:
+        summary = terminal_summary(content, width, colour=outputs.wants_colour(), wraps_logs=is_terminal)
     outputs.print_text(redaction.checked(summary))
     print_file_names(report, redaction)
 

@@ -119,6 +119,7 @@ class ReportContent:
         finding = next(iter(self.look_up(step.findings)), None)
         near = time_us(finding.start) if finding else None
         action = action_of(step.remedy, near, finding, is_immediate=step.immediate)
+        action = action._replace(finding_ids=step.findings)
         if step.immediate and not action.is_caution and (start := self._start_of_other_incident(step)):
             origin = f"This step is for the earlier incident at {Instant(start).utc_words()}."
             action = action._replace(text=f"{action.text} {origin}")
@@ -348,6 +349,18 @@ class ReportContent:
     def lead_impact(self) -> Sequence[schema.ImpactRow]:
         """Return the impact rows of the first screen: those of the leading incident, or all of the one guest."""
         return self.impacts[self.lead_id] if self.doc.guest_story is None else self.doc.impact
+
+    @property
+    def is_impact_in_story(self) -> bool:
+        """Whether the sentence that sums up the impact would only repeat the story and the list of guests."""
+        has_known_effect = any(row.effect != "unknown" for row in self.lead_impact)
+        return has_known_effect and any(sentence.role in ("effect", "recovery") for sentence in self.summary.narrative)
+
+    @property
+    def other_outages(self) -> list[schema.IncidentSummary]:
+        """Return the outages other than the leading incident."""
+        others = (incident for incident in self.summary.incidents if incident.incident != self.lead_id)
+        return [incident for incident in others if incident.category == IncidentCategory.OUTAGE]
 
     @property
     def lead_roles(self) -> Sequence[FindingRole]:

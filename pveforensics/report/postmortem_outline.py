@@ -1,90 +1,108 @@
-"""Selects and orders what the post-mortem covers: its incidents, its timeline, the other findings and the evidence."""
+"""Selects what the post-mortem covers: one incident with its timeline, findings, steps and evidence."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 
 from pveforensics.case import schema
 from pveforensics.grouping import group_by_key
-from pveforensics.model import IncidentCategory
+from pveforensics.model import IncidentCategory, Purpose
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import known_times, time_us
+from pveforensics.report.repairs import DisplayedRepair
+from pveforensics.report.what_to_do import Action, ActionGroup, group_actions
 from pveforensics.wording import guest_label
 
-_LINES_PER_FINDING = 5
-
-
-class Chapter:
-    """One incident with its number, its findings, its timeline and its impact."""
-
-    def __init__(self, report: ReportContent, number: int, summary: schema.IncidentSummary) -> None:
-        self.number = number
-        self.summary = summary
-        groups = [(role.role, report.look_up(role.findings)) for role in summary.roles]
-        self.cards = [Card(report, role, group, _LINES_PER_FINDING) for role, group in groups if group]
-        self.head_card = next((card for card in self.cards if summary.head in card.ids), None)
-        self.story = report.stories[summary.incident]
-        dated = sorted((row for row in self.story if row.at), key=lambda row: _time_order(row.at))
-        self.first_row = next((row for row in dated if _is_sign_of_failure(report, row)), None)
-        self.last_row = dated[-1] if dated and dated[-1] is not self.first_row else None
-        self.impact = report.impacts[summary.incident]
-
-    @property
-    def is_failure(self) -> bool:
-        """Whether something failed, as opposed to a risk or planned work."""
-        return self.summary.category in (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
+_LINES_PER_FINDING = 3
+_FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 
 
 class Outline:
-    """The incidents in order of time. `lead` is the failure that the headline describes, if there is one.
+    """The content of a post-mortem. `failure` is the incident of the headline, unless that is a risk or planned work.
 
-    With --guest, `guest` names that guest, and only the findings of its story are covered.
+    With --guest, `guest` names that guest, and the timeline is its whole story.
     """
 
     def __init__(self, report: ReportContent) -> None:
         self._report = report
-        story = report.doc.guest_story
-        self.guest = guest_label(story.guest, story.name) if story else ""
-        self.findings = report.look_up(story.findings) if story else report.doc.findings
-        incidents = sorted(report.summary.incidents, key=lambda each: _time_order(each.start or each.end))
-        self.chapters = [Chapter(report, number, each) for number, each in enumerate(incidents, 1)]
-        self.numbers = {each.summary.incident: each.number for each in self.chapters}
-        self.has_several = len(self.chapters) > 1
-        self.failures = [each for each in self.chapters if each.is_failure]
-        self.lead = next((each for each in self.failures if each.summary.incident == report.lead_id), None)
-        self.has_outage = any(incident.category == IncidentCategory.OUTAGE for incident in incidents)
-        self.story = sorted(report.doc.story, key=lambda row: _time_order(row.at))
-        self.loose_story = [row for row in self.story if row.incident not in self.numbers]
-        self.other_cards = self._find_other_cards()
-        self.needs_dates = self._has_other_days()
+        guest_story = report.doc.guest_story
+        self.guest = guest_label(guest_story.guest, guest_story.name) if guest_story else ""
+        self.findings = report.look_up(guest_story.findings) if guest_story else report.doc.findings
+        self.failures = [incident for incident in report.summary.incidents if incident.category in _FAILURES]
+        self.failure = next((incident for incident in self.failures if incident is report.lead), None)
+        self.has_outage = any(incident.category == IncidentCategory.OUTAGE for incident in self.failures)
+        self.other_outages = sorted(report.other_outages, key=lambda outage: _time_order(outage.start or outage.end))
+        is_one_incident = bool(self.failures) and report.lead is not None and not self.guest
+        rows = report.stories[report.lead_id] if is_one_incident else report.doc.story
+        self.story = sorted(rows, key=lambda row: _time_order(row.at))
+        self.needs_dates = any(map(report.clock.date_if_different, known_times(*(row.at for row in rows))))
+        self.cards = self._cards_of(self.failure) if self.failure else self._cards_without_failure()
+        self._finding_ids = {key for card in self.cards for key in card.ids}
+        if report.lead_id in report.incidents:
+            self._finding_ids.update(report.incidents[report.lead_id].findings)
+        self.references = {key: f"E{number}" for number, key in enumerate(self._cited_lines(), 1)}
 
-    def _has_other_days(self) -> bool:
-        """Return whether an event or an incident is from another day than the one in the header."""
-        times = known_times(*(row.at for row in self.story), *(each.summary.start for each in self.chapters))
-        return any(self._report.clock.date_if_different(us) for us in times)
+    def _cards_of(self, incident: schema.IncidentSummary) -> list[Card]:
+        groups = ((role.role, self._report.look_up(role.findings)) for role in incident.roles)
+        return [Card(self._report, role, group, _LINES_PER_FINDING) for role, group in groups if group]
 
-    @property
-    def loose_impact(self) -> list[schema.ImpactRow]:
-        """The downtimes outside of any incident, which only a report about one guest has."""
-        return [row for row in self._report.doc.impact if row.incident not in self.numbers]
-
-    def _find_other_cards(self) -> list[Card]:
+    def _cards_without_failure(self) -> list[Card]:
         """Return the findings that are not part of a failure, grouped by rule."""
-        placed = {key for chapter in self.failures for card in chapter.cards for key in card.ids}
-        others = (each for each in self.findings if each.id not in placed and not each.accepted)
-        groups = group_by_key((each.rule or each.id, each) for each in others)
+        roles = (role for incident in self.failures for role in incident.roles if role.role != "risk")
+        in_failures = {key for role in roles for key in role.findings}
+        others = (finding for finding in self.findings if finding.id not in in_failures and not finding.accepted)
+        groups = group_by_key((finding.rule or finding.id, finding) for finding in others)
         return [Card(self._report, "", group, _LINES_PER_FINDING) for group in groups.values()]
 
-    def lines(self, keys: Iterable[str]) -> list[schema.Evidence]:
-        """Return the lines with these evidence ids, each once."""
-        evidence = self._report.doc.evidence
-        return [evidence[key] for key in dict.fromkeys(keys) if key in evidence]
+    def _cited_lines(self) -> list[str]:
+        """Return the ids of the lines that prove the findings and the rows of the timeline, in order of time."""
+        keys = [key for card in self.cards for key in card.lines]
+        keys += [key for card in self.cards for equal in card.equals for key in self._report.proof_of(equal)[:1]]
+        keys += [key for row in self.story for key in row.evidence[:1]]
+        lines = self._report.doc.evidence
+        known = (key for key in dict.fromkeys(keys) if key in lines)
+        return sorted(known, key=lambda key: (_time_order(lines[key].at), lines[key].path, lines[key].line))
 
-    def cited_lines(self, cards: Sequence[Card], story: Sequence[schema.StoryRow]) -> list[schema.Evidence]:
-        """Return the lines that prove these findings and the source of each timeline row, in order of time."""
-        keys = [key for card in cards for key in card.lines]
-        keys += [key for card in cards for each in card.equals for key in self._report.proof_of(each)[:1]]
-        keys += [key for row in story for key in row.evidence[:1]]
-        return sorted(self.lines(keys), key=lambda line: (_time_order(line.at), line.path, line.line))
+    @property
+    def omitted_findings(self) -> int:
+        """The number of findings that are left to the full report."""
+        return sum(finding.id not in self._finding_ids and not finding.accepted for finding in self.findings)
+
+    @property
+    def _events(self) -> list[schema.StoryRow]:
+        return [row for row in self.story if row.at and row.incident == self._report.lead_id]
+
+    @property
+    def first_sign(self) -> schema.StoryRow | None:
+        """The first event that shows the failure."""
+        return next((row for row in self._events if _is_sign_of_failure(self._report, row)), None)
+
+    @property
+    def last_event(self) -> schema.StoryRow | None:
+        """The last logged event after the first sign. The time at which a state was collected is not an event."""
+        for row in reversed(self._events):
+            if row is self.first_sign:
+                break
+            if row.basis == "logged":
+                return row
+        return None
+
+    @property
+    def action_groups(self) -> list[ActionGroup]:
+        """The steps for this incident, and what is urgent or forbidden now, whichever incident it belongs to."""
+        report = self._report
+        actions = filter(self._includes, report.actions)
+        return group_actions(actions, report.without_actions, follows_repairs=bool(report.repairs))
+
+    def _includes(self, action: Action) -> bool:
+        is_urgent = action.purpose == Purpose.NOW or (action.is_caution and action.is_immediate)
+        return is_urgent or self._is_own(action.finding_ids)
+
+    def has_steps_of(self, repair: DisplayedRepair) -> bool:
+        """Return whether a repair is shown whole, and not only with its goal and its cautions."""
+        return repair.protects_data or repair.is_immediate or self._is_own(repair.findings)
+
+    def _is_own(self, finding_ids: Sequence[str]) -> bool:
+        return not finding_ids or not self._finding_ids.isdisjoint(finding_ids)
 
 
 def _is_sign_of_failure(report: ReportContent, row: schema.StoryRow) -> bool:

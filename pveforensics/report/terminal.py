@@ -1,8 +1,9 @@
 """The terminal summary: the content of the ticket as plain text of the terminal's width, in color only on request."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
-from pveforensics.model import join_names
+from pveforensics.model import Purpose, Status, join_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.impact_table import impact_sentence
@@ -11,11 +12,13 @@ from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repair_text import PlainRepairs, whole_command
+from pveforensics.report.repairs import RepairSelection
 from pveforensics.report.safe_text import VERBATIM, as_one_line, shorten, wrap_lines
-from pveforensics.report.what_to_do import Action
+from pveforensics.report.what_to_do import Action, ActionGroup
 from pveforensics.wording import count_words
 
 WIDTH = 80
+ANSWER_LINES = 39  # The path of the report follows.
 _MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 5, 3
 _MOST_OUTAGES, _MOST_RULES = 5, 8
 _MOST_PROBLEMS = 5
@@ -23,40 +26,111 @@ _LONGEST_LINE = 220
 BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
 
 
+class _AnswerExtent(NamedTuple):
+    """What the short form shows in addition to the headline, the status, the story and the first repair."""
+
+    has_follow_up: bool = False
+    has_background: bool = False
+    has_later_repairs: bool = False
+
+
+_ANSWER_EXTENTS = (
+    _AnswerExtent(has_later_repairs=True, has_background=True, has_follow_up=True),
+    _AnswerExtent(has_later_repairs=True, has_background=True),
+    _AnswerExtent(has_later_repairs=True),
+    _AnswerExtent(has_background=True),
+    _AnswerExtent(),
+)
+_BACKGROUND_TOPICS = frozenset({"risk", "recurrence"})
+
+
 def terminal_summary(
     document: AnyDocument | ReportContent, width: int = WIDTH, *, colour: bool = False, wraps_logs: bool = False
 ) -> str:
-    """Return the summary. Its first paragraph is the headline alone, because scripts read it.
+    """Return the summary with all sections. Its first paragraph is the headline alone, because scripts read it.
 
     `wraps_logs` is for a terminal, which would break a long log line within a word. In a file, the lines stay whole.
     """
     report = read_report(document)
-    screen = _Screen(report, max(40, min(width, 100)), log_width=max(40, width) if wraps_logs else None)
-    headline, status = screen.wrap(report.summary.headline), "\n".join(screen.status())
-    if colour:
-        headline = f"{BOLD}{headline}{PLAIN}"
-        status = f"{RED if report.summary.status == 'ongoing' else BOLD}{status}{PLAIN}"
-    context = screen.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
-    sections = {
-        "OUTAGES": [screen.wrap(line, "-  ") for line in overview_lines(report, _MOST_OUTAGES)],
-        report.story_title.upper(): list(screen.story()),
-        "WHAT TO DO": list(screen.actions()),
-        "IMPACT": list(screen.impact()),
-        "TIMELINE": list(screen.timeline()),
-        "EVIDENCE": list(screen.evidence()),
-        "UNRECOGNIZED ERRORS": list(screen.unrecognized_errors()),
-    }
-    blocks = ["\n".join((title, *lines)) for title, lines in sections.items() if lines]
-    return "\n\n".join((headline, *screen.below_headline(), f"{status}\n{context}", *blocks, *screen.rule_ids()))
+    screen = _Screen(report, width, colour=colour, wraps_logs=wraps_logs)
+    return _join_blocks(
+        *screen.opening(),
+        _section(report.story_title.upper(), screen.story(has_background=True)),
+        _section("OTHER INCIDENTS", screen.other_incidents()),
+        _section("WHAT TO DO", screen.actions()),
+        _section("IMPACT", screen.impact()),
+        _section("TIMELINE", screen.timeline()),
+        _section("EVIDENCE", screen.evidence()),
+        _section("UNRECOGNIZED ERRORS", screen.unrecognized_errors()),
+        *screen.rule_ids(),
+    )
+
+
+def terminal_answer(document: AnyDocument | ReportContent, width: int = WIDTH, *, colour: bool = False) -> str:
+    """Return the short form for a person at a terminal: the headline, the status, the story and the repair.
+
+    It exceeds `ANSWER_LINES` rather than cut the story or a repair, or omit a caution.
+    """
+    screen = _Screen(read_report(document), width, colour=colour, wraps_logs=True)
+    for extent in _ANSWER_EXTENTS:
+        answer = screen.answer(extent)
+        if len(answer.splitlines()) <= ANSWER_LINES:
+            break
+    return answer
+
+
+def _join_blocks(*blocks: str) -> str:
+    return "\n\n".join(filter(None, blocks))
+
+
+def _section(title: str, lines: Iterable[str]) -> str:
+    body = "\n".join(lines)
+    return f"{title}\n{body}" if body else ""
+
+
+def _without_later_repairs(selection: RepairSelection) -> RepairSelection:
+    """Return the repairs with only the goals of those after the first. The steps that protect data always stay."""
+    protective = (number for number, repair in enumerate(selection.whole, 1) if repair.protects_data)
+    count = max(protective, default=1)
+    return RepairSelection(selection.whole[:count], [*selection.whole[count:], *selection.by_goal])
 
 
 class _Screen:
     """Writes the sections of one summary, each as wrapped paragraphs."""
 
-    def __init__(self, report: ReportContent, width: int, log_width: int | None) -> None:
+    def __init__(self, report: ReportContent, width: int, *, colour: bool, wraps_logs: bool) -> None:
         self.report = report
-        self.width = width
-        self.log_width = log_width
+        self.width = max(40, min(width, 100))
+        self.log_width = max(40, width) if wraps_logs else None
+        self.colour = colour
+
+    def answer(self, extent: _AnswerExtent) -> str:
+        report = self.report
+        # Without a recognized failure, the unrecognized errors are the best lead that there is.
+        shows_errors = report.lead is None or report.lead.status == Status.NO_FAILURE
+        return _join_blocks(
+            *self.opening(),
+            "\n".join(self.story(has_background=extent.has_background)),
+            "\n".join(self.other_incidents()) if extent.has_background else "",
+            _section("WHAT TO DO", self._urgent_actions(extent)),
+            _section("UNRECOGNIZED ERRORS", self.unrecognized_errors()) if shows_errors else "",
+            self._pointer(extent, shows_errors=shows_errors),
+        )
+
+    def _pointer(self, extent: _AnswerExtent, *, shows_errors: bool) -> str:
+        """Return the sentence that names what the short form leaves out."""
+        report = self.report
+        omitted = []
+        if report.other_outages and not extent.has_background:
+            omitted.append(count_words(len(report.other_outages), "other outage"))
+        if report.doc.unexplained and not shows_errors:
+            omitted.append(count_words(len(report.doc.unexplained), "unrecognized error"))
+        if report.later_actions or self._urgent_groups(extent) != report.what_to_do:
+            omitted.append("further steps")
+        return self.wrap(f"The report has {join_names([*omitted, 'the details'])}. Add -v to print more.")
+
+    def _emphasize(self, text: str, style: str) -> str:
+        return f"{style}{text}{PLAIN}" if self.colour else text
 
     def quote(self, text: str) -> str:
         """Return a log line, indented. Its continuation is indented further."""
@@ -70,35 +144,54 @@ class _Screen:
         plain = plain_prose(text, self.report.clock, near)
         return "\n".join(wrap_lines(plain, self.width, label, " " * len(label)))
 
-    def below_headline(self) -> Iterator[str]:
-        """Yield the paragraphs that say why this incident leads, and what else is wrong."""
+    def opening(self) -> Iterator[str]:
+        """Yield the headline, why this incident leads, what else is wrong, and the status."""
         report = self.report
+        yield self._emphasize(self.wrap(report.summary.headline), BOLD)
         if report.summary.selection:
             yield self.wrap(report.summary.selection)
         if problems := report.other_problems(_MOST_PROBLEMS):
             items = (self.wrap(problem.text, "-  ", report.near(problem.findings)) for problem in problems)
             yield "\n".join((f"{OTHER_PROBLEMS}:", *items))
+        status = f"{report.status_heading(report.clock)} {report.status_text} {report.impact_line}"
+        style = RED if report.summary.status == Status.ONGOING else BOLD
+        context = self.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
+        yield f"{self._emphasize(self.wrap(status, near=report.end_of_logs), style)}\n{context}"
 
-    def status(self) -> Iterator[str]:
-        report, at_end, end = self.report, self.report.doc.at_end, self.report.end_of_logs
-        yield self.wrap(f"Status: {report.status}. Impact: {report.summary.impact_level}. {report.impact_reason}")
-        when = "" if end is None else f", {report.clock.with_utc(end)}"
-        yield self.wrap(f"Status at end of logs{when}: {at_end.statement} {at_end.detail}", near=end)
+    def other_incidents(self) -> list[str]:
+        return [self.wrap(line, "-  ") for line in overview_lines(self.report, _MOST_OUTAGES)]
 
     def actions(self) -> Iterator[str]:
         report = self.report
-        yield from PlainRepairs(report.clock, self.width).lines(report.first_repairs)
-        for group in report.what_to_do:
-            if group.title:
-                yield self.wrap(f"{group.title}: {group.note}", near=report.end_of_logs)
-            for number, action in enumerate(group.steps, group.first_number):
-                yield from self._action(number, action)
-            for action in group.cautions:
-                yield self.wrap(f"Caution: {action.text} {action.caution}", near=action.near)
+        yield from self._steps(report.first_repairs, report.what_to_do)
         if report.pointer_to_actions:
             yield self.wrap(report.pointer_to_actions)
         if report.relevant_next_failure:
             yield self.wrap(f"Next time: {report.relevant_next_failure}")
+
+    def _urgent_actions(self, extent: _AnswerExtent) -> Iterator[str]:
+        repairs = self.report.first_repairs
+        if not extent.has_later_repairs:
+            repairs = _without_later_repairs(repairs)
+        return self._steps(repairs, self._urgent_groups(extent))
+
+    def _urgent_groups(self, extent: _AnswerExtent) -> list[ActionGroup]:
+        """Return the steps for now and all cautions. If there is nothing to repair, the follow-up is the answer."""
+        groups = self.report.what_to_do
+        has_urgent_work = self.report.repairs or any(group.steps for group in groups if group.purpose == Purpose.NOW)
+        if extent.has_follow_up or not has_urgent_work:
+            return groups
+        return [group if group.purpose == Purpose.NOW else group._replace(title="", steps=()) for group in groups]
+
+    def _steps(self, repairs: RepairSelection, groups: Iterable[ActionGroup]) -> Iterator[str]:
+        yield from PlainRepairs(self.report.clock, self.width).lines(repairs)
+        for group in groups:
+            if group.title:
+                yield self.wrap(f"{group.title}: {group.note}", near=self.report.end_of_logs)
+            for number, action in enumerate(group.steps, group.first_number):
+                yield from self._action(number, action)
+            for action in group.cautions:
+                yield self.wrap(f"Caution: {action.text} {action.caution}", near=action.near)
 
     def _action(self, number: int, action: Action) -> Iterator[str]:
         yield self.wrap(f"{action.text} {action.caution}", f"{number}  ", action.near)
@@ -107,12 +200,17 @@ class _Screen:
         if action.expected:
             yield self.wrap(action.expected, "   ", action.near)
 
-    def story(self) -> Iterator[str]:
+    def story(self, *, has_background: bool) -> Iterator[str]:
         report = self.report
-        for paragraph in report.paragraphs_with_metrics:
+        paragraphs = report.paragraphs_with_metrics if has_background else report.paragraphs
+        for position, paragraph in enumerate(paragraphs):
+            if position > 0 and not paragraph.label:
+                yield ""
             text = f"{paragraph.label}: {paragraph.text}" if paragraph.label else paragraph.text
             yield from wrap_lines(plain_prose(text, paragraph.clock), self.width)
         for fact in report.facts:
+            if fact.topic in _BACKGROUND_TOPICS and not has_background:
+                continue
             text = f"{label_of(TOPICS, fact.topic)}: {fact.answer} {fact.detail}"
             yield self.wrap(text, near=report.near(fact.findings))
 
@@ -120,7 +218,8 @@ class _Screen:
         report = self.report
         if not report.summary.impact:
             return
-        yield self.wrap(report.summary.impact)
+        if not report.is_impact_in_story:
+            yield self.wrap(report.summary.impact)
         guests = report.lead_impact
         yield from (self.wrap(impact_sentence(row), "-  ") for row in guests[:_MOST_GUESTS])
         if more := len(guests[_MOST_GUESTS:]):

@@ -92,18 +92,15 @@ class _Ticket:
 
     def blocks(self, repairs: RepairSelection, extent: _Extent) -> list[str]:
         """Return the blocks that have content, in order."""
-        report, clock, bold = self.report, self.report.clock, self.markup.bold
-        status = bold(f"Status: {self._plain(report.status, 50)}.")
-        impact = bold(f"Impact: {self._plain(report.summary.impact_level, 20)}.")
+        report, clock = self.report, self.report.clock
         blocks = (
             self._headline(),
             self._prose(report.summary.selection),
             self._other_problems(extent.problems),
-            f"{status} {impact} {self._prose(report.impact_reason)}".rstrip(),
             self._status_line(),
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
-            self._overview(extent.outages),
             self._story() if extent.has_story else "",
+            self._overview(extent.outages),
             *self._actions(repairs, extent),
             self._next_failure() if extent.has_next_failure else "",
             self._impact(extent.guests),
@@ -142,10 +139,10 @@ class _Ticket:
         return "\n".join((self.markup.bold(f"{OTHER_PROBLEMS}:"), "", *self._list(items))) if items else ""
 
     def _status_line(self) -> str:
-        at_end, end = self.report.doc.at_end, self.report.end_of_logs
-        when = "" if end is None else f", {self.report.clock.with_utc(end)}"
-        statement = self._prose(f"{at_end.statement} {at_end.detail}", end)
-        return f"{self.markup.bold('Status at end of logs')}{when}: {statement}"
+        report = self.report
+        heading = self.markup.bold(self._plain(report.status_heading(report.clock), 100))
+        parts = (heading, self._prose(report.status_text, report.end_of_logs), self._prose(report.impact_line))
+        return " ".join(filter(None, parts))
 
     def _actions(self, repairs: RepairSelection, extent: _Extent) -> list[str]:
         """Return the blocks of the section. The other steps are one block, so that none loses its caution."""
@@ -186,7 +183,8 @@ class _Ticket:
         return f"{self.markup.bold('Next time:')} {self._prose(line)}" if line else ""
 
     def _overview(self, most: int) -> str:
-        return self._section("Outages", self._list([self._prose(line) for line in overview_lines(self.report, most)]))
+        items = [self._prose(line) for line in overview_lines(self.report, most)]
+        return self._section("Other incidents", self._list(items))
 
     def _story(self) -> str:
         report = self.report
@@ -211,7 +209,8 @@ class _Ticket:
         items = [self._prose(impact_sentence(row)) for row in guests[:most]]
         if items and len(guests) > most:
             items.append(f"The full report lists {count_words(len(guests) - most, 'more guest')}.")
-        return self._section("Impact", [self._prose(report.summary.impact), "", *self._list(items)])
+        caption = [] if items and report.is_impact_in_story else [self._prose(report.summary.impact), ""]
+        return self._section("Impact", [*caption, *self._list(items)])
 
     def _timeline(self) -> str:
         key_rows = [row for row in self.report.stories[self.report.lead_id] if row.key]

@@ -30,6 +30,7 @@ class Action(NamedTuple):
     is_immediate: bool
     purpose: str = Purpose.NOW
     is_check: bool = False
+    finding_ids: Sequence[str] = ()
 
 
 def action_of(

@@ -20,6 +20,13 @@ _BEGINNINGS = re.compile(
 """This matches the collection script, the JSON and HTML reports, a timeline as Parquet, CSV, JSON or text, the downtime table,
 and the terminal output and Markdown of `whatif`."""
 
+_STATUS = re.compile(
+    r"\n\n\*{0,2}(?:Ongoing|Recovered|Recovery not confirmed|Status unknown|No (?:other )?failure)"
+    r"(?:\s(?:at|as\sof)\s[^.]{5,40})?(?:\s\(incomplete\sanalysis\))?\."
+)
+_ACTIONS = re.compile(r"\n(?:WHAT TO DO|(?:###|h3\.) What to do)\n")
+"""The terminal summary and the tickets have both a status and this heading."""
+
 _SECTIONS = (
     ("\n  Means      ", "\n  Harmless?  "),
     ("Unknown (", "\nUnknown does not mean harmless."),
@@ -43,4 +50,7 @@ def is_own_output(data: bytes) -> bool:
     if is_own_postmortem(data):
         return True
     head = data[:8192].decode("utf-8", "replace").lstrip("\ufeff")
+    lines = head.replace("\r\n", "\n")
+    if _STATUS.search(lines) and _ACTIONS.search(lines):
+        return True
     return _BEGINNINGS.match(head) is not None or any(one in head and other in head for one, other in _SECTIONS)
