@@ -49,6 +49,11 @@ class Milestone(Struct, frozen=True):
     why: str = ""
 
     @property
+    def is_return_of_quorum(self) -> bool:
+        """Whether the node logged that it had quorum again."""
+        return self.sentences is _QUORATE
+
+    @property
     def is_boot(self) -> bool:
         """Whether the step is the beginning of a boot."""
         return self.sentences == _BOOTED

@@ -8,6 +8,7 @@ from pveforensics.model import Purpose
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.what_to_do import Action, ActionGroup
 
+_EVERY_NODE = "every node"
 _PROCEDURES = {
     Purpose.NOW.value: "Work through these steps in order.",
     Purpose.DIAGNOSE.value: "Investigate with these checks, and record the result under Root cause.",
@@ -26,6 +27,8 @@ class ActionItem(NamedTuple):
 def plan_action_items(group: ActionGroup) -> list[ActionItem]:
     """Return the items for the steps of one purpose, each with its cautions. A group without steps has none."""
     steps = _without_repeats(group.steps)
+    if group.purpose == Purpose.DIAGNOSE and all(step.is_check for step in steps):
+        steps = _without_covered_checks(steps)
     if not steps:
         return []
     if group.purpose not in _PROCEDURES:
@@ -57,6 +60,12 @@ def _add_cautions(items: Sequence[ActionItem], cautions: Sequence[Action]) -> li
 
 def _rule_of(action: Action) -> str:
     return action.finding.rule if action.finding else ""
+
+
+def _without_covered_checks(checks: Sequence[Action]) -> list[Action]:
+    """Return the checks, except those that repeat for some nodes what another one does on every node."""
+    everywhere = {(check.command, check.expected) for check in checks if check.node == _EVERY_NODE and check.command}
+    return [check for check in checks if check.node == _EVERY_NODE or (check.command, check.expected) not in everywhere]
 
 
 def _without_repeats(steps: Sequence[Action]) -> list[Action]:

@@ -29,16 +29,18 @@ BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
 class _AnswerExtent(NamedTuple):
     """What the short form shows in addition to the headline, the status, the story and the first repair."""
 
+    has_later_repairs: bool = False
+    has_other_incidents: bool = False
     has_follow_up: bool = False
     has_background: bool = False
-    has_later_repairs: bool = False
 
 
 _ANSWER_EXTENTS = (
-    _AnswerExtent(has_later_repairs=True, has_background=True, has_follow_up=True),
-    _AnswerExtent(has_later_repairs=True, has_background=True),
+    _AnswerExtent(has_later_repairs=True, has_other_incidents=True, has_follow_up=True, has_background=True),
+    _AnswerExtent(has_later_repairs=True, has_other_incidents=True, has_follow_up=True),
+    _AnswerExtent(has_later_repairs=True, has_other_incidents=True),
     _AnswerExtent(has_later_repairs=True),
-    _AnswerExtent(has_background=True),
+    _AnswerExtent(has_other_incidents=True),
     _AnswerExtent(),
 )
 _BACKGROUND_TOPICS = frozenset({"risk", "recurrence"})
@@ -111,7 +113,7 @@ class _Screen:
         return _join_blocks(
             *self.opening(),
             "\n".join(self.story(has_background=extent.has_background)),
-            "\n".join(self.other_incidents()) if extent.has_background else "",
+            "\n".join(self.other_incidents()) if extent.has_other_incidents else "",
             _section("WHAT TO DO", self._urgent_actions(extent)),
             _section("UNRECOGNIZED ERRORS", self.unrecognized_errors()) if shows_errors else "",
             self._pointer(extent, shows_errors=shows_errors),
@@ -121,13 +123,14 @@ class _Screen:
         """Return the sentence that names what the short form leaves out."""
         report = self.report
         omitted = []
-        if report.other_outages and not extent.has_background:
+        if report.other_outages and not extent.has_other_incidents:
             omitted.append(count_words(len(report.other_outages), "other outage"))
         if report.doc.unexplained and not shows_errors:
             omitted.append(count_words(len(report.doc.unexplained), "unrecognized error"))
         if report.later_actions or self._urgent_groups(extent) != report.what_to_do:
             omitted.append("further steps")
-        return self.wrap(f"The report has {join_names([*omitted, 'the details'])}. Add -v to print more.")
+        pointer = f"The report lists {join_names(omitted)}. " if omitted else ""
+        return self.wrap(f"{pointer}Add -v for more details.")
 
     def _emphasize(self, text: str, style: str) -> str:
         return f"{style}{text}{PLAIN}" if self.colour else text

@@ -58,7 +58,8 @@ class _Entry(Struct, frozen=True):
 
 def write_story(index: CaseIndex, view: IncidentView, root: Finding, milestones: Iterable[Milestone]) -> list[StoryRow]:
     """Return the rows of one incident in order of time. A row without a line behind it is left out."""
-    entries = list(_finding_entries(index, view, root))
+    milestones = list(milestones)
+    entries = [entry for entry in _finding_entries(index, view, root) if not _was_logged_earlier(entry, milestones)]
     entries += _milestone_entries(index, milestones, entries)
     entries = list({(each.at, each.text): each for each in entries if each.evidence}.values())
     entries.sort(key=lambda each: (each.at.us, each.is_last))
@@ -84,6 +85,17 @@ def write_story(index: CaseIndex, view: IncidentView, root: Finding, milestones:
         )
         for position, each in enumerate(entries)
     ]
+
+
+def _was_logged_earlier(entry: _Entry, milestones: Iterable[Milestone]) -> bool:
+    """Return whether an entry dates a return of quorum by the collection, although each node logged the real time."""
+    loss = entry.finding
+    is_collected_end = entry.is_end and entry.at.meaning is Meaning.OUTPUT
+    if not is_collected_end or loss.class_ != "quorum_loss" or loss.start is None:
+        return False
+    returns = (milestone for milestone in milestones if milestone.is_return_of_quorum)
+    quorate = {milestone.node for milestone in returns if loss.start.us < milestone.at.us <= entry.at.us}
+    return bool(quorate) and quorate.issuperset(entry.nodes)
 
 
 def _merge_repeats(index: CaseIndex, entries: Sequence[_Entry]) -> Iterator[_Entry]:

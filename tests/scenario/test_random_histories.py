@@ -136,11 +136,15 @@ def test_the_page_tells_every_outage(past):
 
 
 def test_the_postmortem_gives_each_outage_its_cause(past):
-    causes = postmortem_markdown(past.document).partition("\n## Root cause")[2].partition("\n## ")[0]
-    sections = [words(section) for section in causes.split("\n### ")]
-    for outage in past.outages:
-        titled = [section for section in sections if words(outage.title) in section or "### Incident" not in causes]
-        assert any(words(outage.cause.text) in section for section in titled), outage.title
+    for outage, selected in past.selections:
+        text = postmortem_markdown(make_document(selected))
+        assert words(outage.cause.text) in words(text.partition("\n## Root cause")[2].partition("\n## ")[0])
+        lines = text.partition("### Other outages")[2].partition("\n## ")[0].strip().splitlines()
+        others = [other for other in past.outages if other.incident != outage.incident]
+        assert len(lines) == len(others)
+        for other in others:
+            titled = [words(line) for line in lines if words(other.title) in words(line)]
+            assert any(words(other.cause.brief) in line for line in titled), other.title
 
 
 def test_the_ticket_tells_the_selected_outage(past):

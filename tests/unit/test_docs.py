@@ -17,6 +17,7 @@ import pveforensics
 from pveforensics.cli import app
 from pveforensics.model import CONFIRMED, LIKELY, POSSIBLE, Criticality
 from pveforensics.report.labels import STATUSES
+from pveforensics.report.terminal import terminal_answer
 
 ROOT = Path(__file__).parents[2]
 DEMO = ROOT / "demo" / "demo-cluster.tgz"
@@ -128,12 +129,8 @@ def test_every_command_is_documented():
 
 def test_the_readme_shows_the_headline_and_status_of_the_demo(demo_report):
     (sample,) = [token.content for token in parse(ROOT / "README.md") if token.info == "text"]
-    text = " ".join(sample.split())
-    summary = demo_report["summary"]
-    assert text.startswith(summary["headline"])
-    assert f"Status: {STATUSES[summary['status']]}." in text
-    assert f"Impact: {summary['impact_level']}. {summary['impact_reason']}" in text
-    assert text.endswith(demo_report["at_end"]["statement"])
+    assert sample.count("\n\n") == 1
+    assert terminal_answer(demo_report).startswith(sample)
 
 
 def test_every_finding_class_is_documented():

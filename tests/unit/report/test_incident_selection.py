@@ -46,10 +46,10 @@ def test_every_outage_can_be_read_on_the_page(report, past_outages):
             assert element in part
 
 
-def test_every_outage_has_its_cause_in_the_postmortem(report, past_outages):
-    text = postmortem_markdown(report)
+def test_every_other_outage_has_its_impact_in_the_postmortem(report, past_outages):
+    others = postmortem_markdown(report).partition("### Other outages")[2].partition("## Impact")[0]
     for outage in past_outages:
-        assert f"\n\n{MARKDOWN.prose(outage.cause.text, report.clock, time_us(outage.start))}\n\n" in text
+        assert MARKDOWN.prose(outage.impact, report.clock, time_us(outage.start)) in others
 
 
 def test_many_outages_share_the_log_lines_and_repeats_come_last():
@@ -68,7 +68,7 @@ def test_many_outages_share_the_log_lines_and_repeats_come_last():
 def test_other_problems_precede_the_status_at_the_end(report, write):
     problems = [schema.OtherProblem(text=f"Pool tank{number} is full.") for number in range(9)]
     text = write(replace(report.doc, summary=replace(report.summary, other_problems=problems)))
-    parts = ("Also wrong now", "Pool tank0 is full.", "4 more problems", "Status at end of logs")
+    parts = ("Also wrong now", "Pool tank0 is full.", "4 more problems", report.status_heading(report.clock))
     assert tuple(sorted(parts, key=text.index)) == parts
 
 

@@ -4,13 +4,14 @@ import re
 
 import cases
 import pytest
+from lived_in import lived_in_case
 from markdown_it import MarkdownIt
 from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.case.document import case_document, document_json, load_document, make_document
 from pveforensics.model import Acceptance
-from pveforensics.report.content import read_report
+from pveforensics.report.content import location_of, read_report
 from pveforensics.report.jira import JiraMarkup, jira_summary
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.what_to_do import action_of
@@ -32,6 +33,7 @@ def test_every_postmortem_has_all_sections_and_its_blanks(name):
     sections = sections_of(cases.ALL[name]())
     assert tuple(sections) == SECTIONS
     assert all("TODO" in sections[each] for each in ("Impact", "Detection", "Action items", "Lessons learned"))
+    assert postmortem_markdown(case_document(cases.ALL[name]())).count("TODO") == 6
 
 
 def test_an_outage_is_filled_in_from_the_logs():
@@ -39,14 +41,15 @@ def test_an_outage_is_filled_in_from_the_logs():
     sections = sections_of(cases.fenced())
     assert document.summary.headline in sections["Summary"]
     assert "No outage" not in sections["Summary"]
-    assert "VM 100 (files): Down, restarted on beta." in sections["Impact"]
+    assert "| VM 100 | files | Down, restarted on beta |" in sections["Impact"]
     times = re.findall(r"(?m)^\| (\d\d:\d\d:\d\d) \|", sections["Timeline"])
     assert (times, len(times)) == (sorted(times), len(document.story))
     tasks = re.findall(r"(?m)^- \[ \] .*", sections["Action items"])
     assert tasks
-    assert all(task.endswith("Owner: _TODO_. Due: _TODO_.") and not task.startswith("- [ ] Do not") for task in tasks)
-    for source in re.findall(r"\| (\S+, line \d+) \|", sections["Timeline"]):
-        assert f"\n{source}: " in sections["Evidence"]
+    assert not any(task.startswith("- [ ] Do not") for task in tasks)
+    references = re.findall(r"\| (E\d+) \|", sections["Timeline"])
+    for reference, row in zip(references, document.story, strict=True):
+        assert f"\n[{reference}] {location_of(document.evidence[row.evidence[0]])}: " in sections["Evidence"]
 
 
 @pytest.mark.parametrize("make_case", [cases.planned, cases.nothing])
@@ -61,15 +64,36 @@ def test_no_outage_is_denied_without_evidence_or_while_a_guest_is_down():
     assert "No outage" not in postmortem_markdown(replace(document, at_end=at_end))
 
 
-def test_several_incidents_are_numbered_and_every_row_has_its_date():
+def test_each_other_outage_has_one_line_and_no_events():
     case = cases.many(nodes=4, incidents=5)
-    count = len(read_report(make_document(case)).summary.incidents)
+    report = read_report(make_document(case))
     sections = sections_of(case)
-    assert f"covers {count} incidents" in sections["Summary"]
-    assert re.findall(r"(?m)^### Incident (\d+): ", sections["Root cause"]) == [str(n + 1) for n in range(count)]
-    rows = re.findall(r"(?m)^\| \d.*", sections["Timeline"])
-    assert rows
-    assert all(re.match(r"\| \d+ \w{3} \d\d:\d\d:\d\d[ A-Z]* \| \d+ \|", row) for row in rows)
+    others = sections["Summary"].partition("### Other outages")[2].strip().splitlines()
+    assert len(others) == len(report.other_outages) > 1
+    assert len(re.findall(r"(?m)^\| \d", sections["Timeline"])) == len(report.stories[report.lead_id])
+
+
+def test_a_recorded_outage_is_told_without_the_one_before_it():
+    sections = sections_of(lived_in_case("08-all-repaired"))
+    assert "09:52" in sections.pop("Summary")
+    assert not re.search("09:5[2-7]:|pvescheduler|backup of CT 200", "".join(sections.values()))
+    assert sections["Action items"].count("corosync-cfgtool -n") == 1
+
+
+def test_the_collection_does_not_date_the_return_of_quorum():
+    sections = sections_of(lived_in_case("08-all-repaired"))
+    assert re.findall(r"(?m)^\| (\S+) \|.*(?:quorum again|regained quorum)", sections["Timeline"]) == ["10:01:47"]
+    assert "10:05:58: VM 104 was started" in sections["Resolution"]
+
+
+def test_the_repair_of_another_problem_keeps_its_caution_and_protects_data():
+    document = read_report(make_document(cases.fenced())).doc
+    step = schema.RepairStep(text="Take a snapshot.", command="zfs snapshot tank@a")
+    repair = schema.Repair(goal="Save it.", cautions=["Do not migrate it."], steps=[step], findings=["f-other"])
+    for stage in ("data", "guests"):
+        text = postmortem_markdown(replace(document, repairs=[replace(repair, stage=stage)]))
+        assert "Do not migrate it." in text
+        assert (step.command in text) == (stage == "data")
 
 
 def test_a_failure_with_an_unknown_effect_on_a_guest_is_no_outage():
@@ -89,14 +113,6 @@ def test_an_immediate_action_is_not_repeated_as_a_follow_up():
     before = postmortem_markdown(report)
     report.actions.append(first._replace(is_immediate=False, command=" ".join(reversed(first.command.split()))))
     assert postmortem_markdown(report) == before
-
-
-def test_a_single_incident_without_affected_guests_is_named():
-    document = read_report(make_document(cases.many(nodes=4, incidents=2))).doc
-    assert len(document.summary.incidents) == 2
-    lead = read_report(document).lead_id
-    impact = [schema.ImpactRow(guest="vm:100", incident=lead, effect="down", text="Down")]
-    assert re.search(r"was identified for incident \d\.", postmortem_markdown(replace(document, impact=impact)))
 
 
 def test_a_saved_report_gives_the_same_texts():

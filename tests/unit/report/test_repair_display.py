@@ -16,7 +16,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.postmortem import postmortem_markdown
-from pveforensics.report.terminal import terminal_summary
+from pveforensics.report.terminal import terminal_answer, terminal_summary
 from pveforensics.report.ticket import LIMIT
 
 Output = Callable[[schema.Document], str]
@@ -54,13 +54,24 @@ def counts(text: str, source: schema.Repair) -> set[int]:
 FIRST, SECOND = repair("mail", 12, immediate=True), repair("shop", 3, immediate=False)
 
 
-@pytest.mark.parametrize("write", [terminal_summary, markdown_summary, jira_summary])
+@pytest.mark.parametrize("write", [terminal_answer, terminal_summary, markdown_summary, jira_summary])
 def test_a_summary_has_the_first_repair_whole_and_the_goal_of_the_next(write: Output) -> None:
     text = write(report(FIRST, SECOND))
     assert (counts(text, FIRST), counts(text, SECOND)) == ({1}, {0})
     assert all(part in text for part in ("Repair 2: Save shop.", "Keep shop.", "in the full report"))
     assert "A copy" not in text
     assert "No immediate action" not in text
+
+
+@pytest.mark.parametrize(("stage", "count"), [("guests", 0), ("data", 1)])
+def test_a_full_terminal_omits_only_later_steps_that_protect_no_data(stage: str, count: int) -> None:
+    first = repair("mail", 30, immediate=True)
+    second = replace(SECOND, immediate=True, stage=stage)
+    hold = schema.Remedy(text="Do not clear the log", step="hold")
+    caution = schema.AdvisedStep(haste="cause", remedy=hold, immediate=True, purpose="diagnose")
+    text = terminal_answer(replace(report(first, second), steps=[caution]))
+    assert (counts(text, first), counts(text, second)) == ({1}, {count})
+    assert all(part in text for part in ("Save shop.", "Keep shop.", hold.text))
 
 
 def test_a_document_has_each_step_once() -> None:

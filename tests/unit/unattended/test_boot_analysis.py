@@ -37,7 +37,7 @@ def test_the_requested_reboot_leads_although_another_is_newer(result, capsys):
     _, summary, findings = analyze_reboots(result, (after("beta", 0), after("Gamma", 0)), "/no/accept.yaml")
     assert summary.startswith("gamma was reset")
     assert [finding.subject for finding in findings if finding.rule == "self-fence"] == ["node:gamma"]
-    assert "OUTAGES" not in summary
+    assert "OTHER INCIDENTS" not in summary
     assert summary.endswith("The full report lists 1 other outage.")
     assert (result / "report.html").exists()
     assert "ACCEPT_FILE is ignored" in capsys.readouterr().err

@@ -1,0 +1,47 @@
+"""The short form of the terminal summary, and when it is printed."""
+
+import sys
+
+import cases
+import pytest
+from lived_in import lived_in_case
+
+from pveforensics.case.document import document_json, make_document
+from pveforensics.cli import main
+from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
+from pveforensics.sources.saved_text.own_outputs import is_own_output
+
+
+def test_a_recorded_outage_fits_on_one_screen():
+    document = make_document(lived_in_case("07-corosync-switch-outage"))
+    answer = terminal_answer(document)
+    assert len(answer.splitlines()) <= ANSWER_LINES
+    assert answer.split("\n\n")[0].split() == document.summary.headline.split()
+    parts = ("Ongoing at 10:04 CET.", "10:00:22", "qm start 104", "-v")
+    assert tuple(sorted(parts, key=answer.index)) == parts
+    assert "09:52" in answer or "1 other outage" in answer
+
+
+@pytest.mark.parametrize("name", cases.ALL)
+def test_a_saved_summary_is_not_evidence(name):
+    document = make_document(cases.ALL[name]())
+    for text in (terminal_answer(document, 40), terminal_summary(document), markdown_summary(document)):
+        assert is_own_output(text.encode())
+
+
+@pytest.mark.parametrize("command", [["demo"], ["render", "case.json"]], ids=["demo", "render"])
+@pytest.mark.parametrize("mode", ["terminal", "verbose", "pipe"])
+def test_only_a_terminal_without_verbose_gets_the_short_form(tmp_path, monkeypatch, capsys, command, mode):
+    (tmp_path / "case.json").write_bytes(document_json(make_document(cases.fenced())))
+    options = ["-v"] if mode == "verbose" else []
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(sys, "argv", ["pveforensics", *command, "-o", "out.html", *options])
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: mode != "pipe")
+    with pytest.raises(SystemExit):
+        main()
+    printed = capsys.readouterr().out
+    assert printed.endswith("report: out.html\n")
+    assert "\nWHAT TO DO\n" in printed
+    for section in ("IMPACT", "TIMELINE", "EVIDENCE"):
+        assert (f"\n{section}\n" in printed) == (mode != "terminal")
