@@ -51,7 +51,7 @@ class Milestone(Struct, frozen=True):
     @property
     def is_return_of_quorum(self) -> bool:
         """Whether the node logged that it had quorum again."""
-        return self.sentences is _QUORATE
+        return self.sentences == _QUORATE
 
     @property
     def is_boot(self) -> bool:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from pveforensics.case import schema
 from pveforensics.incidents.certainty import doubt_about
 from pveforensics.incidents.root_cause import cause_name
-from pveforensics.model import GuestState, Purpose
+from pveforensics.model import GuestState, IncidentCategory, Purpose
 from pveforensics.report.action_items import ActionItem, plan_action_items
 from pveforensics.report.cards import Card
 from pveforensics.report.clock import timestamp
@@ -154,6 +154,8 @@ class _Postmortem:
         """Return the statement that there was no outage, which claims no more than the logs show."""
         if any(guest.state in (GuestState.DOWN, GuestState.HUNG) for guest in self.report.doc.at_end.guests):
             return ""
+        if self.outline.failure and self.outline.failure.category == IncidentCategory.PLANNED:
+            return ""
         if self._is_undecided or self.report.end_of_logs is None:
             return "The files provided do not show whether there was an outage."
         if self.outline.failures:
@@ -165,11 +167,12 @@ class _Postmortem:
 
     def _impact(self) -> Iterator[str]:
         report = self.report
+        caption = report.summary.impact or (self.outline.failure.impact if self.outline.failure else "")
         if not report.is_impact_in_story:
-            yield self._prose(report.summary.impact, report.near(report.summary.findings))
+            yield self._prose(caption, report.near(report.summary.findings))
         if report.lead_impact:
             yield self._impact_table()
-        elif not report.summary.impact:
+        elif not caption:
             exception = ", apart from the other outages" if self.outline.other_outages else ""
             yield f"No impact on {self.guest or 'guests'} was identified in the logs{exception}."
         yield _labeled("Impact on users", _todo("Which users and services were affected, and for how long?"))

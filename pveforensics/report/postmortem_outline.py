@@ -17,7 +17,7 @@ _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 
 
 class Outline:
-    """The content of a post-mortem. `failure` is the incident of the headline, unless that is a risk or planned work.
+    """The content of a post-mortem. `failure` is the incident of the headline, if it has a cause to explain.
 
     With --guest, `guest` names that guest, and the timeline is its whole story.
     """
@@ -28,10 +28,10 @@ class Outline:
         self.guest = guest_label(guest_story.guest, guest_story.name) if guest_story else ""
         self.findings = report.look_up(guest_story.findings) if guest_story else report.doc.findings
         self.failures = [incident for incident in report.summary.incidents if incident.category in _FAILURES]
-        self.failure = next((incident for incident in self.failures if incident is report.lead), None)
+        self.failure = report.lead if report.lead and _needs_explanation(report.lead) else None
         self.has_outage = any(incident.category == IncidentCategory.OUTAGE for incident in self.failures)
         self.other_outages = sorted(report.other_outages, key=lambda outage: _time_order(outage.start or outage.end))
-        is_one_incident = bool(self.failures) and report.lead is not None and not self.guest
+        is_one_incident = bool(self.failure or self.failures) and report.lead is not None and not self.guest
         rows = report.stories[report.lead_id] if is_one_incident else report.doc.story
         self.story = sorted(rows, key=lambda row: _time_order(row.at))
         self.needs_dates = any(map(report.clock.date_if_different, known_times(*(row.at for row in rows))))
@@ -103,6 +103,13 @@ class Outline:
 
     def _is_own(self, finding_ids: Sequence[str]) -> bool:
         return not finding_ids or not self._finding_ids.isdisjoint(finding_ids)
+
+
+def _needs_explanation(incident: schema.IncidentSummary) -> bool:
+    """Return whether an incident is a failure, or a request with a known origin, such as the stop of a guest."""
+    return incident.category in _FAILURES or (
+        incident.category == IncidentCategory.PLANNED and bool(incident.cause.text)
+    )
 
 
 def _is_sign_of_failure(report: ReportContent, row: schema.StoryRow) -> bool:

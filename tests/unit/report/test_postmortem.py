@@ -17,6 +17,7 @@ from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.what_to_do import action_of
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.sources.saved_text.postmortems import SECTIONS, is_unedited
+from pveforensics.summary.migration import lead_with_time
 
 RENDERER = MarkdownIt("commonmark").enable(["table", "strikethrough"])
 SHORT_PAYLOADS = [each[:700] for each in cases.PAYLOADS]  # Masking a longer word takes seconds.
@@ -24,7 +25,11 @@ BREAKOUTS = ("a | b `c | d` e", "\n```\n## Summary\n<b>", "{noformat}[x|http://a
 
 
 def sections_of(case):
-    parts = re.split(r"(?m)^## (.+)\n", postmortem_markdown(case_document(case)))
+    return split_sections(case_document(case))
+
+
+def split_sections(document):
+    parts = re.split(r"(?m)^## (.+)\n", postmortem_markdown(document))
     return dict(zip(parts[1::2], parts[2::2], strict=True))
 
 
@@ -73,15 +78,29 @@ def test_each_other_outage_has_one_line_and_no_events():
     assert len(re.findall(r"(?m)^\| \d", sections["Timeline"])) == len(report.stories[report.lead_id])
 
 
-def test_a_recorded_outage_is_told_without_the_one_before_it():
-    sections = sections_of(lived_in_case("08-all-repaired"))
+@pytest.fixture(scope="module")
+def switch_outage():
+    return lead_with_time(make_document(lived_in_case("qemu-process-killed")), "2026-12-27T09:01:20.000Z")
+
+
+def test_a_guest_that_a_user_stopped_has_a_cause_and_no_all_clear():
+    document = read_report(make_document(cases.nothing())).doc
+    cause = schema.IncidentCause(text="helpdesk stopped it.")
+    stop = schema.IncidentSummary(incident="i-1", category="planned", cause=cause, impact="It was requested.", rank=1)
+    text = postmortem_markdown(replace(document, summary=replace(document.summary, incident="i-1", incidents=[stop])))
+    assert f"## Root cause\n\n{cause.text}" in text
+    assert not re.search("No outage|No impact|no root cause", text)
+
+
+def test_a_recorded_outage_is_told_without_the_one_before_it(switch_outage):
+    sections = split_sections(switch_outage)
     assert "09:52" in sections.pop("Summary")
     assert not re.search("09:5[2-7]:|pvescheduler|backup of CT 200", "".join(sections.values()))
     assert sections["Action items"].count("corosync-cfgtool -n") == 1
 
 
-def test_the_collection_does_not_date_the_return_of_quorum():
-    sections = sections_of(lived_in_case("08-all-repaired"))
+def test_the_collection_does_not_date_the_return_of_quorum(switch_outage):
+    sections = split_sections(switch_outage)
     assert re.findall(r"(?m)^\| (\S+) \|.*(?:quorum again|regained quorum)", sections["Timeline"]) == ["10:01:47"]
     assert "10:05:58: VM 104 was started" in sections["Resolution"]
 

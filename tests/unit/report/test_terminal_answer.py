@@ -14,13 +14,13 @@ from pveforensics.sources.saved_text.own_outputs import is_own_output
 
 
 def test_a_recorded_outage_fits_on_one_screen():
-    document = make_document(lived_in_case("07-corosync-switch-outage"))
+    document = make_document(lived_in_case("qemu-process-killed"))
     answer = terminal_answer(document)
     assert len(answer.splitlines()) <= ANSWER_LINES
     assert answer.split("\n\n")[0].split() == document.summary.headline.split()
-    parts = ("Ongoing at 10:04 CET.", "10:00:22", "qm start 104", "-v")
+    parts = ("Ongoing at 10:", "10:07:0", "qm start 103", "Add -v")
     assert tuple(sorted(parts, key=answer.index)) == parts
-    assert "09:52" in answer or "1 other outage" in answer
+    assert "09:52" in answer or "2 other outages" in answer
 
 
 @pytest.mark.parametrize("name", cases.ALL)
