@@ -66,13 +66,7 @@ def _database_of_sql(text: str) -> bytes:
 def run_examples(pack: RulePack, mine: RulePack | None = None) -> list[ExampleResult]:
     """Return the result of every sample and example in the pack, or only of those in `mine`."""
     chosen = mine or pack
-    results: list[ExampleResult] = []
-    if chosen.signatures:
-        # A user's signature also gets the lines that a built-in one takes, so it is tested without that one.
-        shadowed = [signature for signature in chosen.signatures if signature.shadowed_by]
-        shadowing = {name for signature in shadowed for name in signature.shadowed_by}
-        results += _test_signatures([entry for entry in chosen.signatures if not entry.shadowed_by], pack.signatures)
-        results += _test_signatures(shadowed, [entry for entry in pack.signatures if entry.id not in shadowing])
+    results = _test_chosen_signatures(chosen.signatures, pack)
     rules: tuple[Rule | BenignRule, ...] = (*chosen.rules, *chosen.benign)
     plain = _with_plain_outcomes(pack)
     results += [_run_example(rule, example, plain) for rule in rules for example in rule.examples]
@@ -81,6 +75,14 @@ def run_examples(pack: RulePack, mine: RulePack | None = None) -> list[ExampleRe
     for story in chosen.stories:
         results += [_run_story_example(story.id, example, plain) for example in story.examples]
     return results
+
+
+def _test_chosen_signatures(chosen: Sequence[Signature], pack: RulePack) -> list[ExampleResult]:
+    # A user's signature also gets the lines that a built-in one takes, so it is tested without that one.
+    shadowed = [signature for signature in chosen if signature.shadowed_by]
+    shadowing = {name for signature in shadowed for name in signature.shadowed_by}
+    results = _test_signatures([entry for entry in chosen if not entry.shadowed_by], pack.signatures)
+    return results + _test_signatures(shadowed, [entry for entry in pack.signatures if entry.id not in shadowing])
 
 
 def _run_story_example(story: str, example: StoryExample, pack: RulePack) -> ExampleResult:

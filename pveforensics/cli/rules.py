@@ -172,11 +172,7 @@ def _only_with_identities(pack: "RulePack", identities: list[str]) -> "RulePack"
     """Return the part of a pack that has these IDs, or the whole pack if there are none."""
     if not identities:
         return pack
-    testable = (pack.signatures, pack.rules, pack.benign, pack.procedures, pack.stories)
-    known = {entry.id for entries in testable for entry in entries}
-    for identity in identities:
-        if identity not in known:
-            raise UsageError(f"{identity}: not a directory, and not the ID of a rule, benign message or signature.")
+    _check_identities(pack, identities)
     return pack._replace(
         signatures=tuple(entry for entry in pack.signatures if entry.id in identities),
         rules=tuple(entry for entry in pack.rules if entry.id in identities),
@@ -184,6 +180,15 @@ def _only_with_identities(pack: "RulePack", identities: list[str]) -> "RulePack"
         procedures=tuple(entry for entry in pack.procedures if entry.id in identities),
         stories=tuple(entry for entry in pack.stories if entry.id in identities),
     )
+
+
+def _check_identities(pack: "RulePack", identities: list[str]) -> None:
+    """Raise UsageError for an ID that names nothing with examples or samples."""
+    testable = (pack.signatures, pack.rules, pack.benign, pack.procedures, pack.stories)
+    known = {entry.id for entries in testable for entry in entries}
+    for identity in identities:
+        if identity not in known:
+            raise UsageError(f"{identity}: not a directory, and not the ID of a rule, benign message or signature.")
 
 
 def _run_examples(pack: "RulePack", chosen: "RulePack", location: str) -> None:

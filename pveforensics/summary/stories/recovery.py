@@ -28,7 +28,7 @@ def describe_return(logs: LogContext, milestones: Sequence[Milestone]) -> Statem
     last = max(milestones, key=lambda milestone: milestone.at)
     in_order = sorted(milestones, key=lambda milestone: milestone.at)
     times = {milestone.node: milestone.at for milestone in in_order if milestone.sentences == last.sentences}
-    singular, plural = last.sentences
+    singular, plural = ("{} booted again",) * 2 if last.is_boot else last.sentences
     pattern = singular if len(times) == 1 else plural
     at = time_of_last(list(times.values()))
     text = start_with_nodes(f"{pattern.format(list_nodes(times, logs.count_nodes()))} {sentence_time(at)}.")
