@@ -203,12 +203,12 @@ class ReportContent:
             return "No other failure"
         return label_of(STATUSES, self.summary.status)
 
-    def status_heading(self, clock: ReportClock) -> str:
+    def status_heading(self, clock: ReportClock, *, is_labeled: bool = False) -> str:
         """Return the status with the time to which it applies, such as `Ongoing at 10:04 CET`."""
         name = self.status_name
         # "Recovered at 10:04" would be read as the time of the recovery.
         preposition = "at" if self.summary.status == Status.ONGOING else "as of"
-        if self.summary.status == Status.UNKNOWN:
+        if self.summary.status == Status.UNKNOWN and not is_labeled:
             name = "Recovery not confirmed" if self.lead else "Status unknown"
         end = self.end_of_logs
         when = "" if end is None else f" {preposition} {clock.with_zone(end)}"

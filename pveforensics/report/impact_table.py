@@ -123,6 +123,16 @@ def _lower_first(cell: str) -> str:
     return cell[:1].lower() + cell[1:]
 
 
+def worst_first(rows: Sequence[schema.ImpactRow]) -> list[schema.ImpactRow]:
+    """Return the rows for a list that may be cut: guests that are still affected or lost data, then the longest down."""
+
+    def seriousness(row: schema.ImpactRow) -> tuple[bool, bool, float]:
+        has_lost_data = bool(row.data_age_s) or row.effect == "data_lost"
+        return row.ongoing, has_lost_data, row.duration_s or 0
+
+    return sorted(rows, key=seriousness, reverse=True)
+
+
 def impact_sentence(row: schema.ImpactRow) -> str:
     """Return a row as one line, without the cells that are unknown."""
     cells = impact_cells(row)

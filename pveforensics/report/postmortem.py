@@ -173,8 +173,9 @@ class _Postmortem:
         if report.lead_impact:
             yield self._impact_table()
         elif not caption:
-            exception = ", apart from the other outages" if self.outline.other_outages else ""
-            yield f"No impact on {self.guest or 'guests'} was identified in the logs{exception}."
+            has_others = any(failure is not self.outline.failure for failure in self.outline.failures)
+            exception = ", apart from other incidents" if has_others else ""
+            yield f"No unplanned impact on {self.guest or 'guests'} was identified in the logs{exception}."
         yield _labeled("Impact on users", _todo("Which users and services were affected, and for how long?"))
 
     def _impact_table(self) -> str:

@@ -31,8 +31,7 @@ class Outline:
         self.failure = report.lead if report.lead and _needs_explanation(report.lead) else None
         self.has_outage = any(incident.category == IncidentCategory.OUTAGE for incident in self.failures)
         self.other_outages = sorted(report.other_outages, key=lambda outage: _time_order(outage.start or outage.end))
-        is_one_incident = bool(self.failure or self.failures) and report.lead is not None and not self.guest
-        rows = report.stories[report.lead_id] if is_one_incident else report.doc.story
+        rows = self._select_rows()
         self.story = sorted(rows, key=lambda row: _time_order(row.at))
         self.needs_dates = any(map(report.clock.date_if_different, known_times(*(row.at for row in rows))))
         self.cards = self._cards_of(self.failure) if self.failure else self._cards_without_failure()
@@ -40,6 +39,15 @@ class Outline:
         if report.lead_id in report.incidents:
             self._finding_ids.update(report.incidents[report.lead_id].findings)
         self.references = {key: f"E{number}" for number, key in enumerate(self._cited_lines(), 1)}
+
+    def _select_rows(self) -> Sequence[schema.StoryRow]:
+        report = self._report
+        if self.guest:
+            return report.doc.story
+        if self.failure:
+            return report.stories[self.failure.incident]
+        unrelated = {incident.incident for incident in self.failures}
+        return [row for row in report.doc.story if row.incident not in unrelated]
 
     def _cards_of(self, incident: schema.IncidentSummary) -> list[Card]:
         groups = ((role.role, self._report.look_up(role.findings)) for role in incident.roles)

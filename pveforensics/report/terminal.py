@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.model import Purpose, Status, join_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
-from pveforensics.report.impact_table import impact_sentence
+from pveforensics.report.impact_table import impact_sentence, worst_first
 from pveforensics.report.labels import OTHER_PROBLEMS, TOPICS, label_of
 from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
@@ -56,7 +56,7 @@ def terminal_summary(
     report = read_report(document)
     screen = _Screen(report, width, colour=colour, wraps_logs=wraps_logs)
     return _join_blocks(
-        *screen.opening(),
+        *screen.opening(has_status_label=True),
         _section(report.story_title.upper(), screen.story(has_background=True)),
         _section("OTHER INCIDENTS", screen.other_incidents()),
         _section("WHAT TO DO", screen.actions()),
@@ -111,7 +111,7 @@ class _Screen:
         # Without a recognized failure, the unrecognized errors are the best lead that there is.
         shows_errors = report.lead is None or report.lead.status == Status.NO_FAILURE
         return _join_blocks(
-            *self.opening(),
+            *self.opening(has_status_label=False),
             "\n".join(self.story(has_background=extent.has_background)),
             "\n".join(self.other_incidents()) if extent.has_other_incidents else "",
             _section("WHAT TO DO", self._urgent_actions(extent)),
@@ -147,7 +147,7 @@ class _Screen:
         plain = plain_prose(text, self.report.clock, near)
         return "\n".join(wrap_lines(plain, self.width, label, " " * len(label)))
 
-    def opening(self) -> Iterator[str]:
+    def opening(self, *, has_status_label: bool) -> Iterator[str]:
         """Yield the headline, why this incident leads, what else is wrong, and the status."""
         report = self.report
         yield self._emphasize(self.wrap(report.summary.headline), BOLD)
@@ -156,7 +156,10 @@ class _Screen:
         if problems := report.other_problems(_MOST_PROBLEMS):
             items = (self.wrap(problem.text, "-  ", report.near(problem.findings)) for problem in problems)
             yield "\n".join((f"{OTHER_PROBLEMS}:", *items))
-        status = f"{report.status_heading(report.clock)} {report.status_text} {report.impact_line}"
+        heading = report.status_heading(report.clock)
+        if has_status_label:  # Scripts search the full form for "Status: Ongoing" and the like.
+            heading = f"Status: {report.status_heading(report.clock, is_labeled=True)}"
+        status = f"{heading} {report.status_text} {report.impact_line}"
         style = RED if report.summary.status == Status.ONGOING else BOLD
         context = self.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
         yield f"{self._emphasize(self.wrap(status, near=report.end_of_logs), style)}\n{context}"
@@ -221,9 +224,9 @@ class _Screen:
         report = self.report
         if not report.summary.impact:
             return
-        if not report.is_impact_in_story:
+        if len(report.lead_impact) > _MOST_GUESTS or not report.is_impact_in_story:
             yield self.wrap(report.summary.impact)
-        guests = report.lead_impact
+        guests = worst_first(report.lead_impact)
         yield from (self.wrap(impact_sentence(row), "-  ") for row in guests[:_MOST_GUESTS])
         if more := len(guests[_MOST_GUESTS:]):
             yield self.wrap(f"The full report lists {count_words(more, 'more guest')}.")

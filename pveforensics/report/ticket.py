@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent, describe_occurrences, location_of
-from pveforensics.report.impact_table import impact_sentence
+from pveforensics.report.impact_table import impact_sentence, worst_first
 from pveforensics.report.labels import OTHER_PROBLEMS, TOPICS, label_of
 from pveforensics.report.markup import TextMarkup
 from pveforensics.report.overview import overview_lines
@@ -205,11 +205,12 @@ class _Ticket:
         report = self.report
         if not report.summary.impact:
             return ""
-        guests = report.lead_impact
+        guests = worst_first(report.lead_impact)
         items = [self._prose(impact_sentence(row)) for row in guests[:most]]
         if items and len(guests) > most:
             items.append(f"The full report lists {count_words(len(guests) - most, 'more guest')}.")
-        caption = [] if items and report.is_impact_in_story else [self._prose(report.summary.impact), ""]
+        is_complete = len(guests) <= most
+        caption = [] if is_complete and report.is_impact_in_story else [self._prose(report.summary.impact), ""]
         return self._section("Impact", [*caption, *self._list(items)])
 
     def _timeline(self) -> str:

@@ -21,7 +21,7 @@ _BEGINNINGS = re.compile(
 and the terminal output and Markdown of `whatif`."""
 
 _STATUS = re.compile(
-    r"\n\n\*{0,2}(?:Ongoing|Recovered|Recovery not confirmed|Status unknown|No (?:other )?failure)"
+    r"\n\n\*{0,2}(?:Status: )?(?:Ongoing|Recovered|Unknown|Recovery not confirmed|Status unknown|No (?:other )?failure)"
     r"(?:\s(?:at|as\sof)\s[^.]{5,40})?(?:\s\(incomplete\sanalysis\))?\."
 )
 _ACTIONS = re.compile(r"\n(?:WHAT TO DO|(?:###|h3\.) What to do)\n")

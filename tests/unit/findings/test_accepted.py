@@ -149,7 +149,7 @@ def test_an_accepted_failure_is_counted_and_listed_but_never_denied(tmp_path):
     document = load_document(document_json(make_document(case)))
     screen = " ".join(terminal_summary(document).split())
     assert screen.startswith("Apart from accepted findings, no failure was found")
-    assert "No other failure as of " in screen
+    assert "Status: No other failure as of " in screen
     assert "1 finding is accepted" in screen
     assert "sdb" not in screen
     assert not case.steps
@@ -235,5 +235,5 @@ def test_an_accepted_risk_is_not_called_a_failure(tmp_path):
     document = make_document(analyze_failing_disk(tmp_path, ENTRY))
     risk = replace(document.findings[0], class_="ha_replication_mismatch", course="fault", start=None, end=None)
     document = replace(document, findings=[risk])
-    assert "No failure as of " in terminal_summary(document)
+    assert "Status: No failure as of " in terminal_summary(document)
     assert "No failure was identified, so" in postmortem_markdown(document)

@@ -89,7 +89,7 @@ def test_a_guest_that_a_user_stopped_has_a_cause_and_no_all_clear():
     stop = schema.IncidentSummary(incident="i-1", category="planned", cause=cause, impact="It was requested.", rank=1)
     text = postmortem_markdown(replace(document, summary=replace(document.summary, incident="i-1", incidents=[stop])))
     assert f"## Root cause\n\n{cause.text}" in text
-    assert not re.search("No outage|No impact|no root cause", text)
+    assert not re.search("No outage|No unplanned impact|no root cause", text)
 
 
 def test_a_recorded_outage_is_told_without_the_one_before_it(switch_outage):

@@ -5,9 +5,11 @@ import sys
 import cases
 import pytest
 from lived_in import lived_in_case
+from msgspec.structs import replace
 
 from pveforensics.case.document import document_json, make_document
 from pveforensics.cli import main
+from pveforensics.report.content import read_report
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
 from pveforensics.sources.saved_text.own_outputs import is_own_output
@@ -18,9 +20,18 @@ def test_a_recorded_outage_fits_on_one_screen():
     answer = terminal_answer(document)
     assert len(answer.splitlines()) <= ANSWER_LINES
     assert answer.split("\n\n")[0].split() == document.summary.headline.split()
-    parts = ("Ongoing at 10:", "10:07:0", "qm start 103", "Add -v")
+    parts = ("Ongoing at 10:", "Times in CET", "qm start 103", "Add -v")
     assert tuple(sorted(parts, key=answer.index)) == parts
     assert "09:52" in answer or "2 other outages" in answer
+
+
+@pytest.mark.parametrize("write", [terminal_summary, markdown_summary])
+def test_a_shortened_list_of_guests_keeps_the_one_that_is_still_down(write):
+    document = read_report(make_document(cases.fenced())).doc
+    rows = [replace(document.impact[0], guest=f"vm:{vmid}", ongoing=vmid == 919) for vmid in range(900, 920)]
+    text = write(replace(document, impact=rows))
+    assert "VM 919" in text
+    assert "VM 918" not in text
 
 
 @pytest.mark.parametrize("name", cases.ALL)
@@ -43,5 +54,6 @@ def test_only_a_terminal_without_verbose_gets_the_short_form(tmp_path, monkeypat
     printed = capsys.readouterr().out
     assert printed.endswith("report: out.html\n")
     assert "\nWHAT TO DO\n" in printed
+    assert ("Status: " in printed) == (mode != "terminal")
     for section in ("IMPACT", "TIMELINE", "EVIDENCE"):
         assert (f"\n{section}\n" in printed) == (mode != "terminal")
