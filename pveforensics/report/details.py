@@ -35,12 +35,13 @@ class Row(NamedTuple):
 
 
 class Fold(NamedTuple):
-    """A list with its title and its result. A fold without rows is not shown."""
+    """A list with its title and its result. `brief` names it in the line of its group. Without rows it is not shown."""
 
     anchor: str
     title: str
     result: str
     rows: Sequence[Row]
+    brief: str
 
 
 def fencing_timing(report: ReportContent) -> Fold:
@@ -53,7 +54,7 @@ def fencing_timing(report: ReportContent) -> Fold:
     result = f"{on_time} of {count_words(len(measured), 'measured step')} as expected"
     if len(rows) > len(measured):
         result += f"; {len(rows) - len(measured)} could not be measured"
-    return Fold("fencing-timing", "Fencing timing", result, rows if measured else [])
+    return Fold("fencing-timing", "Fencing timing", result, rows if measured else [], "fencing timing")
 
 
 def _timing_row(finding: schema.Finding, step: schema.Measure, *, names_node: bool) -> Row:
@@ -71,7 +72,8 @@ def _timing_row(finding: schema.Finding, step: schema.Measure, *, names_node: bo
 def accepted_findings(report: ReportContent) -> Fold:
     """Return the findings that the user accepts, each with its reason and its proof."""
     rows = [_accepted_row(report, each, each.accepted) for each in report.doc.findings if each.accepted]
-    return Fold("accepted-findings", "Accepted findings", count_words(len(rows), "finding"), rows)
+    brief = count_words(len(rows), "accepted finding")
+    return Fold("accepted-findings", "Accepted findings", count_words(len(rows), "finding"), rows, brief)
 
 
 def _accepted_row(report: ReportContent, finding: schema.Finding, acceptance: Acceptance) -> Row:
@@ -86,13 +88,14 @@ def unrecognized_errors(report: ReportContent) -> Fold:
     """Return the messages that look like errors and match no rule."""
     errors = report.doc.unexplained
     rows = [Row(quoted=each.text, text=describe_occurrences(each), lines=each.evidence) for each in errors]
-    return Fold("unrecognized-errors", "Unrecognized errors", count_words(len(rows), "kind"), rows)
+    kinds = count_words(len(rows), "kind")
+    return Fold("unrecognized-errors", "Unrecognized errors", kinds, rows, f"{kinds} of unrecognized error")
 
 
 def benign_messages(report: ReportContent) -> Fold:
     """Return the alarming messages that have a harmless explanation."""
     rows = [Row(as_sentence(each.text), as_sentence(each.why), lines=each.evidence) for each in report.doc.benign]
-    return Fold("benign-messages", "Benign messages", count_words(len(rows), "kind"), rows)
+    return Fold("benign-messages", "Benign messages", count_words(len(rows), "kind"), rows, "benign messages")
 
 
 def causes_ruled_out(report: ReportContent) -> Fold:
@@ -105,7 +108,7 @@ def causes_ruled_out(report: ReportContent) -> Fold:
         for each in causes
     ]
     names = join_names([cause_name(each.cause) for each in causes], 5)
-    return Fold("causes-ruled-out", "Causes ruled out", capitalize(names), rows)
+    return Fold("causes-ruled-out", "Causes ruled out", capitalize(names), rows, "causes ruled out")
 
 
 def checks_passed(report: ReportContent) -> Fold:
@@ -126,7 +129,8 @@ def checks_passed(report: ReportContent) -> Fold:
     if partial := sum(each.rule in not_run for each in checks):
         result += f"; {partial} of them could not be run for every node"
     limit = Row(text="A passed check means only that the messages or settings that it looks for were not found.")
-    return Fold("checks-passed", "Checks passed", result, [limit, *rows] if rows else [])
+    brief = f"{_count_checks(checks)} passed"
+    return Fold("checks-passed", "Checks passed", result, [limit, *rows] if rows else [], brief)
 
 
 def _scope_of_pass(check: schema.Check, not_run: Iterable[str]) -> str:
@@ -150,7 +154,7 @@ def checks_not_run(report: ReportContent) -> Fold:
         for reason, members in sorted(by_reason.items(), key=lambda pair: (-len(pair[1]), pair[0]))
     ]
     result = f"{_count_checks(checks)} lacked the data for some or all nodes"
-    return Fold("checks-not-run", "Checks not run", result, rows)
+    return Fold("checks-not-run", "Checks not run", result, rows, f"{_count_checks(checks)} not run")
 
 
 def _count_checks(checks: Iterable[schema.Check]) -> str:
@@ -187,14 +191,15 @@ def recent_changes(report: ReportContent) -> Fold:
     """Return the changes up to the failure, or all if nothing failed. They are a selection, so they have no count."""
     rows = _change_rows(each for each in report.doc.changes if _is_recent_change(report, each))
     period = "before the failure" if report.summary.root_cause and report.summary.at else "in the logs"
-    return Fold("recent-changes", "Recent changes", f"Selected package, configuration and guest changes {period}", rows)
+    result = f"Selected package, configuration and guest changes {period}"
+    return Fold("recent-changes", "Recent changes", result, rows, "recent changes")
 
 
 def other_activity(report: ReportContent) -> Fold:
     """Return the logins, the routine tasks and the changes that came after the failure."""
     rows = _change_rows(each for each in report.doc.changes if not _is_recent_change(report, each))
     result = "Selected logins, routine tasks and later changes"
-    return Fold("other-activity", "Other activity", result, rows)
+    return Fold("other-activity", "Other activity", result, rows, "other activity")
 
 
 def _is_recent_change(report: ReportContent, change: schema.Change) -> bool:
@@ -236,7 +241,7 @@ def node_boots(report: ReportContent) -> Fold:
     # Every log belongs to some boot, but an excerpt does not show that boot's start.
     starts = sum(boot.start is not None for node in report.doc.nodes for boot in node.boots)
     result = f"{count_words(starts, 'boot')} detected" if starts else "No boot detected"
-    return Fold("boots", "Boots", result, rows)
+    return Fold("boots", "Boots", result, rows, "boots")
 
 
 def _end_of_boot(ended_by: str, why: str) -> str:
@@ -269,13 +274,13 @@ def failover_targets(report: ReportContent) -> Fold:
         for (guest, verdict, why), members in groups.items()
     ]
     guests = count_words(len({each.guest for each in placements}), "HA guest")
-    return Fold("failover-targets", "Failover targets", guests, rows)
+    return Fold("failover-targets", "Failover targets", guests, rows, "failover targets")
 
 
 def postmortem_template(report: ReportContent) -> Fold:
     """Return the usual fields of a post-mortem, filled from the summary of the leading incident."""
     summary, lead = report.summary, report.lead
-    fold = Fold("post-mortem", "Post-mortem template", "Filled in as far as the logs allow", [])
+    fold = Fold("post-mortem", "Post-mortem template", "Filled in as far as the logs allow", [], "post-mortem template")
     if lead is None or summary.root_cause is None:
         return fold
     causes = [fact for fact in summary.facts if fact.topic == "root_cause"]
@@ -325,7 +330,7 @@ def sources(report: ReportContent) -> Fold:
     result = count_words(len(files), "source")
     if damaged:
         result += f"; {count_words(len({each.path for each in damaged}), 'file')} with a reading problem"
-    return Fold("sources", "Sources", result, rows)
+    return Fold("sources", "Sources", result, rows, result)
 
 
 def _not_read_row(entry: NotRead, used: Container[str]) -> Row:
@@ -355,17 +360,12 @@ def _clock_row(node: schema.Node, generator: schema.Generator) -> Row:
     return Row("Clock:" if node.name == UNKNOWN_NODE else f"Clock of {node.name}:", " ".join(filter(None, parts)))
 
 
-AFTER_OTHER_FINDINGS = (
-    accepted_findings,
-    unrecognized_errors,
-    benign_messages,
-    causes_ruled_out,
-    checks_passed,
-    checks_not_run,
-    recent_changes,
-    other_activity,
-    node_boots,
-    failover_targets,
-    postmortem_template,
-    sources,
-)
+def folds_by_group(report: ReportContent) -> dict[str, list[Fold]]:
+    """Return the folds of each group. The template adds those that are not plain lists."""
+    return {
+        "follow_up": [failover_targets(report), postmortem_template(report)],
+        "messages": [accepted_findings(report), unrecognized_errors(report), benign_messages(report)],
+        "checks": [checks_passed(report), checks_not_run(report), causes_ruled_out(report), fencing_timing(report)],
+        "history": [recent_changes(report), other_activity(report), node_boots(report)],
+        "sources": [sources(report)],
+    }

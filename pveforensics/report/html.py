@@ -13,6 +13,7 @@ from pveforensics.incidents.root_cause import cause_name
 from pveforensics.report import details, labels
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
+from pveforensics.report.impact_table import filled_columns
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.overview import MOST_DATES, when_words
 from pveforensics.report.page import Page
@@ -97,7 +98,7 @@ def template_environment() -> Environment:
 
     environment = make_environment()
     environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS, prose_on=prose_html)
-    environment.globals.update(when_words=when_words, most_dates=MOST_DATES)
+    environment.globals.update(when_words=when_words, most_dates=MOST_DATES, filled_columns=filled_columns)
     return environment
 
 

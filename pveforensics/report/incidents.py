@@ -43,6 +43,9 @@ class IncidentPart:
         self.rows_left_out = len(story) - len(self.rows)
         impact = report.lead_impact if incident == report.lead_id else report.impacts[incident]
         self.impact = [impact_cells(row) for row in impact[:_MOST_GUESTS]]
+        has_known_effect = any(row.effect != "unknown" for row in impact)
+        # The report on one guest has the total of all its downtimes in the caption.
+        self.needs_caption = not (self.paragraphs and has_known_effect) or report.doc.guest_story is not None
         self.guests_left_out = len(impact[_MOST_GUESTS:])
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
         open_lines = 3 if len(groups) <= 2 else 2

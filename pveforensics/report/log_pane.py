@@ -73,7 +73,6 @@ class LogPane:
         self.printed_count = len(self._printed)
         self.omitted = sum(excerpt.omitted for excerpt in excerpts)
         self.incomplete_nodes = _incomplete_nodes(excerpts)
-        self.has_dates = any(" " in row.time + row.utc for row in rows)
         self.command = _command(report, excerpts)
 
     def _row(self, clock: ReportClock, line: schema.ExcerptLine) -> LogRow:

@@ -1,10 +1,11 @@
 """Lays out the page: which parts are open, which are folded, and what links can lead to."""
 
 from collections.abc import Iterable, Iterator
+from typing import Literal, NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.grouping import group_by_key
-from pveforensics.model import Criticality
+from pveforensics.model import Criticality, Status
 from pveforensics.report import details
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent
@@ -13,15 +14,34 @@ from pveforensics.report.drawing.lead_up import draw_lead_ups
 from pveforensics.report.drawing.weeks import draw_weeks
 from pveforensics.report.incidents import IncidentKind, IncidentPart, other_incidents
 from pveforensics.report.log_pane import LogPanes
-from pveforensics.report.overview import listed_outages, warnings_by_kind
+from pveforensics.report.overview import ListedOutage, listed_outages, other_outages, outage_sentences, warnings_by_kind
 from pveforensics.report.quotes import Quotes
 
 _OPEN_CARDS = 4
 _OPEN_CARDS_AMONG_INCIDENTS = 2
 _OPEN_OUTAGES = 6
+_MOST_OUTAGES_IN_SENTENCES = 2
 _MOST_OTHER_CARDS = 100
 _MOST_CITED_PER_PART = 40
 _RANKS = {each.value: each.rank for each in Criticality}
+
+
+class OverviewLayout(NamedTuple):
+    """How the page lists the outages, and which of them are open or folded."""
+
+    form: Literal["sentences", "opening_table", "later_table"]
+    outages: list[ListedOutage]
+    folded: list[ListedOutage]
+
+
+def _lay_out_overview(report: ReportContent) -> OverviewLayout:
+    """Tell a few other outages after the story. More get a table, which must not push an ongoing failure down."""
+    others, folded = other_outages(report, _OPEN_OUTAGES)
+    if sum(len(outage.incidents) for outage in others) <= _MOST_OUTAGES_IN_SENTENCES:
+        return OverviewLayout("sentences", others, folded)
+    if report.summary.status == Status.ONGOING or report.summary.selection:
+        return OverviewLayout("later_table", others, folded)
+    return OverviewLayout("opening_table", *listed_outages(report, _OPEN_OUTAGES))
 
 
 class Page:
@@ -34,9 +54,10 @@ class Page:
         self.quotes = Quotes(report.doc.evidence, self.panes)
         self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
         self.kinds = other_incidents(report)
-        self.outages, self.more_outages = listed_outages(report, _OPEN_OUTAGES)
-        # Of repeated outages, paper has room only for the newest.
-        self.printed_outages = {outage.incidents[0].incident for outage in self.outages}
+        self.overview = _lay_out_overview(report)
+        self._main_outages = [outage.incidents[0].incident for outage in self.overview.outages]
+        # Paper has room for the story of one other outage. The overview ranks the worst first.
+        self.printed_outage = next((key for key in self._main_outages if key != report.lead_id), "")
         self.warnings = warnings_by_kind(report)
         self._incidents = {report.lead_id, *(other.summary.incident for kind in self.kinds for other in kind.incidents)}
         self.open_cards, self.folded_cards = self._split_cards()
@@ -49,18 +70,18 @@ class Page:
             for card in other_cards
             for each in report.look_up(card.ids)
         )
-        self.timing = details.fencing_timing(report)
-        self.folds = [make_fold(report) for make_fold in details.AFTER_OTHER_FINDINGS]
+        self.folds = details.folds_by_group(report)
         self.charts = draw_incident(report, self.lead.key_rows)
         self.weeks = draw_weeks(report)
         self.lead_ups = draw_lead_ups(report.doc.metrics, self._incidents_with_details(), report.clock)
         self._targets = self._find_targets()
         self._anchored: set[str] = set()
+        self._introduced = {key for role in report.lead_roles if role.role != "risk" for key in role.findings}
 
     def _incidents_with_details(self) -> list[str]:
         """Return the incidents that have their own part: the leading one, the outages of the overview, and the rest."""
         others = [other.summary.incident for kind in self.kinds for other in kind.incidents if other.part]
-        others.sort(key=lambda incident: incident not in self.printed_outages)
+        others.sort(key=lambda incident: incident not in self._main_outages)
         return [self._report.lead_id, *others]
 
     def _split_cards(self) -> tuple[list[Card], list[Card]]:
@@ -107,7 +128,18 @@ class Page:
 
     def is_open_on_paper(self, kinds: Iterable[IncidentKind]) -> bool:
         """Return whether a fold with these kinds contains an outage that is printed."""
-        return any(other.summary.incident in self.printed_outages for kind in kinds for other in kind.incidents)
+        return any(other.summary.incident == self.printed_outage for kind in kinds for other in kind.incidents)
+
+    def describe_outage(self, outage: ListedOutage) -> str:
+        """Return what follows the story about another outage."""
+        return outage_sentences(self._report.clock, outage)
+
+    def introduce(self, finding: schema.Finding | None) -> schema.Finding | None:
+        """Return the finding of a step on the first screen, unless the story or an earlier step is about it."""
+        if finding is None or finding.id in self._introduced:
+            return None
+        self._introduced.add(finding.id)
+        return finding
 
     def target(self, finding: str) -> str:
         """Return the anchor that a link to a finding leads to; empty if the finding is not on the page."""

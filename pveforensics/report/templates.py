@@ -3,22 +3,19 @@
 The build imports this module to compile the templates, so it must not import the stages of an analysis.
 """
 
-import re
 from collections.abc import MutableMapping
 from importlib.machinery import SourceFileLoader
 from pathlib import Path
 from typing import Any
 
 import jinja2
-from markupsafe import Markup
 
 from pveforensics import resources
 from pveforensics.report.clock import timestamp
+from pveforensics.report.line_breaks import keep_together
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.safe_text import show_hidden_characters
 from pveforensics.wording import count_words
-
-_UNBROKEN = re.compile(r"\b(?:(?:VM|CT) \d{1,9}|\d{1,4}(?:\.\d)? (?:s|min|h|d)(?: \d{1,2} (?:s|min|h))?)\b")
 
 
 def make_environment() -> jinja2.Environment:
@@ -36,13 +33,8 @@ def make_environment() -> jinja2.Environment:
         optimized=False,  # Folding constants takes longer than rendering a report.
     )
     environment.filters.update(sentence=as_sentence, timestamp=timestamp, us=time_us, counted=count_words)
-    environment.filters.update(unbroken=_keep_together)
+    environment.filters.update(unbroken=keep_together)
     return environment
-
-
-def _keep_together(markup: Markup) -> Markup:
-    """Return the markup with `VM 105` and `2 min 31 s` each kept on one line."""
-    return Markup(_UNBROKEN.sub(r'<span class="nb">\g<0></span>', str(markup)))  # noqa: S704 - it was escaped before
 
 
 class TemplateLoader(jinja2.FileSystemLoader):

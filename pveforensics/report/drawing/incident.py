@@ -8,7 +8,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.canvas import NARROW, WIDE, Canvas, text_width
 from pveforensics.report.drawing.event_labels import EventLabel, draw_labels
-from pveforensics.report.drawing.lanes import Bar, Lane, find_lanes
+from pveforensics.report.drawing.lanes import Bar, Lane, find_lanes, guest_spans
 from pveforensics.report.drawing.time_breaks import plan_axis
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.prose import plain_prose
@@ -16,7 +16,7 @@ from pveforensics.report.prose import plain_prose
 _LANE_HEIGHT = 25.0
 _BAR_HEIGHT = 19.0
 _MOST_LABELS = 5
-_LEGEND = {"degraded": "Degraded", "down": "Down", "planned": "Shut down", "unknown": "Unknown"}
+_LEGEND = {"degraded": "Degraded", "down": "Down", "bounded": "Affected within this period", "planned": "Shut down", "unknown": "Unknown"}
 _BREAK_LEGEND = {"break": "Not to scale"}
 _BOUND_WORDS = {"about": "About ", "detected": "About ", "earliest": "After ", "latest": "By "}
 
@@ -50,11 +50,18 @@ def draw_incident(report: ReportContent, rows: Sequence[schema.StoryRow]) -> Cha
 
 
 def _times_to_show(report: ReportContent, event_times: Sequence[int]) -> list[int]:
-    """Return the times of the events, of the last return of a guest, and of the end of the logs if a failure persists."""
+    """Return the times of the events, of the last return of a guest, and of the end of the logs if a failure persists.
+
+    They always reach into the longest downtime.
+    """
     guest_returns = known_times(*(row.end for row in report.impacts[report.lead_id] if row.duration_s is not None))
     times = [*event_times, *sorted(guest_returns)[-1:]]
     if report.lead is not None and report.lead.status == "ongoing" and report.end_of_logs is not None:
         times.append(report.end_of_logs)
+    for longest in guest_spans(report)[:1]:
+        is_outside = longest.end <= min(times) or longest.start >= max(times)
+        if is_outside:
+            times += [longest.start, longest.end]
     return times
 
 

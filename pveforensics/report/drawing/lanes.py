@@ -1,7 +1,7 @@
 """The lanes of the chart: when nodes, guests and components were up, degraded or down, as far as the report shows."""
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -10,7 +10,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.model import NODE_ENDING_CLASSES
 from pveforensics.report.content import ReportContent
-from pveforensics.report.impact_table import duration_text
+from pveforensics.report.impact_table import duration_text, model_row
 from pveforensics.report.labels import CLASSES, label_of
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.prose import plain_prose
@@ -18,7 +18,9 @@ from pveforensics.timebase import SECOND
 from pveforensics.wording import count_words, guest_label, sort_names, without_parentheses
 
 _NODE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss", "planned_shutdown", "evidence_gap", "misconfiguration"}
-_MOST_NODES, _MOST_GUESTS, _MOST_COMPONENTS = 5, 3, 2
+_MOST_NODES = 5
+_MOST_GUESTS = 8
+_MOST_COMPONENTS = 2
 _BARS_OF_RUNNING_NODE = {
     "online": ("up", ""),
     "no_quorum": ("degraded", "No quorum"),
@@ -27,7 +29,7 @@ _BARS_OF_RUNNING_NODE = {
 
 
 class Bar(NamedTuple):
-    """A span of one state: `up`, `degraded`, `down`, `planned` or `unknown`.
+    """A span of one state: `up`, `degraded`, `down`, `bounded` (affected at some time within it), `planned` or `unknown`.
 
     The first of the `shorter_labels` that fits replaces a label that is too long for the bar.
     """
@@ -71,12 +73,23 @@ def find_lanes(report: ReportContent, window: tuple[int, int], to_scale_us: int 
         Lane(_node_name(name), _flatten(_node_bars(report, nodes[name], intervals[f"node:{name}"], window), window))
         for name in sort_names(nodes)
     ]
+    guest_lanes = list(_guest_lanes(report, window))
+    # The guest that was down longest keeps its own lane.
+    other_guests = _merge(guest_lanes[1:], _MOST_GUESTS - 1, _name_guest_group, grid)
     groups = (
-        (_merge(node_lanes, _MOST_NODES, "node", grid), _MOST_NODES),
+        (_merge(node_lanes, _MOST_NODES, _name_node_group, grid), _MOST_NODES),
         (list(_component_lanes(report, window)), _MOST_COMPONENTS),
-        (_merge(list(_guest_lanes(report, window)), _MOST_GUESTS, "guest", grid), _MOST_GUESTS),
+        (guest_lanes[:1] + other_guests, _MOST_GUESTS),
     )
     return [lane for lanes, most in groups for lane in lanes[:most]], sum(len(lanes[most:]) for lanes, most in groups)
+
+
+def _name_node_group(group: Sequence[Lane]) -> str:
+    return count_words(len(group), "node")
+
+
+def _name_guest_group(group: Sequence[Lane]) -> str:
+    return f"{group[0].name} +{len(group) - 1}"
 
 
 def _node_name(name: str) -> str:
@@ -197,17 +210,30 @@ def _join_neighbors(bars: Iterable[Bar]) -> list[Bar]:
     return joined
 
 
-def _guest_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lane]:
-    """Yield a lane for each guest whose downtime is known well enough to draw. The rest of the lane stays empty."""
-    network_losses = _network_losses_by_guest(report)
+class GuestSpan(NamedTuple):
+    """A row of the impact table whose start and end are known."""
+
+    row: schema.ImpactRow
+    start: int
+    end: int
+
+
+def guest_spans(report: ReportContent) -> list[GuestSpan]:
+    """Return the guests to draw: the one that was down longest, those still affected, and the rest by duration."""
+    spans = []
     for row in report.impacts[report.lead_id]:
         start = time_us(row.start)
         end = report.end_of_logs if row.ongoing else time_us(row.end)
-        # An upper bound may span several outages, or begin before the guest went down.
-        is_loose = row.bound == "at_most" and (row.start_bound, row.end_bound) != ("about", "exact")
-        is_cut_off = any(loss.start == row.start for loss in network_losses.get(row.guest, ()))
-        if start is None or end is None or row.duration_s is None or (is_loose and not is_cut_off):
-            continue
+        if start is not None and end is not None and row.duration_s is not None:
+            spans.append(GuestSpan(row, start, end))
+    spans.sort(key=lambda span: (span.row.effect not in ("down", "hung"), -model_row(span.row).affected_s))
+    return spans[:1] + sorted(spans[1:], key=lambda span: not span.row.ongoing)
+
+
+def _guest_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lane]:
+    """Yield a lane for each guest whose downtime has a start and an end. The rest of the lane stays empty."""
+    network_losses = _network_losses_by_guest(report)
+    for row, start, end in guest_spans(report):
         cut_off = _bars(network_losses.get(row.guest, ()), "degraded", "Running, but its network was down", start)
         bars = [bar._replace(shorter_labels=("No network",)) for bar in cut_off]
         # The duration of a row that begins with the loss of the network is not that of the downtime alone.
@@ -219,6 +245,10 @@ def _guest_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lan
 def _guest_bar(report: ReportContent, row: schema.ImpactRow, start: int, end: int) -> Bar:
     """Return the bar for what an incident did to a guest, such as `Down for about 75 s`."""
     duration = duration_text(row)
+    # An upper bound may span several outages, or begin before the guest went down.
+    if row.bound == "at_most" and (row.start_bound, row.end_bound) != ("about", "exact"):
+        verb = "Down" if row.effect == "down" else "Affected"
+        return Bar("bounded", start, end, f"{verb} for {duration} within this period", (f"{verb} for {duration}",))
     if row.effect == "down":
         return Bar("down", start, end, f"Down for {duration}", ("Down",))
     effect = plain_prose(row.text, report.clock)
@@ -261,7 +291,7 @@ def _is_component_outage(finding: schema.Finding) -> bool:
     return is_lasting and not is_of_node and finding.headline.about != "guests"
 
 
-def _merge(lanes: list[Lane], most: int, noun: str, grid: _Grid) -> list[Lane]:
+def _merge(lanes: list[Lane], most: int, name_group: Callable[[Sequence[Lane]], str], grid: _Grid) -> list[Lane]:
     """Return the lanes unchanged if there are at most `most`. Otherwise, combine those that look the same.
 
     After combining, the affected lanes come first, because the caller drops those that still do not fit.
@@ -269,7 +299,7 @@ def _merge(lanes: list[Lane], most: int, noun: str, grid: _Grid) -> list[Lane]:
     if len(lanes) <= most:
         return lanes
     groups = group_by_key((_outline(lane, grid), lane) for lane in lanes).values()
-    merged = [group[0] if len(group) == 1 else _shared_lane(group, noun) for group in groups]
+    merged = [group[0] if len(group) == 1 else _shared_lane(group, name_group(group)) for group in groups]
     return sorted(merged, key=lambda lane: not lane.is_affected)
 
 
@@ -278,13 +308,13 @@ def _outline(lane: Lane, grid: _Grid) -> tuple[tuple[str, int], ...]:
     return tuple((bar.state, round((bar.end - grid.origin) / grid.grain)) for bar in lane.bars)
 
 
-def _shared_lane(group: Sequence[Lane], noun: str) -> Lane:
-    """Return one chart row, named like `3 nodes`, for a group of rows that have the same bars.
+def _shared_lane(group: Sequence[Lane], name: str) -> Lane:
+    """Return one chart row for a group of rows that have the same bars.
 
     The bars are those of the first row. A bar keeps only the labels that it has in all rows.
     """
     shared = [_shared_bar(bars) for bars in zip(*(lane.bars for lane in group), strict=True)]
-    return Lane(count_words(len(group), noun), shared)
+    return Lane(name, shared)
 
 
 def _shared_bar(bars: Sequence[Bar]) -> Bar:
