@@ -14,7 +14,7 @@ from pveforensics.report.drawing.lead_up import draw_lead_ups
 from pveforensics.report.drawing.weeks import draw_weeks
 from pveforensics.report.incidents import IncidentKind, IncidentPart, other_incidents
 from pveforensics.report.log_pane import LogPanes
-from pveforensics.report.overview import ListedOutage, listed_outages, other_outages, outage_sentences, warnings_by_kind
+from pveforensics.report.overview import ListedOutage, listed_outages, outage_sentences, warnings_by_kind
 from pveforensics.report.quotes import Quotes
 
 _OPEN_CARDS = 4
@@ -36,12 +36,13 @@ class OverviewLayout(NamedTuple):
 
 def _lay_out_overview(report: ReportContent) -> OverviewLayout:
     """Tell a few other outages after the story. More get a table, which must not push an ongoing failure down."""
-    others, folded = other_outages(report, _OPEN_OUTAGES)
+    shown, folded = listed_outages(report, _OPEN_OUTAGES)
+    others = [outage for outage in shown if outage.row.incidents != [report.lead_id]]
     if sum(len(outage.incidents) for outage in others) <= _MOST_OUTAGES_IN_SENTENCES:
         return OverviewLayout("sentences", others, folded)
     if report.summary.status == Status.ONGOING or report.summary.selection:
         return OverviewLayout("later_table", others, folded)
-    return OverviewLayout("opening_table", *listed_outages(report, _OPEN_OUTAGES))
+    return OverviewLayout("opening_table", shown, folded)
 
 
 class Page:

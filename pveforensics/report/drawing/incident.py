@@ -16,7 +16,13 @@ from pveforensics.report.prose import plain_prose
 _LANE_HEIGHT = 25.0
 _BAR_HEIGHT = 19.0
 _MOST_LABELS = 5
-_LEGEND = {"degraded": "Degraded", "down": "Down", "bounded": "Affected within this period", "planned": "Shut down", "unknown": "Unknown"}
+_LEGEND = {
+    "degraded": "Degraded",
+    "down": "Down",
+    "bounded": "Affected within this period",
+    "planned": "Shut down",
+    "unknown": "Unknown",
+}
 _BREAK_LEGEND = {"break": "Not to scale"}
 _BOUND_WORDS = {"about": "About ", "detected": "About ", "earliest": "After ", "latest": "By "}
 
