@@ -15,7 +15,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
 from pveforensics.report.impact_table import filled_columns
 from pveforensics.report.markdown import markdown_summary
-from pveforensics.report.overview import MOST_DATES, when_words
+from pveforensics.report.overview import MOST_DATES, describe_other_outage, when_words
 from pveforensics.report.page import Page
 from pveforensics.report.prose import Piece, plain_prose, split_prose
 from pveforensics.report.safe_text import show_hidden_characters
@@ -98,7 +98,10 @@ def template_environment() -> Environment:
 
     environment = make_environment()
     environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS, prose_on=prose_html)
-    environment.globals.update(when_words=when_words, most_dates=MOST_DATES, filled_columns=filled_columns)
+    environment.globals.update(
+        when_words=when_words, most_dates=MOST_DATES, describe_other_outage=describe_other_outage
+    )
+    environment.globals.update(filled_columns=filled_columns)
     return environment
 
 

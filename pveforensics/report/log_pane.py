@@ -14,7 +14,7 @@ from pveforensics.report.safe_text import shorten
 from pveforensics.report.timeline_command import timeline_command
 from pveforensics.wording import sort_names
 
-MOST_PRINTED = 40
+MOST_PRINTED = 25
 _ROWS_IN_VIEW = 15
 _LONGEST_MESSAGE = 600
 _FIRST_ERROR_NOTE = "First error on any node"

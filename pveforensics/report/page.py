@@ -14,7 +14,7 @@ from pveforensics.report.drawing.lead_up import draw_lead_ups
 from pveforensics.report.drawing.weeks import draw_weeks
 from pveforensics.report.incidents import IncidentKind, IncidentPart, other_incidents
 from pveforensics.report.log_pane import LogPanes
-from pveforensics.report.overview import ListedOutage, listed_outages, outage_sentences, warnings_by_kind
+from pveforensics.report.overview import ListedOutage, listed_outages, other_outages, warnings_by_kind
 from pveforensics.report.quotes import Quotes
 
 _OPEN_CARDS = 4
@@ -36,13 +36,12 @@ class OverviewLayout(NamedTuple):
 
 def _lay_out_overview(report: ReportContent) -> OverviewLayout:
     """Tell a few other outages after the story. More get a table, which must not push an ongoing failure down."""
-    shown, folded = listed_outages(report, _OPEN_OUTAGES)
-    others = [outage for outage in shown if outage.row.incidents != [report.lead_id]]
+    others, folded = other_outages(report, _OPEN_OUTAGES)
     if sum(len(outage.incidents) for outage in others) <= _MOST_OUTAGES_IN_SENTENCES:
         return OverviewLayout("sentences", others, folded)
     if report.summary.status == Status.ONGOING or report.summary.selection:
         return OverviewLayout("later_table", others, folded)
-    return OverviewLayout("opening_table", shown, folded)
+    return OverviewLayout("opening_table", *listed_outages(report, _OPEN_OUTAGES))
 
 
 class Page:
@@ -130,10 +129,6 @@ class Page:
     def is_open_on_paper(self, kinds: Iterable[IncidentKind]) -> bool:
         """Return whether a fold with these kinds contains an outage that is printed."""
         return any(other.summary.incident == self.printed_outage for kind in kinds for other in kind.incidents)
-
-    def describe_outage(self, outage: ListedOutage) -> str:
-        """Return what follows the story about another outage."""
-        return outage_sentences(self._report.clock, outage)
 
     def introduce(self, finding: schema.Finding | None) -> schema.Finding | None:
         """Return the finding of a step on the first screen, unless the story or an earlier step is about it."""

@@ -53,18 +53,19 @@ def contexts(browser):
 
 @pytest.fixture
 def open_report(contexts, tmp_path):
-    """Open a case's report and return the page.
+    """Open the report of a case, or a JSON report, and return the page.
 
     Afterward, check that nothing was fetched, logged to the console or run.
     """
-    from pveforensics.case import document
+    from pveforensics.case import document, schema
     from pveforensics.report.html import report_html
 
     opened = []
 
     def opener(case, *, script=True, width=1280, scheme="light", fragment=""):
         file = tmp_path / f"report-{len(opened)}.html"
-        file.write_text(report_html(document.case_document(case)), encoding="utf-8")
+        report = case if isinstance(case, schema.Document) else document.case_document(case)
+        file.write_text(report_html(report), encoding="utf-8")
         page = contexts(java_script_enabled=script, color_scheme=scheme).new_page()
         page.set_viewport_size({"width": width, "height": 900})
         requests, messages = [], []

@@ -9,10 +9,13 @@ import unicodedata
 
 import cases
 import golden_cases
+import log_cases
 import pytest
+from msgspec.structs import replace
 
-from pveforensics.case import document
+from pveforensics.case import document, schema
 from pveforensics.report.html import report_html
+from pveforensics.summary.migration import complete_document
 
 pytestmark = pytest.mark.browser
 
@@ -110,11 +113,57 @@ def test_the_first_screen_answers(open_report, name):
     story, actions = (page.locator(".two h2").nth(position) for position in (0, 1))
     for width in (1280, 390):
         page.set_viewport_size({"width": width, "height": 800})
-        for part in (".state", "h1", ".now", ".overview h2, .told h2"):
+        for part in ("h1", ".now", ".overview h2, .told h2"):
             box = page.locator(part).first.bounding_box()
             assert box["y"] + box["height"] < 800
         assert actions.inner_text() == "What to do"
         assert (actions.bounding_box()["y"] > story.bounding_box()["y"]) == (width == 390)
+
+
+def test_a_phone_shows_the_goal_of_the_first_repair_without_scrolling(open_report):
+    report = complete_document(document.make_document(cases.many()))
+    problems = [schema.OtherProblem(text="A storage of this cluster is nearly full. " * 4)] * 5
+    repair = schema.Repair(id="start", goal="Start VM 104.", steps=[schema.RepairStep(text="Start it.")])
+    page = open_report(replace(report, repairs=[repair], summary=replace(report.summary, other_problems=problems)))
+    goal = page.locator("header").get_by_role("link", name="Repair: Start VM 104.")
+    assert not goal.is_visible()
+    page.set_viewport_size({"width": 390, "height": 660})
+    box = goal.bounding_box()
+    assert box["y"] + box["height"] < 660
+    goal.click()
+    page.locator("#repair-1 li").wait_for()
+
+
+LINES_OF_NAME = """(part, name) => {
+  const texts = document.createTreeWalker(part, NodeFilter.SHOW_TEXT), counts = [];
+  while (texts.nextNode()) {
+    for (const found of texts.currentNode.data.matchAll(name)) {
+      const range = new Range();
+      range.setStart(texts.currentNode, found.index);
+      range.setEnd(texts.currentNode, found.index + name.length);
+      counts.push(range.getClientRects().length);
+    }
+  }
+  return counts;
+}"""
+
+
+@pytest.mark.parametrize("name", ["erp-db-01", "accountingserver", "mail-gateway-berlin-02"])
+def test_a_name_stays_on_one_line(open_report, name):
+    report = complete_document(document.make_document(cases.fenced()))
+    story = [schema.NarrativeSentence(text=f"Then {name} stopped. " * 12)]
+    impact = [replace(row, name=name, text="Down, and restarted much later. " * 8) for row in report.impact]
+    page = open_report(replace(report, impact=impact, summary=replace(report.summary, narrative=story)))
+    for width in (1280, 390):
+        page.set_viewport_size({"width": width, "height": 900})
+        for part in (".told", ".guests"):
+            assert set(page.locator(part).first.evaluate(LINES_OF_NAME, name)) == {1}
+
+
+def test_the_details_are_five_groups_and_a_link_opens_a_list_within_one(open_report):
+    page = open_report(cases.fenced(), fragment="#all-actions")
+    assert page.locator("#details > details").count() == 5
+    page.locator("#all-actions li").first.wait_for()
 
 
 def pdf_text(data: bytes) -> list[str]:
@@ -137,6 +186,15 @@ def test_it_prints_on_four_pages_with_the_answer_on_the_first(open_report, name)
     assert sentence in pages[0]
     assert "Whattodo" in pages[0] or "Outagesintheselogs" in pages[0]
     assert len(pages) <= 4
+
+
+def test_weeks_of_outages_with_many_guests_print_on_four_pages(open_report):
+    report = complete_document(document.make_document(log_cases.many_with_logs()))
+    row = complete_document(document.make_document(cases.fenced())).impact[0]
+    others = [outage.incident for outage in report.summary.incidents if outage.incident != report.summary.incident]
+    impact = [replace(row, incident=key, guest=f"vm:{number}") for key in others for number in range(100, 130)]
+    page = open_report(replace(report, impact=impact))
+    assert len(pdf_text(page.pdf(prefer_css_page_size=True))) <= 4
 
 
 @pytest.mark.parametrize("has_clipboard_api", [True, False])

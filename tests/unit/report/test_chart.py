@@ -62,6 +62,27 @@ def test_a_report_without_labels_is_labeled_with_its_rows():
     assert words_of(report, rows).count("Something failed") == min(5, len(rows))
 
 
+def chart_of_guests(count, **longest):
+    """Return the shapes for equal downtimes, followed in the table by a longer one of VM 999."""
+    document = ReportContent(make_document(cases.fenced())).doc
+    row = replace(document.impact[0], bound="exact")
+    rows = [replace(row, guest=f"vm:{200 + number}") for number in range(count)]
+    rows.append(replace(row, guest="vm:999", duration_s=row.duration_s + 1, **longest))
+    report = ReportContent(replace(document, impact=rows))
+    return draw_incident(report, report.stories[report.lead_id]).wide.shapes
+
+
+@pytest.mark.parametrize(("count", "others"), [(3, ["VM 200", "VM 201", "VM 202"]), (40, ["VM 200 +39"])])
+def test_the_guest_that_was_down_longest_has_the_first_lane(count, others):
+    names = [shape.text for shape in chart_of_guests(count) if shape.kind == "b" and shape.text.startswith("VM")]
+    assert names == ["VM 999", *others]
+
+
+def test_a_downtime_with_only_an_upper_bound_is_drawn_as_an_outline():
+    shapes = chart_of_guests(1, bound="at_most", start_bound="earliest")
+    assert [shape.kind for shape in shapes if shape.tag == "rect"][-2:] == ["bounded", "down"]
+
+
 def test_a_list_with_a_time_of_another_day_dates_all_its_times():
     assert CLOCK.for_list([NOON, NOON + HOUR]).stamp(NOON) == "12:00:00"
     assert CLOCK.for_list([NOON - DAY, None, NOON]).stamp(NOON) == f"{CLOCK.date(NOON)} 12:00:00"
