@@ -339,7 +339,7 @@
   kind: oom_kill
   says: The OOM killer terminated a process because the host or a cgroup ran out of memory.
   program: [kernel]
-  match: '(?P<scope>Out of memory|Memory cgroup out of memory)(?: \(oom_kill_allocating_task\))?: Kill(?:ed)? process (?P<pid>\d+) \((?P<comm>[^)]*)\)'
+  match: '(?P<scope>Out of memory|Memory cgroup out of memory)(?: \(oom_kill_allocating_task\))?: Kill(?:ed)? process (?P<pid>\d+) \((?P<comm>[^)]*)\)(?: total-vm:\d+kB, anon-rss:(?P<rss_kib>\d+)kB)?'
   versions: '''Kill process ... score ... or sacrifice child'' on PVE 5; ''Killed process'' since kernel 5.x'
   source: 'torvalds/linux:mm/oom_kill.c (__oom_kill_process)'
   severity: err
@@ -349,11 +349,13 @@
         scope: 'Out of memory'
         pid: '31842'
         comm: 'kvm'
+        rss_kib: '16777216'
     - line: 'Mar 14 02:14:07 alpha kernel: Memory cgroup out of memory: Killed process 31842 (mysqld) total-vm:1825792kB, anon-rss:1677721kB, file-rss:0kB, shmem-rss:0kB, UID:100000 pgtables:3344kB oom_score_adj:0'
       fields:
         scope: 'Memory cgroup out of memory'
         pid: '31842'
         comm: 'mysqld'
+        rss_kib: '1677721'
   not:
     - 'Mar  4 02:14:31 alpha kernel: Buffer I/O error on dev dm-7, logical block 31457264, async page read'
 - id: kernel.hung_task

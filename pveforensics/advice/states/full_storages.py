@@ -1,6 +1,5 @@
 """Finds the root file systems, thin pools, ZFS pools and backup storages that are full at the end of the logs."""
 
-import re
 from collections.abc import Iterator, Sequence
 
 from pveforensics.advice.placeholders import RepairFacts
@@ -8,10 +7,9 @@ from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.storage_facts import guest_records, last_rows, name_on_node, open_faults
 from pveforensics.grouping import group_by_key
 from pveforensics.history.configuration.full_backup_storages import NEARLY_FULL
+from pveforensics.history.configuration.thin_pools import name_thin_pool, parse_mib
 from pveforensics.model import Finding, Interval
 
-_SIZE = re.compile(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
-_MIB_PER_UNIT = {"": 0, "m": 1, "g": 1024, "t": 1024**2}
 _LEAST_GROWTH_MIB = 64
 _USUAL_GROWTH_MIB = 10 * 1024
 
@@ -73,7 +71,7 @@ def _full_root(context: StateContext, node: str, findings: Sequence[Finding]) ->
 
 
 def _full_thin_pool(context: StateContext, fault: Interval, findings: tuple[Finding, ...]) -> Need:
-    pool = _name_thin_pool(context, fault)
+    pool = name_thin_pool(fault.fields, context.configuration, last_rows(context, fault.node, "lvs"))
     group = pool.partition("/")[0]
     growth = _growth_mib(context, fault.node, pool)
     facts: RepairFacts = {
@@ -89,35 +87,19 @@ def _full_thin_pool(context: StateContext, fault: Interval, findings: tuple[Find
     return Need("thin-pool-without-space", subject=subject, facts=facts, findings=findings)
 
 
-def _name_thin_pool(context: StateContext, fault: Interval) -> str:
-    """Return a name such as `pve/data`, or the empty text. The kernel logs only a device number."""
-    if "/" in fault.fields["pool"]:
-        return fault.fields["pool"]
-    storage = context.configuration.storage(fault.fields["storage"])
-    if storage is not None and storage.options.keys() >= {"vgname", "thinpool"}:
-        return f"{storage.options['vgname']}/{storage.options['thinpool']}"
-    pools = [row for row in last_rows(context, fault.node, "lvs") if row["attr"].startswith("t")]
-    return f"{pools[0]['vg']}/{pools[0]['lv']}" if len(pools) == 1 else ""
-
-
 def _growth_mib(context: StateContext, node: str, pool: str) -> int | None:
     """Return by how much to extend a thin pool, or None if the free space of its volume group is unknown.
 
     A pool cannot shrink, and its metadata may have to grow too, so half of the free space is always left.
     """
     group, _, volume = pool.partition("/")
-    free = [_mib(row["free"]) for row in last_rows(context, node, "pvs") if row["vg"] == group]
+    free = [parse_mib(row["free"]) for row in last_rows(context, node, "pvs") if row["vg"] == group]
     if not free:
         return None
     rows = last_rows(context, node, "lvs")
-    size = sum(_mib(row["size"]) for row in rows if (row["vg"], row["lv"]) == (group, volume))
+    size = sum(parse_mib(row["size"]) for row in rows if (row["vg"], row["lv"]) == (group, volume))
     growth = min(sum(free) // 2, max(size // 5, _USUAL_GROWTH_MIB))
     return growth if growth >= _LEAST_GROWTH_MIB else 0
-
-
-def _mib(size: str) -> int:
-    found = _SIZE.fullmatch(size)
-    return int(float(found["number"].replace(",", ".")) * _MIB_PER_UNIT[found["unit"]]) if found else 0
 
 
 def _backups_to_repeat(context: StateContext) -> dict[_Location, list[Finding]]:

@@ -12,6 +12,7 @@ MEMORY, MEMORY_TOTAL, PRESSURE = "meminfo", "memory_total", "pressure"
 
 _TOTAL = re.compile(r"^\s*MemTotal:\s+(?P<kib>[1-9]\d{0,14}) kB", re.ASCII)
 _AVAILABLE = re.compile(r"^\s*MemAvailable:\s+(?P<kib>\d{1,15}) kB", re.ASCII)
+_SWAP_TOTAL = re.compile(r"^\s*SwapTotal:\s+(?P<kib>\d{1,15}) kB", re.ASCII)
 _RESOURCE = re.compile(r"\bpressure[/_-](?P<resource>cpu|io|memory|irq)\b")
 _AVERAGES = re.compile(r"(?:^|:)\s*(?P<scope>some|full) avg10=[\d.]+ avg60=[\d.]+ avg300=(?P<percent>\d+\.\d+) total=")
 _FREE_ROW = LazyPattern(r"(?a)\s*Mem:\s+(?P<size>\d{1,15}(?:[.,]\d)?)(?:(?P<unit>[KMGT])i)?(?:\s+\d\S*){4,6}\s*$")
@@ -30,7 +31,7 @@ _KIB_PER_UNIT = {"b": 1 / 1024, "k": 1, "m": 1024, "g": 1024**2, "t": 1024**3}
 
 
 def read_memory(page: DocumentPage) -> DocumentReading:
-    """Return a snapshot for each listing, with `total_kib`, `total_mib`, `available_mib` and `available_percent`."""
+    """Return a snapshot for each listing, with `total_kib`, `total_mib`, the available memory and `swap_kib`."""
     output = CommandOutput(page)
     total_kib, total_line, total_text = 0, 0, ""
     for text in output.printed():
@@ -43,6 +44,8 @@ def read_memory(page: DocumentPage) -> DocumentReading:
                 total_kib_text=total_text,
                 **_availability(total_kib, int(found["kib"])),
             )
+        elif output.dumps and (found := _SWAP_TOTAL.match(text)):
+            output.dumps[-1].fields["swap_kib"] = found["kib"]
     return output.reading(MEMORY, runs=True)
 
 

@@ -1,0 +1,44 @@
+"""The facts of a Ceph cluster that blocks I/O."""
+
+from pveforensics.history.evidence import lines_of_rows
+from pveforensics.summary.stories.cited import cited_events, cited_fields
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+
+FACTS = {
+    "problem": "What blocks I/O, such as `osds_down`, `osds_filled` or `no_quorum`.",
+    "stopped": "The daemons that were stopped on request, with the time of the last request.",
+    "lost_osds": "The OSDs that were down.",
+    "full_osds": "The OSDs that reached the full ratio.",
+    "absent_monitors": "The monitors that Ceph had reported as down.",
+    "monitor_count": "The number of monitors.",
+    "replicas": "The `size` of the pools, if all have the same.",
+    "min_size": "The `min_size` of the pools, if all have the same.",
+}
+
+
+def find_facts(context: StoryContext) -> StoryFacts:
+    """Return the facts, or none if Ceph kept serving I/O."""
+    health = cited_fields(context, "ceph", "unhealthy")
+    if health.get("io") != "blocked":
+        return {}
+    stops = cited_events(context, context.group, "service.stopped")
+    return {
+        "problem": health.get("cause"),
+        "stopped": StoryFact(health.get("stopped", ""), stops[-1].evidence, stops[-1].at) if stops else None,
+        "lost_osds": health.get("lost_names"),
+        "full_osds": health.get("who"),
+        "absent_monitors": health.get("absent_monitors"),
+        "monitor_count": health.get("mons"),
+        **_describe_pools(context),
+    }
+
+
+def _describe_pools(context: StoryContext) -> StoryFacts:
+    listing = next(context.view.uncut_dumps("ceph_pools"), None)
+    if listing is None:
+        return {}
+    layouts = {(row.get("type"), row.get("size"), row.get("min_size")) for row in listing.rows}
+    if len(layouts) != 1 or listing.rows[-1].get("type") != "replicated":
+        return {}
+    row = listing.rows[-1]
+    return {"replicas": row.get("size"), "min_size": StoryFact(row.get("min_size", ""), lines_of_rows(listing, row))}

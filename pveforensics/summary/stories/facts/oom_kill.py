@@ -1,0 +1,45 @@
+"""The facts of a process that the OOM killer terminated because its node ran out of memory."""
+
+from pveforensics.bundle.limits import KIB, size_words
+from pveforensics.history.evidence import line_of_field, whole_number
+from pveforensics.summary.stories.cited import cited_events, cited_fields, only_node
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+
+FACTS = {
+    "memory": "The size of the node's memory.",
+    "has_no_swap": "The node has no swap space.",
+    "requester": "The process whose request could not be met.",
+    "victim": "The guest that was terminated, or else the name of the process.",
+    "held": "The memory that the victim held.",
+}
+
+
+def find_facts(context: StoryContext) -> StoryFacts:
+    """Return the size of the node, and the details of the kill if there was only one."""
+    return {**_describe_node(context), **_describe_kill(context)}
+
+
+def _describe_node(context: StoryContext) -> StoryFacts:
+    node = only_node(context)
+    listings = context.view.snapshots_of(node, "meminfo") if node else ()
+    if not listings:
+        return {}
+    fields = listings[-1].fields
+    return {
+        "memory": StoryFact(size_words(int(fields["total_kib"]) * KIB), line_of_field(listings[-1], "total_kib")),
+        "has_no_swap": fields.get("swap_kib") == "0",
+    }
+
+
+def _describe_kill(context: StoryContext) -> StoryFacts:
+    kills = cited_events(context, context.group, "oom_kill")
+    if len({kill.fields.get("pid") for kill in kills}) != 1:
+        return {}
+    shortage = cited_fields(context, "memory", "exhausted")
+    is_guest = shortage.get("victim") == "guest"
+    held_kib = whole_number(kills[-1].fields.get("rss_kib"))
+    return {
+        "requester": shortage.get("asked"),
+        "victim": context.name_guests([shortage["guest"]]) if is_guest else shortage.get("comm"),
+        "held": StoryFact(size_words(held_kib * KIB), kills[-1].evidence) if held_kib else None,
+    }

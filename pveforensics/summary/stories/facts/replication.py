@@ -1,0 +1,34 @@
+"""The facts of a replication job that cannot update its replica."""
+
+from pveforensics.history.evidence import distinct_lines
+from pveforensics.summary.stories.cited import cited_events, first_event
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+
+FACTS = {
+    "job": "The ID of the job.",
+    "target": "The node of the replica, if the job still runs on the node of the failure.",
+    "volumes": "The volumes without a common snapshot.",
+}
+
+
+def find_facts(context: StoryContext) -> StoryFacts:
+    """Return the facts of a single job."""
+    ids = {job for finding in context.group for job in finding.jobs}
+    if len(ids) != 1:
+        return {}
+    job_id = ids.pop()
+    return {
+        "job": job_id,
+        "target": _find_target(context, job_id),
+        "volumes": first_event(cited_events(context, context.group, "replication.divergence"), "volids"),
+    }
+
+
+def _find_target(context: StoryContext, job_id: str) -> StoryFact | None:
+    """Return the configured target. A migration or failover since the failure has reversed the job."""
+    vmid = job_id.partition("-")[0]
+    guest = context.configuration.guest_of(vmid)
+    job = next((job for job in context.configuration.jobs_of(vmid) if job.id == job_id), None)
+    if job is None or guest is None or context.finding.nodes != (guest.node,) or job.target == guest.node:
+        return None
+    return StoryFact(job.target, distinct_lines(job.evidence))

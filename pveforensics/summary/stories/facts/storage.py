@@ -1,0 +1,54 @@
+"""The facts of a storage that is unreachable, hangs or is full."""
+
+from pveforensics.bundle.limits import KIB, size_words
+from pveforensics.history.evidence import distinct_lines, lines_of_rows, whole_number
+from pveforensics.summary.stories.cited import cited_events, cited_fields, first_event
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+
+FACTS = {
+    "type": "The type of the storage, such as `nfs` or `zfspool`.",
+    "server": "The configured server of the storage.",
+    "silent_server": "The NFS server that the kernel reported as not responding, with that time.",
+    "waiting": "The services and tasks that waited for the storage.",
+    "timed_out": "The command that timed out during the collection.",
+    "other_storages": "The other storages of the same server that failed too.",
+    "size": "The size of the storage at the time of the collection.",
+    "free": "Its free space at that time.",
+}
+
+
+def find_facts(context: StoryContext) -> StoryFacts:
+    """Return the facts, unless the story is about several storages."""
+    names = {name for finding in context.group for name in finding.storages}
+    if len(names) > 1:
+        return {}
+    name = next(iter(names), "")
+    storage = context.configuration.storage(name)
+    outage = cited_fields(context, "storage", "offline")
+    hang = cited_fields(context, "mount", "hung")
+    return {
+        "type": storage.type if storage else outage.get("kind"),
+        "server": StoryFact(storage.servers, distinct_lines(storage.evidence)) if storage else None,
+        "silent_server": first_event(cited_events(context, context.group, "storage.nfs_down"), "server"),
+        "waiting": hang.get("waiting") or outage.get("blocked"),
+        "timed_out": hang.get("command"),
+        "other_storages": _find_other_storages(context, outage.get("other_storages", "")),
+        **_measure(context, name),
+    }
+
+
+def _find_other_storages(context: StoryContext, name: str) -> StoryFact | None:
+    failures = context.findings_of("storage_failure")
+    return context.fact_of([failure for failure in failures if failure.storages == (name,)], name)
+
+
+def _measure(context: StoryContext, name: str) -> StoryFacts:
+    listings = context.view.snapshots_of(next(iter(context.finding.nodes), ""), "pvesm_status")
+    rows = listings[-1].rows if listings else ()
+    row = next((row for row in rows if row["storage"] == name and whole_number(row.get("total"))), None)
+    if row is None or not row.get("available", "").isdecimal():
+        return {}
+    return {
+        "size": StoryFact(size_words(whole_number(row["total"]) * KIB), lines_of_rows(listings[-1], row)),
+        "free": size_words(whole_number(row["available"]) * KIB),
+    }

@@ -1,0 +1,36 @@
+id: blocked-ceph
+title: Ceph blocks I/O
+rules: ceph-unhealthy
+facts: ceph
+when: problem=osds_down|osds_filled|osd_is_full|no_quorum
+sentences:
+  - role: trigger
+    text: "{stopped.at}, a stop of {stopped} was requested."
+    unless: is_first # The hint of the rule then says this.
+    link: a stop
+  - text:
+      - {text: "[[{failure.at}, ]]Ceph reported inactive placement groups, with {lost_osds} down.", when: problem=osds_down}
+      - {text: "[[{failure.at}, ]]{full_osds} had reached the full ratio.", when: problem=osds_filled|osd_is_full}
+      - {text: "With {absent_monitors} down as well, the[[ {monitor_count}]] Ceph monitors lost their majority.", when: [problem=no_quorum, stopped], unless: is_first}
+      - "[[{failure.at}, ]]{failure}[[{reason}]]."
+    at: failure
+    cite: failure
+    link: [inactive placement groups, full ratio, lost their majority]
+  - text:
+      - {text: "The pools keep {replicas} copies, and Ceph blocks reads and writes of data with fewer than {min_size} (min_size).", when: problem=osds_down}
+      - {text: "Ceph blocks reads and writes of data that has fewer copies than min_size.", when: problem=osds_down}
+      - {text: "To protect its data, Ceph blocks writes to every pool that uses a full OSD.", when: problem=osds_filled|osd_is_full}
+      - "Without a quorum of monitors, Ceph commands hang and no guest can open its disks."
+  - role: effect
+    text: "{guests} {guests:has|have} disks on Ceph."
+    unless: problem=osds_filled|osd_is_full
+examples:
+  - name: a full OSD
+    files:
+      alpha/ceph-health-detail.txt: |
+        HEALTH_ERR 1 full osd(s); 1 pool(s) full
+        [ERR] OSD_FULL: 1 full osd(s)
+            osd.2 is full
+        [WRN] POOL_FULL: 1 pool(s) full
+            pool 'vmpool' is full (no space)
+    expect: {says: [osd.2 had reached the full ratio, blocks writes to every pool], never: min_size}

@@ -1,0 +1,31 @@
+id: diverged-replica
+title: A replica has diverged from its source
+rules: [no-common-snapshot, replica-diverged]
+facts: replication
+sentences:
+  - role: trigger
+    text: "Job {job} replicates {guests} from {nodes} to {target}."
+    when: rule=no-common-snapshot
+  - text:
+      - {text: "{volumes.at}, job {job} found no common snapshot of {volumes} on the source and the replica.", when: is_first}
+      - "{failure.at}, {failure}[[{reason}]]."
+      - "{failure}[[{reason}]]."
+    link: [no common snapshot, unusable]
+    covers: [replica-diverged, no-common-snapshot, job-failing-by-state]
+  - text: "Replication sends only the changes since a common snapshot, so without one it cannot update the replica."
+  - role: effect
+    text: "Until the replica is rebuilt, a failover would use outdated data."
+    when: is_ongoing
+  - role: recovery
+    text: "Replication was working again {recovered.at}."
+    link: working again
+examples:
+  - name: the job finds no common snapshot
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:13:07 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - No common base snapshot on volume(s) local-zfs:vm-101-disk-0
+        Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
+    expect:
+      says: ["At 02:13:07, job 101-0 found no common snapshot of local-zfs:vm-101-disk-0", sends only the changes]
+      never: working again

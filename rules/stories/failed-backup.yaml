@@ -1,0 +1,39 @@
+id: failed-backup
+title: A backup failed
+rules: [backup-task-failed, guest-backup-failed]
+facts: [backup, storage]
+when: [is_main, unsaved]
+sentences:
+  - role: trigger
+    text:
+      - "{failure.at}, the backup of {unsaved}[[ that {user} had started]] ran out of space on storage {full_storage}."
+      - "{failure.at}, {failure}[[{reason}]]."
+      - "{failure}[[{reason}]]."
+    link: [ran out of space, failed]
+  - text: "The log states: {error}."
+    unless: full_storage
+    link: The log states
+  - text: "When the bundle was collected, {free} of {size} was free there."
+    when: full_storage
+    covers: [backup-storage-still-full, storage-nearly-full]
+    link: was free
+  - text: "Old backups are pruned only after a new one has succeeded, so the storage needs room for one more."
+    when: full_storage
+  - role: effect
+    text: "The newest successful backup in the logs dates from {last_good.time}."
+    at: failure
+    link: newest successful backup
+  - role: recovery
+    text: "A later backup, which began {next_good.at}, succeeded."
+    link: later backup
+examples:
+  - name: an earlier backup remains
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:01:00 alpha vzdump[900]: INFO: Starting Backup of VM 206 (qemu)
+        Mar 14 02:02:00 alpha vzdump[900]: INFO: Finished Backup of VM 206 (00:01:00)
+        Mar 14 02:13:00 alpha vzdump[901]: INFO: Starting Backup of VM 206 (qemu)
+        Mar 14 02:13:07 alpha vzdump[901]: ERROR: Backup of VM 206 failed - job failed with err -125 - Operation canceled
+        Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {says: [the backup of VM 206 on alpha failed, Operation canceled, "dates from 02:01:00"], never: pruned}

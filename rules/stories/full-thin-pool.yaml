@@ -1,0 +1,57 @@
+id: full-thin-pool
+title: An LVM thin pool is full
+rules: thin-pool-full
+facts: thin_pool
+sentences:
+  - role: trigger
+    text:
+      - "The thin pool {pool} has {size} for {disks} with a total size of {provisioned}."
+      - "{failure.at}, {failure}[[{reason}]]."
+      - "{failure}[[{reason}]]."
+    link: [thin pool, filled up]
+  - text: "A disk of {largest} uses {largest_share} of that space."
+  - text:
+      - {text: "From {queued.time}, the kernel queued writes that needed new blocks.", when: provisioned}
+      - {text: "The kernel then queued writes that needed new blocks.", when: queued}
+      - "A thin pool allocates space only when a guest writes, so a full pool stops all writes that need new blocks."
+    link: queued writes
+  - role: effect
+    text: "{rejected.at}, the kernel began to reject these writes, so the file systems of running guests need a check."
+    link: reject these writes
+  - text: "The volume group has {group_free} free to extend the pool."
+examples:
+  - name: one guest filled an overcommitted pool
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:13:07 alpha kernel: device-mapper: thin: 253:4: switching pool to out-of-data-space (queue IO) mode
+        Mar 14 02:14:08 alpha kernel: device-mapper: thin: 253:4: switching pool to out-of-data-space (error IO) mode
+        Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
+    files:
+      alpha/etc/pve/storage.cfg: |
+        lvmthin: local-lvm
+            thinpool data
+            vgname pve
+            content images
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        name: web
+        cores: 2
+        scsi0: local-lvm:vm-100-disk-0,size=100G
+      alpha/lvs.txt: |
+        LV            VG  Attr       LSize   Pool Origin Data%  Meta%  Move Log Cpy%Sync Convert
+        data          pve twi-aotzD- 100.00g             100.00 3.11
+        vm-100-disk-0 pve Vwi-aotz-- 100.00g data        80.00
+        vm-101-disk-0 pve Vwi-aotz--  50.00g data        40.00
+    expect:
+      says:
+        - pve/data has 100 GiB for 2 guest disks with a total size of 150 GiB
+        - A disk of VM 100 (web) uses 80% of that space
+        - From 02:13:07, the kernel queued
+        - At 02:14:08, the kernel began to reject
+  - name: only the first kernel message
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:13:07 alpha kernel: device-mapper: thin: 253:4: switching pool to out-of-data-space (queue IO) mode
+        Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {says: [filled up, queued writes], never: [reject, volume group]}

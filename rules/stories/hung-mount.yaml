@@ -1,0 +1,18 @@
+id: hung-mount
+title: A storage hangs during the collection
+rules: storage-hangs
+facts: storage
+sentences:
+  - role: trigger
+    text:
+      - "When the bundle was collected, {failure}[[, and `{timed_out}` timed out]]."
+    at: failure
+    link: did not respond
+  - text: "The process list shows {waiting} waiting for it."
+    link: process list
+  - text: "A process that accesses a hung storage waits without an error, so the logs may not show when the hang began."
+examples:
+  - name: ZFS commands hang
+    files:
+      alpha/collect/manifest.tsv: "# pveforensics collect 0.1.0 on alpha\n# began 2026-03-14T02:20:00+0000\noutcome\twhat\twhy\nlimit\tcommands/zpool-status.txt\tzpool status: timed out after 20 s\nhangs\tcommands/zfs-list.txt\tzfs list -p: hung\n"
+    expect: {says: [When the bundle was collected, timed out, waits without an error], never: process list}

@@ -1,0 +1,32 @@
+id: oom-kill
+title: The OOM killer terminated a process
+rules: out-of-memory
+facts: oom_kill
+sentences:
+  - role: trigger
+    text:
+      - {text: "{nodes} has {memory} of memory and no swap.", when: has_no_swap}
+      - "{nodes} has {memory} of memory."
+    link: of memory
+  - text:
+      - {text: "{failure.at}, {requester} requested more memory than {nodes} had left[[, while {victim} held {held}]].", unless: reason}
+      - "{failure.at}, {failure}[[{reason}]]."
+      - "{failure}[[{reason}]]."
+    link: [requested more memory, ran out of memory]
+  - text: "In such a shortage, the kernel usually ends the largest process, even if another one caused it."
+examples:
+  - name: a VM is the largest process
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:13:07 alpha kernel: rsync invoked oom-killer: gfp_mask=0x140cca(GFP_HIGHUSER_MOVABLE|__GFP_COMP), order=0, oom_score_adj=0
+        Mar 14 02:13:07 alpha kernel: oom-kill:constraint=CONSTRAINT_NONE,nodemask=(null),cpuset=/,mems_allowed=0,global_oom,task_memcg=/qemu.slice/101.scope,task=kvm,pid=40211,uid=0
+        Mar 14 02:13:07 alpha kernel: Out of memory: Killed process 40211 (kvm) total-vm:9123456kB, anon-rss:8388608kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:17000kB oom_score_adj:0
+        Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
+    files:
+      alpha/proc/meminfo: |
+        MemTotal:       16777216 kB
+        MemAvailable:    9000000 kB
+        SwapTotal:             0 kB
+    expect:
+      says: [alpha has 16 GiB of memory and no swap, rsync requested more memory, VM 101 held 8 GiB, terminated VM 101]
