@@ -8,7 +8,7 @@ from pveforensics.incidents.guests_at_end import find_state_of_guest
 from pveforensics.model import AtEnd, Finding, GuestState, NodeState, join_names
 from pveforensics.wording import list_nodes, sort_names
 
-_RULES_OF_FAILED_UNITS = ("daemon-crashed", "daemon-start-limit")
+_RULES_OF_FAILED_UNITS = ("base-service-failed", "daemon-crashed", "daemon-start-limit")
 _UNIT_BEHIND_RULE = {"lrm-dead": "pve-ha-lrm"}
 """The findings that add nothing once this unit of their node is listed as failed."""
 _FEWEST_LISTED_UNITS = 3

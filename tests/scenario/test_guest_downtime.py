@@ -84,7 +84,7 @@ def test_a_guest_without_ha_stays_down_with_its_node(told):
         for n, name, onboot in ((311, "till", 1), (312, "spare", 0))
     }
     text = told({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER], "cedar": [*lost(3, (1, 2), 2), *STARTED]}, files)
-    assert "VM 311 is still down" in text
+    assert "VM 311 (till) is still down" in text
     assert "VM 311 (till): Down (its state before the outage is unknown)." in text
     assert "VM 312" not in text.partition("WHAT TO DO")[0]
     assert "VM 312 (spare): On maple when the node became unreachable." in text
@@ -101,7 +101,7 @@ def test_a_takeover_that_never_ended_comes_first(told):
     files = {"birch/etc/pve/nodes/maple/qemu-server/310.conf": GUEST.format("ledger", 1)}
     rows = [*lost(3, (1, 2), 2), *TAKEN_OVER[:3]]
     text = told({"birch": rows, "cedar": lost(3, (1, 2), 2)}, files)
-    assert text.startswith("VM 310 has been stuck in the HA fence state")
+    assert text.startswith("VM 310 (ledger) has been stuck in the HA fence state")
 
 
 @pytest.mark.parametrize("is_quorum_lost", [True, False])

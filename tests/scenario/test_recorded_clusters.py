@@ -69,7 +69,7 @@ def advised_commands(name):
 
 @pytest.mark.parametrize("name", ["fenced-newer-data-on-old-node", "fenced-newer-data-pvereport"])
 def test_the_newest_data_is_protected_from_the_run_back(name):
-    assert "VM 100 will lose its newest data if replication runs" in recorded_case(name).summary.headline
+    assert "VM 100 (web) will lose its newest data if replication runs" in recorded_case(name).summary.headline
     assert "pvesr disable 100-0" in advised_commands(name)
     assert "pvesr schedule-now 100-0" not in advised_commands(name)
 
