@@ -28,6 +28,7 @@ files:  # Display names of files, keyed by the type of command output or configu
   dpkg_list: 'output of `dpkg -l`'
   timedatectl: 'output of `timedatectl`'
   df: 'output of `df`'
+  hosts: /etc/hosts
   interfaces: /etc/network/interfaces
   ha_rules: /etc/pve/ha/rules.cfg
   ha_groups: /etc/pve/ha/groups.cfg

@@ -13,7 +13,7 @@ from pveforensics.timebase import SECOND
 from pveforensics.wording import list_nodes
 
 _MECHANISMS: dict[str, dict[str, str]] = read_table(__file__, "fences.toml")
-_WITHOUT_QUORUM = ("no_quorum", "stalled_then_no_quorum")
+WITHOUT_QUORUM = ("no_quorum", "stalled_then_no_quorum")
 _RESET_NOTICED_WITHIN_US = 45 * SECOND
 """A finding may be dated this long after the last line of the node, when its peers noticed the reset."""
 
@@ -133,7 +133,7 @@ def _loss_of_votes(index: CaseIndex, finding: Finding, node: str) -> Interval | 
     if finding.class_ == "quorum_loss" and finding.start is not None:
         return next(iter(losses.around(finding.start, 3 * SECOND)), None)
     for minute in _minutes_before_reset(index, finding):
-        if minute.node == node and minute.fields["mechanism"] in _WITHOUT_QUORUM and minute.start and minute.end:
+        if minute.node == node and minute.fields["mechanism"] in WITHOUT_QUORUM and minute.start and minute.end:
             return next(iter(losses.touching(minute.start.us - 30 * SECOND, minute.end.us)), None)
     return None
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.advice.states.context import StateContext
+from pveforensics.history.cluster_state.network import management_address
 from pveforensics.model import Event, Finding, NodeState
 from pveforensics.timebase import MINUTE
 
@@ -23,7 +24,7 @@ def pmxcfs_facts(context: StateContext, node: str, findings: Sequence[Finding]) 
     members = [member.name for member in context.view.cluster.members]
     # An entry for a changed host name would start pmxcfs as another node, which has no guests.
     has_its_name = name == node and (not members or name in members)
-    interface, address = _management_address(context, node) if has_its_name else ("", "")
+    interface, address = management_address(context.view, node) if has_its_name else ("", "")
     online = (each.name for each in context.nodes.values() if each.state is NodeState.ONLINE)
     peers = (peer for peer in online if peer != node and {peer, node} <= set(members))
     return {
@@ -55,13 +56,3 @@ def _obstacle(context: StateContext, node: str, findings: Sequence[Finding], err
 def _is_disk_full(context: StateContext, node: str, findings: Sequence[Finding]) -> bool:
     is_cause = any(cause.cause == "disk_full" for finding in findings for cause in finding.causes[:1])
     return is_cause or any(node in finding.nodes for finding in context.open_findings("root-full"))
-
-
-def _management_address(context: StateContext, node: str) -> tuple[str, str]:
-    """Return the interface with the gateway, or else the only bridge with an address, together with that address."""
-    dumps = context.view.snapshots_of(node, "interfaces")
-    rows = [row for dump in dumps[-1:] for row in dump.rows if row.get("address")]
-    candidates = [row for row in rows if "gateway" in row] or [row for row in rows if "bridge-ports" in row]
-    if len(candidates) != 1:
-        return "", ""
-    return candidates[0]["iface"], candidates[0]["address"].split()[0].partition("/")[0]

@@ -167,8 +167,8 @@ class GeneralForm:
         yield from (Statement(role, text, lines or lines_of(self._view.group)) for text in texts)
 
 
-def describe_reason(incident: AssessedIncident, group: _Group) -> str:
-    """Return the words that join a failure to its cause, with the certainty of that step."""
+def describe_own_reason(incident: AssessedIncident, group: _Group) -> str:
+    """Return the words that give a cause which has no sentence of its own, or nothing."""
     explanation, head = incident.cause.reason, incident.view.head
     if head not in group:
         return stated_reason(group[0])
@@ -177,8 +177,14 @@ def describe_reason(incident: AssessedIncident, group: _Group) -> str:
     is_weighed_only = has_earlier_cause and not head.headline.because
     if explanation is not None and not is_told and (explanation.is_complete or not is_weighed_only):
         return f"{explanation.conjunction} {name_guests(explanation.clause)}"
-    if not has_earlier_cause:
-        return ""
+    return ""
+
+
+def describe_reason(incident: AssessedIncident, group: _Group) -> str:
+    """Return the words that join a failure to its cause, with the certainty of that step."""
+    own_reason = describe_own_reason(incident, group)
+    if own_reason or incident.view.head not in group or incident.cause.finding in group:
+        return own_reason
     certainty = incident.cause.confidence or 0
     if certainty >= CONFIRMED:
         return " as a result"

@@ -4,6 +4,7 @@ import contextlib
 import ipaddress
 import re
 from itertools import takewhile
+from typing import NamedTuple
 
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -28,14 +29,24 @@ def score_hostname(page: DocumentPage) -> float:
     return 0.9 if named and len(content) == 1 and _HOSTNAME.fullmatch(content[0]) else 0.0
 
 
-def _host_rows(page: DocumentPage) -> list[tuple[ipaddress.IPv4Address | ipaddress.IPv6Address, list[str]]]:
-    """Return the address and all words of each line that has an address followed by names."""
+class _HostEntry(NamedTuple):
+    """A line of a hosts file. `words` has the address as it is written, and then the names."""
+
+    number: int
+    text: str
+    address: ipaddress.IPv4Address | ipaddress.IPv6Address
+    words: list[str]
+
+
+def _host_rows(page: DocumentPage) -> list[_HostEntry]:
+    """Return the lines that have an address followed by names."""
     found = []
-    for line in _content(page):
-        parts = line.partition("#")[0].split()
-        if len(parts) > 1 and all(re.fullmatch(r"[\w.-]{1,255}", word) for word in parts[1:]):
+    for number, line in page.filled():
+        text = line.partition("#")[0].strip()
+        words = text.split()
+        if len(words) > 1 and all(re.fullmatch(r"[\w.-]{1,255}", word) for word in words[1:]):
             with contextlib.suppress(ValueError):
-                found.append((ipaddress.ip_address(parts[0].partition("%")[0]), parts))
+                found.append(_HostEntry(number, text[:300], ipaddress.ip_address(words[0].partition("%")[0]), words))
     return found
 
 
@@ -44,7 +55,7 @@ def score_hosts(page: DocumentPage) -> float:
     rows = _host_rows(page)
     if not rows or len(rows) < 0.8 * len(_content(page)):
         return 0.0
-    sure = any("localhost" in parts for _, parts in rows) or page.name.lower().startswith(
+    sure = any("localhost" in row.words for row in rows) or page.name.lower().startswith(
         ("hosts", "etc_hosts", "etc-hosts")
     )
     if sure:
@@ -55,17 +66,22 @@ def score_hosts(page: DocumentPage) -> float:
 def read_hosts(page: DocumentPage) -> DocumentReading:
     """Return aliases that map addresses and longer names to the short name of their line.
 
-    Loopback lines are skipped.
+    A snapshot has a row with the `address` and the `names` of each line. Loopback lines are skipped.
     """
     aliases: dict[str, str] = {}
-    for address, parts in _host_rows(page):
+    rows = []
+    for number, text, address, parts in _host_rows(page):
         is_special_address = address.is_loopback or address.is_multicast or address.is_unspecified
         if not is_special_address and not any(name.startswith(_LOOPBACK) for name in parts[1:]):
             node = min(parts[1:], key=lambda name: ("." in name, len(name))).partition(".")[0]
             for other in parts:
                 if other != node:
                     aliases.setdefault(other, node)
-    return DocumentReading(aliases=aliases)
+            rows.append({"address": str(address), "names": " ".join(parts[1:]), "line": str(number), "text": text})
+    if not rows:
+        return DocumentReading()
+    snapshot = UndatedSnapshot("hosts", int(rows[0]["line"]), rows[0]["text"], rows=tuple(rows))
+    return DocumentReading(aliases=aliases, snapshots=(snapshot,))
 
 
 def score_timezone(page: DocumentPage) -> float:

@@ -1,0 +1,99 @@
+"""The facts about a guest that HA could not start."""
+
+from collections.abc import Sequence
+
+from pveforensics.model import Finding, Interval
+from pveforensics.summary.headline import quote_error
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.summary.stories.general import QUOTED_WORDS
+from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
+
+FACTS = {
+    "moved": "The time at which HA recovered the only guest from a fenced node.",
+    "source": "That fenced node.",
+    "target": "The node to which HA moved the guest.",
+    "start_failed": "The node and the time of the first failed start.",
+    "start_error": "The error of that start in quotation marks.",
+    "local_storage": "The storage of a disk that the configuration shows to be unavailable on other nodes.",
+    "gave_up": "The time at which HA put the guest into the error state.",
+    "restriction": "Why the HA configuration allows no other node, as a clause.",
+}
+
+_FAILED_STARTS = ("guest-start-failed", "container-start-failed", "start-fails", "ha-start-without-disk")
+
+
+def find_facts(context: StoryContext) -> StoryFacts:
+    """Return the steps that HA took for one guest."""
+    guests = {guest for finding in context.group for guest in finding.guests}
+    start = min((finding.start for finding in context.group if finding.start), default=None)
+    if len(guests) != 1 or start is None:
+        return {}
+    guest = guests.pop()
+    return {
+        **_find_move(context, guest, start),
+        **_find_first_start(context, guest, start),
+        **_find_obstacles(context, guest),
+        "gave_up": _find_error_state(context, guest, start),
+    }
+
+
+def _about(context: StoryContext, guest: str, *rules: str) -> list[Finding]:
+    return [finding for finding in context.findings_of(*rules) if finding.guests == (guest,)]
+
+
+def _find_move(context: StoryContext, guest: str, start: Instant) -> StoryFacts:
+    moves = context.view.events_of_all_with("sid", guest, "ha_service_recovered")
+    recent = [(at, move) for at, move in moves if -5 * SECOND <= start.us - at.us <= 10 * MINUTE]
+    if not recent:
+        return {}
+    at, move = max(recent, key=lambda dated: dated[0])
+    return {
+        "moved": StoryFact(True, move.evidence, at),
+        "source": move.fields.get("from"),
+        "target": move.fields.get("to"),
+    }
+
+
+def _find_first_start(context: StoryContext, guest: str, start: Instant) -> StoryFacts:
+    failures = _about(context, guest, *_FAILED_STARTS)
+    cited = {line for failure in (*failures, *context.group) for line in failure.evidence}
+    tasks = [task for task in _failed_starts(context, guest, start) if not cited.isdisjoint(task.evidence)]
+    ends = [(task.end, task) for task in tasks if task.end]
+    if not ends:
+        return {}
+    at, first = min(ends, key=lambda dated: dated[0])
+    error = first.fields.get("reason")
+    return {
+        "start_failed": StoryFact(first.node, first.evidence, at, failures),
+        "start_error": quote_error(error, QUOTED_WORDS) if error else None,
+    }
+
+
+def _failed_starts(context: StoryContext, guest: str, start: Instant) -> Sequence[Interval]:
+    kind, _, vmid = guest.partition(":")
+    task = "vzstart" if kind == "ct" else "qmstart"
+    by_node = (context.index.series(f"task:{task}:{vmid}@{node}", "failed") for node in context.index.nodes)
+    failures = (failure for series in by_node for failure in series.starts.around(start, 10 * MINUTE))
+    return [failure for failure in failures if failure.fields.get("started_by") == "ha"]
+
+
+def _find_obstacles(context: StoryContext, guest: str) -> StoryFacts:
+    facts = {}
+    risks = [risk for risk in _about(context, guest, "no-disk-on-candidate") if not risk.accepted]
+    for node in context.index.nodes:
+        for placement in context.index.intervals(f"guest:{guest}@{node}", "placement"):
+            fields = placement.fields
+            if fields.get("about") == "nodes":
+                facts["restriction"] = StoryFact(fields.get("why", ""), placement.evidence)
+            elif fields.get("about") == "disk" and risks:
+                facts["local_storage"] = StoryFact(fields.get("storage", ""), placement.evidence, findings=risks)
+    return facts
+
+
+def _find_error_state(context: StoryContext, guest: str, start: Instant) -> StoryFact | None:
+    reports = _about(context, guest, "service-in-error")
+    for at, change in context.view.events_of_all_with("sid", guest, "crm_service_state_changed"):
+        follows_start = change.fields.get("from") == "started" and -MINUTE <= at.us - start.us <= HOUR
+        if reports and follows_start and change.fields.get("to") == "error":
+            return StoryFact(True, change.evidence, at, reports, (guest,))
+    return None

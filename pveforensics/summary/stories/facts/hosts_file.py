@@ -1,0 +1,37 @@
+"""The facts about a node name that pmxcfs could not resolve."""
+
+from pveforensics.history.cluster_state.network import management_address
+from pveforensics.history.evidence import lines_of_rows
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+
+FACTS = {
+    "is_name_unresolved": "pmxcfs could not resolve the name of its node.",
+    "wrong_name": "The other name that /etc/hosts gives to the node's address.",
+    "correct_entry": "The collected /etc/hosts has an entry for the node's name.",
+    "lacks_entry": "The collected /etc/hosts has no such entry, apart from loopback addresses.",
+}
+
+
+def find_facts(context: StoryContext) -> StoryFacts:
+    """Return what /etc/hosts says about the node, if pmxcfs failed to resolve its name."""
+    errors = (event for event in context.index.events_cited_by(context.finding) if event.kind == "pmxcfs_start_failed")
+    error = next((error for error in errors if error.fields.get("node") == error.node), None)
+    if error is None:
+        return {}
+    return {"is_name_unresolved": StoryFact(evidence=error.evidence[:1]), **_read_entries(context, error.node)}
+
+
+def _read_entries(context: StoryContext, node: str) -> StoryFacts:
+    hosts = next(reversed(context.view.snapshots_of(node, "hosts")), None)
+    if hosts is None or "is_cut" in hosts.fields:
+        return {}
+    correct = [row for row in hosts.rows if node.lower() in row["names"].lower().split()]
+    _, own_address = management_address(context.view, node)
+    # The node's other addresses often have names of their own, such as `pve1-corosync`.
+    addresses = {row["address"] for row in correct} or {own_address}
+    wrong = next((row for row in hosts.rows if row["address"] in addresses and row not in correct), None)
+    return {
+        "wrong_name": StoryFact(min(wrong["names"].split(), key=len), lines_of_rows(hosts, wrong)) if wrong else None,
+        "correct_entry": StoryFact(bool(correct), lines_of_rows(hosts, *correct)),
+        "lacks_entry": StoryFact(not correct, hosts.evidence[:1]),
+    }

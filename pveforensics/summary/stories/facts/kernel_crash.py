@@ -1,0 +1,51 @@
+"""The facts about a kernel panic or oops."""
+
+from pveforensics.incidents.failures import failure_time
+from pveforensics.model import Finding, Interval
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.timebase import MINUTE, Instant
+
+FACTS = {
+    "crash": "The crash, if there was only one.",
+    "function": "The kernel function in which the fault occurred.",
+    "module": "The module of that function.",
+    "process": "The process that was running, unless the CPU was idle.",
+    "kernel": "The version of the kernel.",
+    "node_end": "The end of the node's log without a shutdown, if it followed within a minute.",
+}
+
+
+def find_facts(context: StoryContext) -> StoryFacts:
+    """Return where the kernel failed."""
+    finding = context.finding
+    if len(context.group) > 1 or len(finding.nodes) != 1 or finding.intermittent:
+        return {}
+    at = failure_time(finding) or context.index.time_of_node_end(finding)
+    facts = {
+        "crash": context.fact_of([finding]),
+        "node_end": context.fact_of(_at_same_time(context, "boot-without-shutdown", at)),
+    }
+    fault = _find_fault(context)
+    if fault is None:
+        return facts
+    oopses = [oops for oops in context.findings_of("kernel-oops") if fault.evidence[0] in oops.evidence]
+    process = fault.fields.get("comm", "")
+    return {
+        **facts,
+        "function": StoryFact(fault.fields.get("function", ""), fault.evidence, findings=oopses),
+        "module": fault.fields.get("module"),
+        "process": "" if process.startswith("swapper") else process,
+        "kernel": fault.fields.get("kernel"),
+    }
+
+
+def _find_fault(context: StoryContext) -> Interval | None:
+    """Return the first fault that the finding cites, because later ones are usually its consequences."""
+    lines = set(context.finding.evidence)
+    faults = context.index.intervals(f"node:{context.finding.nodes[0]}", "kernel_fault")
+    return next((fault for fault in faults if not lines.isdisjoint(fault.evidence)), None)
+
+
+def _at_same_time(context: StoryContext, rule: str, at: Instant | None) -> list[Finding]:
+    on_node = (other for other in context.findings_of(rule) if other.nodes == context.finding.nodes)
+    return [other for other in on_node if at and other.start and abs(other.start.us - at.us) <= MINUTE]

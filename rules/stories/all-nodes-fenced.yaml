@@ -1,0 +1,42 @@
+id: all-nodes-fenced
+title: All nodes lost quorum and were reset by their watchdogs
+rules: [self-fence, watchdog-expired-log-ends]
+facts: fence
+hedges: true
+when: [reset, is_cluster_without_quorum]
+sentences:
+  - role: effect
+    text: "An HA node without quorum resets itself after about a minute, so {nodes} were[[ {doubt}]] reset {reset.at}[[{reason}]]."
+    link: resets itself
+    cite: [reset, implied_quorum_loss]
+examples:
+  - name: both nodes of a pair lose quorum
+    base: two-nodes
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:25 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+        Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] host: host: 2 has no active links
+        Mar 14 02:13:09 alpha corosync[1532]:   [TOTEM ] Token has not been received in 2737 ms
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] Members[1]: 1
+        Mar 14 02:13:16 alpha pve-ha-lrm[1900]: lost lock 'ha_agent_alpha_lock - cfs lock update failed - Permission denied
+        Mar 14 02:14:06 alpha watchdog-mux[812]: client watchdog expired - disable watchdog updates
+        Mar 14 02:16:00 alpha kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
+      beta: |
+        Mar 14 02:00:21 beta corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:25 beta corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:07 beta corosync[1532]:   [KNET  ] link: host: 1 link: 0 is down
+        Mar 14 02:13:07 beta corosync[1532]:   [KNET  ] host: host: 1 has no active links
+        Mar 14 02:13:09 beta corosync[1532]:   [TOTEM ] Token has not been received in 2737 ms
+        Mar 14 02:13:14 beta corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:13:14 beta corosync[1532]:   [QUORUM] Members[1]: 2
+        Mar 14 02:13:16 beta pve-ha-lrm[1900]: lost lock 'ha_agent_beta_lock - cfs lock update failed - Permission denied
+        Mar 14 02:14:06 beta watchdog-mux[812]: client watchdog expired - disable watchdog updates
+        Mar 14 02:16:00 beta kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
+    expect:
+      says:
+        - "An HA node without quorum resets itself"
+        - "were reset shortly after 02:14:06"
+      never: [start elsewhere, as a result]

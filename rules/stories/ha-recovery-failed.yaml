@@ -1,0 +1,47 @@
+id: ha-recovery-failed
+title: HA could not start a guest
+rules: [started-without-its-disk, ha-start-without-disk, start-fails, service-in-error]
+facts: ha_recovery
+when: start_failed
+sentences:
+  - text: "{moved.at}, HA moved {guests} from {source} to {target}."
+    link: HA moved
+  - text: "A recovery moves only the configuration, and a disk of the guest[[ on {local_storage}]] was not available there."
+    when: [rule=started-without-its-disk, moved]
+  - role: effect
+    text:
+      - {text: "The start on {start_failed} failed {start_failed.at}[[ with {start_error}]].", when: moved}
+      - "{start_failed.at}, HA failed to start {guests} on {start_failed}[[ with the error {start_error}]]."
+    link: failed
+  - role: effect
+    text: "{gave_up.at}, HA put the guest into the error state, in which it makes no further attempt."
+    link: error state
+examples:
+  - name: the disk stayed on the fenced node
+    lines:
+      beta: |
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: recover service 'ct:107' from fenced node 'alpha' to node 'beta'
+        Mar 14 02:13:15 beta pve-ha-lrm[2301]: <root@pam> starting task UPID:beta:000008FE:01EB9DE4:69B4C43B:vzstart:107:root@pam:
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:vzstart:107:root@pam: no such logical volume pve/vm-107-disk-0
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service ct:107
+        Mar 14 02:13:45 beta pve-ha-crm[2061]: service 'ct:107': state changed from 'started' to 'error'
+    expect:
+      says:
+        - "At 02:13:05, HA moved CT 107 from alpha to beta."
+        - "moves only the configuration"
+        - "failed at 02:13:16 with “no such logical volume pve/vm-107-disk-0”"
+        - "At 02:13:45, HA put the guest into the error state"
+      never: [could not be started by HA]
+  - name: a missing bridge is not a missing disk
+    lines:
+      beta: |
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: recover service 'ct:107' from fenced node 'alpha' to node 'beta'
+        Mar 14 02:13:15 beta pve-ha-lrm[2301]: <root@pam> starting task UPID:beta:000008FE:01EB9DE4:69B4C43B:vzstart:107:root@pam:
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:vzstart:107:root@pam: bridge 'vmbr7' does not exist
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service ct:107
+        Mar 14 02:13:45 beta pve-ha-crm[2061]: service 'ct:107': state changed from 'started' to 'error'
+    expect:
+      says:
+        - "HA moved CT 107"
+        - "vmbr7"
+      never: [a disk]

@@ -1,0 +1,20 @@
+id: no-recovery-node
+title: HA found no node for a guest
+rules: recovery-without-node
+facts: ha_recovery
+sentences:
+  - role: effect
+    text: "[[{failure.at}, ]]HA found no eligible node on which to recover {guests}."
+    link: no eligible node
+  - text: "According to the HA configuration, {restriction}."
+  - text: "HA keeps retrying until a node that its groups or rules allow is online."
+examples:
+  - name: no allowed node is online
+    lines:
+      beta: |
+        Mar 14 02:14:20 beta pve-ha-crm[2061]: recovering service 'vm:100' from fenced node 'alpha' failed, no recovery node found
+    expect:
+      says:
+        - "HA found no eligible node on which to recover VM 100."
+        - "keeps retrying"
+      never: [According to]

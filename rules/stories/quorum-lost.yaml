@@ -1,0 +1,35 @@
+id: quorum-lost
+title: Nodes lost quorum
+rules: lost-quorum
+facts: quorum
+when: quorum_lost
+sentences:
+  - text:
+      - "{quorum_lost.at}, {nodes} lost quorum with {votes} of {expected} votes ({needed} needed)[[{reason}]]."
+      - "{quorum_lost.at}, {nodes} lost quorum[[{reason}]]."
+    link: lost quorum
+  - text: "Without quorum, /etc/pve is read-only, so guests cannot be started, changed or migrated."
+    when: is_main
+    covers: [etc-pve-read-only, lrm-status-blocked]
+  - text: "HA was disarmed, and it does not fence nodes in that state."
+    when: is_disarmed
+examples:
+  - name: one of three nodes is alone
+    base: three-nodes
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:25 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+        Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] host: host: 2 has no active links
+        Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] link: host: 3 link: 0 is down
+        Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] host: host: 3 has no active links
+        Mar 14 02:13:09 alpha corosync[1532]:   [TOTEM ] Token has not been received in 2737 ms
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] Members[1]: 1
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect:
+      says:
+        - "At 02:13:14, alpha lost quorum with 1 of 3 votes (2 needed)"
+        - "/etc/pve is read-only"
+      never: [disarmed]

@@ -1,0 +1,54 @@
+id: user-stopped-guest
+title: A user stopped a guest that normally runs
+rules: guest-stopped-on-request
+facts: guest_stop
+when: [stopped, actor]
+sentences:
+  - role: trigger
+    text:
+      - {text: "{stopped.at}, {actor} shut down {guests} on {nodes}.", when: request=shutdown}
+      - "{stopped.at}, {actor} stopped {guests} on {nodes}."
+    link: [shut down, stopped]
+  - text: "Unlike Shutdown, the Stop action ends a guest at once, as a power cut would."
+    when: request=stop
+  - role: effect
+    text:
+      - {text: "HA does not restart a guest that was stopped on request.", when: is_managed}
+      - "The guest is set to start at boot, but nothing restarts it while {nodes} keeps running."
+    when: stays_down
+examples:
+  - name: a hard stop
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:09:58 alpha pvedaemon[731]: <helpdesk@pve> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve:
+        Mar 14 02:10:02 alpha pvedaemon[731]: <helpdesk@pve> end task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve: OK
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/103.conf: |
+        cores: 2
+        memory: 2048
+        name: files
+        onboot: 1
+    expect:
+      says:
+        - "helpdesk@pve stopped VM 103 (files) on alpha."
+        - "ends a guest at once"
+        - "is set to start at boot"
+  - name: a shutdown
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:09:58 alpha pvedaemon[731]: <helpdesk@pve> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmshutdown:103:helpdesk@pve:
+        Mar 14 02:10:02 alpha pvedaemon[731]: <helpdesk@pve> end task UPID:alpha:0000128F:000BE618:69B4C376:qmshutdown:103:helpdesk@pve: OK
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/103.conf: |
+        cores: 2
+        memory: 2048
+        name: files
+        onboot: 1
+    expect:
+      says:
+        - "helpdesk@pve shut down VM 103 (files)"
+      never: [power cut]
