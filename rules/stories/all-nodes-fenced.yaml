@@ -6,7 +6,10 @@ hedges: true
 when: [reset, is_cluster_without_quorum]
 sentences:
   - role: effect
-    text: "An HA node without quorum resets itself after about a minute, so {nodes} were[[ {doubt}]] reset {reset.at}[[{reason}]]."
+    text:
+      - "An HA node without quorum resets itself after about a minute, which is {doubt} why {nodes} went down {reset.at}."
+      - "An HA node without quorum resets itself after about a minute, and the watchdogs reset {nodes} {reset.at}{reason}."
+      - "An HA node without quorum resets itself after about a minute, so the whole cluster went down {reset.at}."
     link: resets itself
     cite: [reset, implied_quorum_loss]
 examples:
@@ -38,5 +41,5 @@ examples:
     expect:
       says:
         - "An HA node without quorum resets itself"
-        - "were reset shortly after 02:14:06"
+        - "shortly after 02:14:06"
       never: [start elsewhere, as a result]

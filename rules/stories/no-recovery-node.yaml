@@ -12,6 +12,9 @@ examples:
   - name: no allowed node is online
     lines:
       beta: |
+        Mar 14 02:12:20 beta pve-ha-crm[2061]: node 'alpha': state changed from 'online' => 'unknown'
+        Mar 14 02:13:10 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'fence'
+        Mar 14 02:14:20 beta pve-ha-crm[2061]: fencing: acknowledged - got agent lock for node 'alpha'
         Mar 14 02:14:20 beta pve-ha-crm[2061]: recovering service 'vm:100' from fenced node 'alpha' failed, no recovery node found
     expect:
       says:

@@ -31,7 +31,7 @@ sentences:
         when: rule=pmxcfs-hangs
       - {text: "Without pve-cluster, /etc/pve was unavailable, so {dependents} failed too.", unless: are_all_left_failed}
       - {text: "Without pve-cluster, /etc/pve was unavailable, so the services that depend on it failed too.", when: dependents, unless: started}
-      - text: "The web interface, HA and backups depend on /etc/pve, but running guests do not."
+      - text: "The web interface, HA and backups all depend on the configuration in /etc/pve."
         when: is_main
         unless: dependents
   - role: recovery

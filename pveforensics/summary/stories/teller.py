@@ -123,12 +123,12 @@ class _Narration:
         return [*events[:end], *still_down, *events[end:], *background.tell_related(index, incident)]
 
     def _tell_chain(self) -> list[list[Statement]]:
-        """Return the passages from the first fault to the main failure, whose story may cover the earlier ones."""
+        """Return the passages from the first fault to the main failure. Each story may cover earlier ones."""
         view = self._incident.view
         main = self._tell(view.group)
-        first = self._tell(plot.with_equals(view, self._incident.cause.finding))
-        between = [self._tell(group) for group in plot.find_steps_between(view, self._covered.values())]
-        return [first, *between, main]
+        first = plot.with_equals(view, self._incident.cause.finding)
+        between = [self._tell(group) for group in plot.find_steps_between(view, [*self._covered.values(), *first])]
+        return [self._tell(first), *between, main]
 
     def _tell(self, group: _Group) -> list[Statement]:
         """Return the story of equal findings, or else their general form. It is empty if they have been told."""
