@@ -43,9 +43,7 @@ class IncidentPart:
         self.rows_left_out = len(story) - len(self.rows)
         impact = report.lead_impact if incident == report.lead_id else report.impacts[incident]
         self.impact = [impact_cells(row) for row in impact[:_MOST_GUESTS]]
-        has_known_effect = any(row.effect != "unknown" for row in impact)
-        # The report on one guest has the total of all its downtimes in the caption.
-        self.needs_caption = not (self.paragraphs and has_known_effect) or report.doc.guest_story is not None
+        self.needs_caption = _needs_caption(report, impact, has_story=bool(self.paragraphs))
         self.guests_left_out = len(impact[_MOST_GUESTS:])
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
         open_lines = 3 if len(groups) <= 2 else 2
@@ -56,6 +54,12 @@ class IncidentPart:
         shows_title = report.doc.repairs is None and report.doc.guest_story is None
         self.chain_title = record.title if record and shows_title else ""
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
+
+
+def _needs_caption(report: ReportContent, impact: Sequence[schema.ImpactRow], *, has_story: bool) -> bool:
+    """Return whether the caption of the impact table adds to the story and the rows. For one guest, it has the total."""
+    has_known_effect = any(row.effect != "unknown" for row in impact)
+    return not (has_story and has_known_effect) or report.doc.guest_story is not None
 
 
 def _listed_rows(story: Sequence[schema.StoryRow]) -> list[schema.StoryRow]:

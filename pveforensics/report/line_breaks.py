@@ -24,9 +24,9 @@ def keep_together(text: str) -> Markup:
 
 
 def _mark(found: re.Match[str]) -> str:
-    words = found[0]
-    if len(words) > _LONGEST_SHORT_NAME:
-        return f'<span class="long-name">{words}</span>'
-    if found["phrase"] or _BREAK_IN_NAME.search(words):
-        return f'<span class="nb">{words}</span>'
-    return words
+    text = found[0]
+    if len(text) > _LONGEST_SHORT_NAME:
+        return f'<span class="long-name">{text}</span>'
+    if found["phrase"] or _BREAK_IN_NAME.search(text):
+        return f'<span class="nb">{text}</span>'
+    return text

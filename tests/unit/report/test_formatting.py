@@ -59,7 +59,7 @@ def with_head(document, **changes):
 def test_every_output_repeats_the_summary_whatever_the_findings_say(fenced):
     fact = schema.KeyFact(topic="changes", answer="The moon.", detail=f"It rose at {cases.t(5).utc_words()}.")
     changed = with_summary(
-        replace(fenced, at_end=replace(fenced.at_end, statement="All is odd.", detail="vm:7 floats.")),
+        replace(fenced, at_end=replace(fenced.at_end, brief="All is odd. vm:7 floats.")),
         headline="Something odd happened.",
         headline_parts=[Phrase("Something odd happened.")],
         severity="low",
