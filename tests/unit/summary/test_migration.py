@@ -89,7 +89,12 @@ def test_a_stored_summary_keeps_its_statements_and_gains_the_narrative(current):
     # The stored report does not say how soon after its last line the node was reset.
     expected = json.loads(json.dumps(current["summary"]).replace("Shortly after", "At or after"))
     expected["incidents"][0]["headline"] = "As it was written then."
-    assert document["summary"] == expected | {"headline": "As it was written then."}
+    # Stories need the bundle, so a stored report tells the same events in the general form.
+    narrative = document["summary"]["narrative"]
+    text = " ".join(sentence["text"] for sentence in narrative)
+    assert text.index("lost corosync connectivity") < text.index("lost quorum") < text.index("reset by its watchdog")
+    expected["incidents"][0]["narrative"] = narrative
+    assert document["summary"] == expected | {"headline": "As it was written then.", "narrative": narrative}
     assert all(document[key] == current[key] for key in ("at_end", "impact", "story"))
     assert [step["remedy"] for step in document["steps"]] == [step["remedy"] for step in current["steps"]]
     assert {step["purpose"] for step in document["steps"]} == {"diagnose", "prevent"}
