@@ -81,7 +81,7 @@ def restrict_to_guest(
         case,
         options=replace(case.options, guest=guest),  # Unlike a name, the ID needs no redaction.
         summary=summary,
-        at_end=replace(advised.at_end, statement=case.at_end.statement, detail=detail),
+        at_end=replace(advised.at_end, statement=case.at_end.statement, detail=detail, brief=""),
         downtimes=downtimes,
         story=tuple(
             row for row in case.story if not row.guests or guest in row.guests or row.finding == summary.root_cause
