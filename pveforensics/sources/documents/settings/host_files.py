@@ -30,12 +30,12 @@ def score_hostname(page: DocumentPage) -> float:
 
 
 class _HostEntry(NamedTuple):
-    """A line of a hosts file. `words` has the address as it is written, and then the names."""
+    """A line of a hosts file. `columns` has the address as it is written, and then the names."""
 
     number: int
     text: str
     address: ipaddress.IPv4Address | ipaddress.IPv6Address
-    words: list[str]
+    columns: list[str]
 
 
 def _host_rows(page: DocumentPage) -> list[_HostEntry]:
@@ -43,10 +43,12 @@ def _host_rows(page: DocumentPage) -> list[_HostEntry]:
     found = []
     for number, line in page.filled():
         text = line.partition("#")[0].strip()
-        words = text.split()
-        if len(words) > 1 and all(re.fullmatch(r"[\w.-]{1,255}", word) for word in words[1:]):
+        columns = text.split()
+        if len(columns) > 1 and all(re.fullmatch(r"[\w.-]{1,255}", word) for word in columns[1:]):
             with contextlib.suppress(ValueError):
-                found.append(_HostEntry(number, text[:300], ipaddress.ip_address(words[0].partition("%")[0]), words))
+                found.append(
+                    _HostEntry(number, text[:300], ipaddress.ip_address(columns[0].partition("%")[0]), columns)
+                )
     return found
 
 
@@ -55,7 +57,7 @@ def score_hosts(page: DocumentPage) -> float:
     rows = _host_rows(page)
     if not rows or len(rows) < 0.8 * len(_content(page)):
         return 0.0
-    sure = any("localhost" in row.words for row in rows) or page.name.lower().startswith(
+    sure = any("localhost" in row.columns for row in rows) or page.name.lower().startswith(
         ("hosts", "etc_hosts", "etc-hosts")
     )
     if sure:
