@@ -2,9 +2,9 @@
 
 import enum
 from collections.abc import Sequence
-from statistics import median
 from typing import NamedTuple
 
+from pveforensics.clocks.drift import median
 from pveforensics.metrics.samples import RATES, MetricSample, Quantity
 
 _FEWEST_USUAL_VALUES = 6
