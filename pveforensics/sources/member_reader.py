@@ -20,7 +20,7 @@ from pveforensics.model import LIMIT, REMARK, NotRead
 from pveforensics.rulepack.short_forms import add_short_forms
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.sources.collected_files import CollectedFiles, is_collected_output
-from pveforensics.sources.documents import read_document, score_document
+from pveforensics.sources.documents import best_reader, read_document, read_long_history, score_document
 from pveforensics.sources.documents.cut_lists import mark_cut
 from pveforensics.sources.documents.dumps import DATED, QUOTING, collect_manifest
 from pveforensics.sources.documents.dumps.command_output import is_terminal_session
@@ -28,7 +28,7 @@ from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored
 from pveforensics.sources.documents.dumps.task_text import dated_lines, stated_time
 from pveforensics.sources.documents.known_paths import KnownPath, find_known_path
 from pveforensics.sources.documents.lone_error import read_lone_error
-from pveforensics.sources.documents.page import LONGEST_DOCUMENT, exceeds_parser_limit
+from pveforensics.sources.documents.page import LONGEST_DOCUMENT, exceeds_parser_limit, fits_on_page
 from pveforensics.sources.documents.reference_files import is_known_log
 from pveforensics.sources.documents.terminal_session import heed_words_above
 from pveforensics.sources.etc_pve_copies import EtcPveCopies, key_of_copy
@@ -325,8 +325,19 @@ def _read_text(file: _OpenFile, options: _ScanOptions) -> MemberReading:
     stored = file.stored
     recognition = recognize(file.head, stored.path)
     start = _take_document_text(file, recognition.score)
-    document = read_document(stored.path, start, stored.mtime) if start else None
+    document = _read_as_document(file, start, recognition.score) if start else None
     return _add_messages(file, start, recognition, document, options)
+
+
+def _read_as_document(file: _OpenFile, start: bytes, log_score: float) -> Document | None:
+    """Return the document that begins with the consumed `start`. A long history is consumed to its end."""
+    path = file.stored.path
+    reader = None if fits_on_page(start) else best_reader(path, file.head)
+    history = None
+    # The rest of a text that is also a system log is left to the scan.
+    if reader is not None and (log_score < LOG_SCORE or reader.kind in DATED):
+        history = read_long_history(reader, path, itertools.chain([start], file.content.chunks()))
+    return history or read_document(path, start, file.stored.mtime)
 
 
 def _add_messages(

@@ -238,12 +238,14 @@ def _interrupted_runs(view: TimelineIndex, node: str) -> Iterator[Interval]:
     runs = group_by_key(
         (row["start"], (dump, row)) for dump in view.snapshots_of(node, "apt_history") for row in dump.rows
     )
+    last_start = max(runs, default="")
     for start, rows in runs.items():
+        if any(row.get("end") for _, row in rows):
+            continue
         at = row_time(view, node, start)
         died = _went_down_after(view, node, at)
-        has_logged_end = any(row.get("end") for _, row in rows)
         # The last run of the current boot may still have been in progress when the bundle was collected.
-        if not has_logged_end and (died or start < max(runs)):
+        if died or start < last_start:
             first_dump, first_row = rows[0]
             facts = {"died": "yes" if died else "", "command": first_row.get("command", "")}
             packages = [row["package"] for _, row in rows]

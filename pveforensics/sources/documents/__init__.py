@@ -7,7 +7,7 @@ merged.
 import csv
 import functools
 import hashlib
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import chain
 
 from msgspec.structs import asdict, replace
@@ -17,6 +17,7 @@ from pveforensics.sources.documents.cut_lists import mark_cut, read_noting_long_
 from pveforensics.sources.documents.derived_texts import mark_derived_texts
 from pveforensics.sources.documents.dumps import collect_manifest
 from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log
+from pveforensics.sources.documents.long_histories import shift_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader, make_page, within_page_limits
 from pveforensics.sources.documents.terminal_session import shown_files
 from pveforensics.sources.readings import Document, DocumentReading
@@ -58,6 +59,24 @@ def read_document(path: str, data: bytes, mtime: float | None, link_target: str 
     if document is None or len(beginning) == len(data):
         return document
     return mark_cut(document, f"limit: the file is too long, so only its first {document.lines:,} lines were read")
+
+
+def best_reader(path: str, head: bytes) -> DocumentReader | None:
+    """Return the reader that is most confident of a file with this path and beginning, if any recognizes it."""
+    _, _, recognizing = _page_with_readers(path, head, "")
+    return next(iter(_choose_readers(recognizing, shows_files=False)), None)
+
+
+def read_long_history(reader: DocumentReader, path: str, pieces: Iterable[bytes]) -> Document | None:
+    """Return the newest entries of a file that is too long for a page.
+
+    Return None, without consuming the pieces, if the reader is not that of a history.
+    """
+    if reader.keep_newest is None:
+        return None
+    newest = reader.keep_newest(pieces)
+    document = shift_lines(read_page_with(reader, make_page(path, newest.data)), newest.skipped_lines)
+    return mark_cut(document, newest.problem) if newest.problem else document
 
 
 def _read_page(path: str, data: bytes, mtime: float | None, link_target: str) -> Document | None:

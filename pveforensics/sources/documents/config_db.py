@@ -14,12 +14,11 @@ from typing import Annotated, NamedTuple
 import msgspec
 from msgspec import Meta, Struct
 
-from pveforensics.sources.documents.foreign_database import DAMAGE, has_table, open_foreign_database
+from pveforensics.sources.documents.foreign_database import DAMAGE, MOST_BYTES, has_table, open_foreign_database
 
 WAL_MAGIC = (b"\x37\x7f\x06\x82", b"\x37\x7f\x06\x83")
-MOST_BYTES = 256 << 20
 MOST_WAL = 64 << 20
-MOST_ROWS = 300_000
+MOST_ROWS = 50_000
 DEEPEST = 32
 FILE, FOLDER = 8, 4
 LOST = "?"
@@ -28,7 +27,13 @@ LONGEST_FILE = 2 << 20
 """The size limit of a file. pmxcfs itself allows only 1 MiB."""
 
 _SECRET = re.compile(r"(?:^|/)priv(?:/|$)|\.(?:key|pw)$|(?:^|/)(?:authkey|pve-root-ca)")
-_ROWS = "SELECT inode, parent, version, writer, mtime, type, CAST(name AS TEXT), CAST(data AS BLOB) FROM tree ORDER BY inode"
+# The content of an oversized file is not selected, because SQLite would end the query with an error.
+_ROWS = """SELECT inode, parent, version, writer, mtime, type, CAST(name AS TEXT),
+    CASE WHEN length(data) <= :longest THEN CAST(data AS BLOB) END, coalesce(length(data), 0) FROM tree"""
+_MOST_NEEDED = """WHERE inode IN (SELECT inode FROM tree
+    ORDER BY inode = 0 DESC, type = :folder OR name GLOB '*.cfg' OR name = 'corosync.conf' DESC, version DESC
+    LIMIT :most)"""
+"""Selects the state of the database, the directories, the settings of the cluster, and then the newest files."""
 _Number = Annotated[int, Meta(ge=0)]
 
 
@@ -43,6 +48,7 @@ class TreeRow(NamedTuple):
     type: _Number
     name: Annotated[str, Meta(min_length=1)]
     data: bytes | None = None
+    size: _Number = 0
 
 
 class ConfigDatabase(Struct, frozen=True):
@@ -66,17 +72,25 @@ def is_wal(head: bytes) -> bool:
 def read_config_db(data: bytes, wal: bytes = b"") -> ConfigDatabase:
     """Return the files in the database after applying the committed transactions in its WAL. Damage never raises."""
     pages, frames = apply_wal(data[:MOST_BYTES], wal[:MOST_WAL])
+    pages = _make_openable(pages)
     rows, is_whole = _read_rows(pages)
-    problems = () if is_whole else (f"config.db is damaged, and only {len(rows)} rows could be read",)
+    problems = []
+    if not is_whole and len(data) >= MOST_BYTES:
+        problems.append(f"limit: only the rows in the first {MOST_BYTES >> 20} MiB of config.db were read")
+    elif not is_whole:
+        problems.append(f"config.db is damaged, and only {len(rows)} rows could be read")
+    if len(rows) > MOST_ROWS:
+        needed, is_selected = _select_rows(pages, _MOST_NEEDED)
+        rows = needed if is_selected else rows
+        which = "the cluster settings and the newest files" if is_selected else "some of them"
+        problems.append(f"limit: config.db has more than {MOST_ROWS:,} rows, so only {which} were read")
     return ConfigDatabase(tuple(_files(rows)), rows.get(0), frames, (*problems, *_limits_reached(rows, wal)))
 
 
 def _limits_reached(rows: Mapping[int, TreeRow], wal: bytes) -> Iterator[str]:
-    if len(rows) >= MOST_ROWS:
-        yield f"limit: only the first {MOST_ROWS:,} rows of config.db were read"
     if len(wal) > MOST_WAL:
         yield f"limit: only the first {MOST_WAL >> 20} MiB of the write-ahead log were read"
-    if any(len(row.data or b"") > LONGEST_FILE for row in rows.values()):
+    if any(row.size > LONGEST_FILE for row in rows.values()):
         yield f"limit: files in config.db that are larger than {LONGEST_FILE >> 20} MiB were not read"
 
 
@@ -139,30 +153,47 @@ def _checksum(data: bytes, order: str, sums: tuple[int, int]) -> tuple[int, int]
 # --- rows ------------------------------------------------------------------------------------
 
 
+def _make_openable(data: bytes) -> bytes:
+    """Return the database with a header that matches its size, because SQLite refuses to open a truncated file."""
+    # The header has the page size at offset 16, where 1 stands for 65,536, and the number of pages at offset 28.
+    page_size = int.from_bytes(data[16:18], "big")
+    if page_size <= 1:
+        page_size = 65_536
+    page_count = min(int.from_bytes(data[28:32], "big"), MOST_BYTES // page_size)
+    padding = bytes(max(0, page_count * page_size - len(data)))
+    # The header must not request a WAL, because that has been merged. The memoryview avoids a copy.
+    header = data[:18] + b"\x01\x01" + data[20:28] + page_count.to_bytes(4, "big")
+    return b"".join((header, memoryview(data)[32:], padding))
+
+
 def _read_rows(data: bytes) -> tuple[dict[int, TreeRow], bool]:
-    """Return the rows by inode, and whether all of them could be read.
+    """Return the rows by inode, and whether no damage was met.
 
     A damaged table is read from both ends, which recovers the rows before and after the damage.
     """
+    rows, is_whole = _select_rows(data, "ORDER BY inode")
+    if not is_whole:
+        rows |= _select_rows(data, "ORDER BY inode DESC")[0]
+    return rows, is_whole
+
+
+def _select_rows(data: bytes, clause: str) -> tuple[dict[int, TreeRow], bool]:
+    """Return the rows of a query by inode, up to one more than `MOST_ROWS`, and whether no damage was met."""
     rows: dict[int, TreeRow] = {}
-    # The header has the page size at offset 16 and the number of pages at offset 28.
-    stated_size = int.from_bytes(data[16:18], "big") * int.from_bytes(data[28:32], "big")
-    data = data.ljust(min(stated_size, MOST_BYTES), b"\0")  # SQLite refuses to open a truncated file.
-    # The header must not request a WAL, because that has been merged. The memoryview avoids a copy.
-    data = b"".join((data[:18], b"\x01\x01", memoryview(data)[20:]))
-    for query in (_ROWS, f"{_ROWS} DESC"):
-        try:
-            with open_foreign_database(data) as connection:
-                if not has_table(connection, "tree"):
-                    break
-                for values in itertools.islice(connection.execute(query), MOST_ROWS):
-                    with contextlib.suppress(msgspec.ValidationError):
-                        row = msgspec.convert(values, TreeRow, builtin_types=(bytes,))
-                        rows[row.inode] = row
-                return rows, True
-        except DAMAGE:
-            continue
-    return rows, False
+    parameters = {"longest": LONGEST_FILE, "folder": FOLDER, "most": MOST_ROWS}
+    try:
+        with open_foreign_database(data) as connection:
+            if not has_table(connection, "tree"):
+                return rows, False
+            cursor = connection.execute(f"{_ROWS} {clause}", parameters)
+            for values in itertools.islice(cursor, MOST_ROWS + 1):
+                with contextlib.suppress(msgspec.ValidationError):
+                    row = msgspec.convert(values, TreeRow, builtin_types=(bytes,))
+                    rows[row.inode] = row
+            # Invalid rows must not hide that the table continues.
+            return rows, len(rows) > MOST_ROWS or cursor.fetchone() is None
+    except DAMAGE:
+        return rows, False
 
 
 # --- files -----------------------------------------------------------------------------------
@@ -172,7 +203,7 @@ def _files(rows: Mapping[int, TreeRow]) -> Iterator[TreeRow]:
     """Yield the files with their path as name, except secrets. Files whose directory is lost appear under `?/`."""
     for row in rows.values():
         path = _path(row, rows) if row.inode and row.type == FILE else ""
-        if path and not _SECRET.search(path) and len(row.data or b"") <= LONGEST_FILE:
+        if path and not _SECRET.search(path) and row.size <= LONGEST_FILE:
             yield row._replace(name=path)
 
 

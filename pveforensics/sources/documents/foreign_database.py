@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 MAGIC = b"SQLite format 3\0"
-DAMAGE = (sqlite3.Error, ValueError, OverflowError, MemoryError)
+MOST_BYTES = 256 << 20
+DAMAGE = (sqlite3.Error, ValueError, OverflowError)
 """The exceptions that reading a damaged database may raise."""
 
 _MOST_STEPS = 20_000

@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from pveforensics.sources.documents import read_page_with
 from pveforensics.sources.documents.dumps import collect_manifest, task_files
-from pveforensics.sources.documents.page import DocumentPage, DocumentReader, make_page, within_page_limits
+from pveforensics.sources.documents.page import DocumentPage, DocumentReader, fits_on_page, make_page
 from pveforensics.sources.documents.settings import guest_conf
 from pveforensics.sources.readings import Document
 
@@ -25,7 +25,7 @@ class KnownPath(Struct, frozen=True):
 
     def read(self, path: str, data: bytes) -> Document | None:
         """Return the document in a file, or None if the reader declines it."""
-        if not _is_plain_text(data) or within_page_limits(data) != data:
+        if not _is_plain_text(data) or not fits_on_page(data):
             return None
         page = make_page(path, data)
         return read_page_with(self.reader, page) if self.is_original(page) else None

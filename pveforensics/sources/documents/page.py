@@ -3,7 +3,7 @@
 import functools
 import json
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
 from msgspec import Struct
@@ -119,6 +119,14 @@ def _parse_yaml(text: str) -> Any:
         return None
 
 
+class NewestPart(NamedTuple):
+    """The part of a long history that is read. `problem` names the limit if older entries were left out."""
+
+    data: bytes
+    problem: str = ""
+    skipped_lines: int = 0
+
+
 class DocumentReader(NamedTuple):
     """The reader of one kind of file.
 
@@ -127,6 +135,9 @@ class DocumentReader(NamedTuple):
 
     A page that is mostly a log is offered only to readers with `beside_logs`. `pasted` marks readers of command output.
     People paste several outputs into one file, so every such reader that recognizes a page reads it.
+
+    The reader of a history has `keep_newest`, which takes the pieces of a file that is too long for a page. Of any
+    other file, the beginning is read.
     """
 
     kind: str
@@ -134,6 +145,12 @@ class DocumentReader(NamedTuple):
     read: Callable[[DocumentPage], DocumentReading]
     beside_logs: bool = False
     pasted: bool = False
+    keep_newest: Callable[[Iterable[bytes]], NewestPart] | None = None
+
+
+def fits_on_page(data: bytes) -> bool:
+    """Return whether the data is within the limits of a page."""
+    return len(data) < LONGEST_DOCUMENT and data.count(b"\n") <= MOST_LINES
 
 
 def within_page_limits(data: bytes) -> bytes:

@@ -12,6 +12,7 @@ from pveforensics.resources import read_table
 from pveforensics.sources.documents.cut_lists import limit_rows
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, plain_lines
 from pveforensics.sources.documents.dumps.dates import find_date, iso_date, to_24_hours
+from pveforensics.sources.documents.long_histories import last_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
@@ -204,4 +205,14 @@ TABLES = tuple(
     for kind, table in read_table(__file__, "command_tables.toml").items()
 )
 
-READERS = tuple(DocumentReader(table.kind, table.score, table.read, table.beside_logs, pasted=True) for table in TABLES)
+READERS = tuple(
+    DocumentReader(
+        table.kind,
+        table.score,
+        table.read,
+        table.beside_logs,
+        pasted=True,
+        keep_newest=last_lines if table.is_history and table.heading is None else None,
+    )
+    for table in TABLES
+)

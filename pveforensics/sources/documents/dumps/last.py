@@ -1,9 +1,10 @@
 """Readers of boot and login history: the variants of `last` and `last -x`, wtmp files, and the wtmpdb database."""
 
 import datetime
+import math
 import re
 import struct
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -11,8 +12,15 @@ from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.cut_lists import limit_rows
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines, score_by_most_lines
 from pveforensics.sources.documents.dumps.dates import WrittenDate, find_date
-from pveforensics.sources.documents.foreign_database import DAMAGE, has_table, is_database, open_foreign_database
-from pveforensics.sources.documents.page import DocumentPage, DocumentReader
+from pveforensics.sources.documents.foreign_database import (
+    DAMAGE,
+    MOST_BYTES,
+    has_table,
+    is_database,
+    open_foreign_database,
+)
+from pveforensics.sources.documents.long_histories import last_lines, last_records
+from pveforensics.sources.documents.page import DocumentPage, DocumentReader, NewestPart
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 from pveforensics.timebase import SECOND, rfc3339
 
@@ -207,6 +215,11 @@ def read_binary(page: DocumentPage) -> DocumentReading:
     return _reading(relevant, f"wtmp with {len(rows)} records", problems)
 
 
+def _last_wtmp_records(pieces: Iterable[bytes]) -> NewestPart:
+    """Return the end of a wtmp file, from an offset at which a record begins in every layout."""
+    return last_records(math.lcm(*(layout.size for layout in _LAYOUTS)), pieces)
+
+
 def _reading(rows: list[dict[str, str]], text: str, problems: tuple[str, ...] = ()) -> DocumentReading:
     return DocumentReading(
         snapshots=(UndatedSnapshot("wtmp", 1, text, rows=tuple(rows)),) if rows else (), problems=problems
@@ -258,11 +271,23 @@ def _utc(epoch: int) -> str:
     return rfc3339(epoch * SECOND).replace(".000", "")
 
 
+def _entire_database(pieces: Iterable[bytes]) -> NewestPart:
+    """Return all of a database or nothing, because its newest rows cannot be found in a part of it."""
+    data = bytearray()
+    for piece in pieces:
+        data += piece
+        if len(data) > MOST_BYTES:
+            return NewestPart(b"", f"limit: the database is larger than {MOST_BYTES >> 20} MiB, so it was not read")
+    return NewestPart(bytes(data))
+
+
 def read_database(page: DocumentPage) -> DocumentReading:
     """Return a wtmpdb database as the rows of a wtmp file, oldest first. Its times are in microseconds.
 
     A boot without a logout time ended in a crash, unless it is the newest boot, which is still running.
     """
+    if not page.data:
+        return DocumentReading()
     try:
         with open_foreign_database(page.data) as connection:
             query = "SELECT Type, User, Login, Logout, TTY, RemoteHost FROM wtmp ORDER BY Login DESC"
@@ -307,7 +332,7 @@ def read_text(page: DocumentPage) -> DocumentReading:
                 "host": found["host"].strip(),
             }
             output.add(row | _moment(stated.epoch_us // SECOND))
-    return _reading(output.rows, f"wtmp with {len(output.rows)} records")
+    return limit_rows(_reading(output.rows, f"wtmp with {len(output.rows)} records"), MOST_ROWS, keeps_last=True)
 
 
 _DUMPED = re.compile(
@@ -319,7 +344,14 @@ READERS = (
     DocumentReader(KIND, score_booted, read_booted),
     DocumentReader(KIND, score_by_lines(_OF_SYSTEM, _TRAILER, least=1), read, beside_logs=True, pasted=True),
     DocumentReader("last_json", lambda page: 0.95 if _text_of_json(page) else 0.0, read_json),
-    DocumentReader("utmpdump", score_by_most_lines(_DUMPED, 0.6), read_text),
-    DocumentReader("wtmp", lambda page: 0.95 if _layout(page.data) else 0.0, read_binary),
-    DocumentReader("wtmpdb", lambda page: 0.95 if is_database(page.data, "wtmp") else 0.0, read_database),
+    DocumentReader("utmpdump", score_by_most_lines(_DUMPED, 0.6), read_text, keep_newest=last_lines),
+    DocumentReader(
+        "wtmp", lambda page: 0.95 if _layout(page.data) else 0.0, read_binary, keep_newest=_last_wtmp_records
+    ),
+    DocumentReader(
+        "wtmpdb",
+        lambda page: 0.95 if is_database(page.data, "wtmp") else 0.0,
+        read_database,
+        keep_newest=_entire_database,
+    ),
 )

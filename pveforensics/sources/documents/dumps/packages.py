@@ -1,13 +1,16 @@
 """Readers of `pveversion -v`, dpkg.log, and apt's history.log and term.log. Only failures are kept from term.log."""
 
 import re
+from collections import deque
+from collections.abc import Iterator
 
 from msgspec.structs import replace
 
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.cut_lists import limit_rows
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines, score_by_most_lines
-from pveforensics.sources.documents.page import DocumentPage, DocumentReader
+from pveforensics.sources.documents.long_histories import last_lines
+from pveforensics.sources.documents.page import LONGEST_LINE, DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, TimeHint
 
 DPKG = "dpkg_log"
@@ -37,8 +40,11 @@ _RUNNING = LazyPattern(r"running kernel: (\S+)")
 _START_DATE = re.compile(r"^Start-Date: \d{4}-\d\d-\d\d +\d\d:\d\d:\d\d\s*$", re.ASCII)
 _KEY = LazyPattern(r"^(?P<key>[A-Z][A-Za-z-]+): (?P<value>.*)$")
 _ACTIONS = frozenset({"Install", "Upgrade", "Remove", "Purge", "Downgrade", "Reinstall"})
-_FIELD_OF_APT_KEY = {"Commandline": "command", "Requested-By": "by", "Error": "error"}
-_PACKAGE = LazyPattern(r"(?P<package>[a-z0-9][a-z0-9.+-]*)(?::(?P<arch>[a-z0-9-]+))? \((?P<versions>[^)]*)\)", re.ASCII)
+_FIELD_OF_APT_KEY = {"Commandline": "command", "Requested-By": "by", "Error": "error", "End-Date": "end"}
+# The bounds keep the search linear in a line of any length.
+_PACKAGE = LazyPattern(
+    r"(?<![a-z0-9.+-])(?P<package>[a-z0-9][a-z0-9.+-]*+)(?::[a-z0-9-]++)? \((?P<versions>[^()]*+)\)", re.ASCII
+)
 _DPKG = re.compile(
     r"^(?P<at>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) (?P<action>install|upgrade|remove|purge|configure|trigproc|startup|status|conffile) (?P<rest>\S.*)$",
     re.ASCII,
@@ -73,33 +79,36 @@ def read_apt(page: DocumentPage) -> DocumentReading:
     Times are local. `end` is empty if the node went down during the run.
     """
     output = CommandOutput(page)
-    rows = output.rows
-    stanza: dict[str, str] = {}
-    first_row_of_run = 0
+    # One change more than the limit shows that the limit was reached.
+    for run, key, package, output.number, output.text in deque(_apt_changes(page), maxlen=MOST_ROWS + 1):
+        old, _, new = package["versions"].removesuffix(", automatic").partition(", ")
+        # An upgrade lists the old and the new version, but an installation lists only the new one.
+        if key in ("Install", "Reinstall"):
+            old, new = "", old
+        output.add({**run, "action": key.lower(), "package": package["package"], "old": old, "new": new})
+    return limit_rows(output.table("apt_history"), MOST_ROWS, keeps_last=True)
+
+
+def _apt_changes(page: DocumentPage) -> Iterator[tuple[dict[str, str], str, re.Match[str], int, str]]:
+    """Yield each package with the fields of its run, its action, and the number and beginning of its line.
+
+    apt writes the error and the end below the package lists, so the fields are complete only after the iteration.
+    """
+    run: dict[str, str] = {}
     # Package lists exceed the line length that a page keeps, so the raw data is read.
-    for output.number, output.text in enumerate(page.data.decode("utf-8", "replace").split("\n"), 1):
-        pair = _KEY.match(output.text)
-        if not pair or not (stanza or _START_DATE.match(output.text)):
+    for number, line in enumerate(page.data.decode("utf-8", "replace").split("\n"), 1):
+        pair = _KEY.match(line)
+        if not pair or not (run or _START_DATE.match(line)):
             continue
         key, value = pair["key"], " ".join(pair["value"].split())
         if key == "Start-Date":
-            stanza, first_row_of_run = {"start": value, "end": "", "command": "", "error": ""}, len(rows)
+            run = {"start": value, "end": "", "command": "", "error": ""}
         elif key in _ACTIONS:
+            beginning = line[:LONGEST_LINE]
             for package in _PACKAGE.finditer(value):
-                old, _, new = package["versions"].removesuffix(", automatic").partition(", ")
-                # An upgrade lists the old and the new version, but an installation lists only the new one.
-                if key in ("Install", "Reinstall"):
-                    old, new = "", old
-                output.add({**stanza, "action": key.lower(), "package": package["package"], "old": old, "new": new})
+                yield run, key, package, number, beginning
         elif key in _FIELD_OF_APT_KEY:
-            stanza[_FIELD_OF_APT_KEY[key]] = value[:300]
-            # apt writes `Error:` below the package lists, so the rows of the run exist already.
-            for row in rows[first_row_of_run:]:
-                row[_FIELD_OF_APT_KEY[key]] = stanza[_FIELD_OF_APT_KEY[key]]
-        elif key == "End-Date":
-            for row in rows[first_row_of_run:]:
-                row["end"] = value
-    return limit_rows(output.table("apt_history", rows), MOST_ROWS, keeps_last=True)
+            run[_FIELD_OF_APT_KEY[key]] = value[:300]
 
 
 def read_dpkg(page: DocumentPage) -> DocumentReading:
@@ -118,6 +127,8 @@ def read_dpkg(page: DocumentPage) -> DocumentReading:
             continue
         last, action, parts = found["at"], found["action"], found["rest"].split()
         hints = (TimeHint(output.number, "dpkg.log", local=last),)
+        if len(output.rows) > 2 * MOST_ROWS:
+            del output.rows[:MOST_ROWS]  # These rows are beyond the limit and would only take memory.
         if action == "status" and len(parts) >= 2:
             status, package = parts[:2]
             state[package.partition(":")[0]] = status
@@ -157,12 +168,12 @@ def read_terminal(page: DocumentPage) -> DocumentReading:
                 rows[-1] |= output.line_and_text()
         elif expects_message:
             rows[-1]["error"], expects_message = line.strip()[:300], False
-    return output.table("apt_term")
+    return limit_rows(output.table("apt_term"), MOST_ROWS, keeps_last=True)
 
 
 READERS = (
     DocumentReader("pveversion", score_versions, read_versions, pasted=True),
-    DocumentReader("apt_history", score_by_lines(_START_DATE), read_apt),
-    DocumentReader(DPKG, score_by_most_lines(_DPKG), read_dpkg),
-    DocumentReader("apt_term", score_by_lines(re.compile("^Log started: ")), read_terminal),
+    DocumentReader("apt_history", score_by_lines(_START_DATE), read_apt, keep_newest=last_lines),
+    DocumentReader(DPKG, score_by_most_lines(_DPKG), read_dpkg, keep_newest=last_lines),
+    DocumentReader("apt_term", score_by_lines(re.compile("^Log started: ")), read_terminal, keep_newest=last_lines),
 )

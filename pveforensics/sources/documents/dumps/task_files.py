@@ -27,6 +27,7 @@ from pveforensics.sources.documents.dumps.task_text import (
     says_what_task_does,
     seconds_stopped,
 )
+from pveforensics.sources.documents.long_histories import last_lines
 from pveforensics.sources.documents.page import LOG_LINE, DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 from pveforensics.timebase import MINUTE, SECOND, parse_local
@@ -446,7 +447,7 @@ def _task_type(tool: str, verb: str) -> str:
 
 
 TASK_LOGS = DocumentReader(LOG, score_task_log, read_task_log)
-TASK_LISTS = DocumentReader(LIST, score_by_most_lines(_ENTRY, 0.3), read_task_list)
+TASK_LISTS = DocumentReader(LIST, score_by_most_lines(_ENTRY, 0.3), read_task_list, keep_newest=last_lines)
 READERS = (
     TASK_LISTS,
     DocumentReader(LIST, lambda page: 0.96 if _listed_tasks(page) else 0.0, read_listed_tasks),

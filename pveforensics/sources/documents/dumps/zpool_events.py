@@ -5,6 +5,7 @@ import re
 from pveforensics.grouping import group_by_key
 from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, score_by_lines
+from pveforensics.sources.documents.long_histories import last_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
@@ -34,4 +35,4 @@ def read(page: DocumentPage) -> DocumentReading:
     return output.reading(KIND)
 
 
-READERS = (DocumentReader(KIND, score_by_lines(_EVENT, _DETAIL), read, pasted=True),)
+READERS = (DocumentReader(KIND, score_by_lines(_EVENT, _DETAIL), read, pasted=True, keep_newest=last_lines),)
