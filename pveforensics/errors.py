@@ -9,6 +9,19 @@ A damaged file, an undecodable line or a failing tracker does not raise an excep
 It is recorded as a note, because an incomplete report is more useful than none.
 """
 
+import errno
+
+NO_MEMORY = "limit: there was not enough memory to read the file"
+"""The reason for a file that is not at fault, and that another run may be able to read."""
+
+
+def is_out_of_memory(error: BaseException) -> bool:
+    """Return whether an error was caused by a lack of memory."""
+    # At the memory limit, loading a native library fails with this message instead of a MemoryError.
+    if isinstance(error, ImportError):
+        return "failed to map segment" in str(error)
+    return isinstance(error, MemoryError) or (isinstance(error, OSError) and error.errno == errno.ENOMEM)
+
 
 class PveForensicsError(Exception):
     """The base class of errors shown to the user. The one-line message states the problem and how to fix it."""

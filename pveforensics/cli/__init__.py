@@ -28,7 +28,7 @@ from pveforensics.cli.schema import schema
 from pveforensics.cli.serve import serve
 from pveforensics.cli.timeline import timeline
 from pveforensics.cli.whatif import whatif
-from pveforensics.errors import InputError, PveForensicsError
+from pveforensics.errors import InputError, PveForensicsError, is_out_of_memory
 from pveforensics.interrupts import EXIT_INTERRUPTED
 from pveforensics.version import __version__
 
@@ -139,6 +139,8 @@ def _guarded(run: Callable[[], Any]) -> int:
             f"{error.filename or 'standard output or a temporary file'}: {error.strerror or error}", EXIT_USAGE
         )
     except Exception as error:  # noqa: BLE001 - An internal error is reported in one line, with its location.
+        if is_out_of_memory(error):
+            return _print_error("There is not enough memory. Raise the memory limit, or use fewer jobs.", EXIT_USAGE)
         return _print_error(
             f"Internal error in {_place_of_error(error)} ({type(error).__name__}: {error}). "
             "Please report this bug and include this message.",

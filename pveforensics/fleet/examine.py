@@ -7,7 +7,7 @@ import json
 import posixpath
 import time
 import warnings
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
@@ -17,14 +17,14 @@ from msgspec.structs import replace
 from pveforensics.bundle.limits import Limits
 from pveforensics.case.restore import restore_case
 from pveforensics.case.schema import Document
-from pveforensics.errors import AcceptWarning, PveForensicsError, UsageError
+from pveforensics.errors import NO_MEMORY, AcceptWarning, PveForensicsError, UsageError, is_out_of_memory
 from pveforensics.fleet.locations import storage_for
 from pveforensics.fleet.rows import rows_of_document
 from pveforensics.fleet.saved_reports import UnusableReportError, are_json_reports, read_saved_report
 from pveforensics.fleet.store import OutputStore, name_document
 from pveforensics.fleet.tasks import BundleSource, CaseProblem, Examination, RunOptions
 from pveforensics.masking import mask_secrets
-from pveforensics.model import Case
+from pveforensics.model import Case, NotRead
 from pveforensics.pipeline import analyze, finish_case
 from pveforensics.report.html import report_html
 from pveforensics.report.safe_text import shorten, show_whole_name
@@ -42,6 +42,9 @@ class ReportOrder(msgspec.Struct, frozen=True):
 
     document: str
     report: str
+
+
+_OUT_OF_MEMORY: tuple[CaseProblem, str] = ("killed", "worker process ran out of memory")
 
 
 def settings_key(options: RunOptions) -> str:
@@ -86,6 +89,9 @@ def examine(source: BundleSource, options: RunOptions) -> Examination:
     except Exception as error:  # noqa: BLE001 - Whatever goes wrong with one bundle, the others are still analyzed.
         problem, reason = _explain_failure(error)
         return Examination(case_id, "not_analyzed", problem, _as_reason(reason), seconds=time.monotonic() - started)
+    if not is_report and _lacked_memory(case.not_read):
+        # A saved case is final, whereas this one may be complete when it is tried again.
+        return Examination(case_id, "not_analyzed", *_OUT_OF_MEMORY, seconds=time.monotonic() - started)
     result = Examination(case_id, "analyzed", document=name, seconds=time.monotonic() - started)
     if worst := max(case.counted_findings, key=lambda finding: finding.criticality.rank, default=None):
         result = replace(result, severity=worst.criticality.value, worst_rule=worst.rule)
@@ -173,6 +179,8 @@ def _hash_values(*values: object) -> str:
 
 def _explain_failure(error: Exception) -> tuple[CaseProblem, str]:
     """Return the kind of a failure and its description. It omits the name of the bundle, which stands next to it."""
+    if is_out_of_memory(error):
+        return _OUT_OF_MEMORY
     match error:
         case NothingRecognizedError():
             return _explain_unrecognized(error)
@@ -183,13 +191,17 @@ def _explain_failure(error: Exception) -> tuple[CaseProblem, str]:
         case OSError():
             problem: CaseProblem = "damaged" if error.errno == errno.EFBIG else "unreadable"
             return problem, f"cannot be read: {error.strerror or error}"
-        case MemoryError():
-            return "killed", "worker process ran out of memory"
         case _:
             return "error", f"internal error ({type(error).__name__}: {error}), please report this bug"
 
 
+def _lacked_memory(not_read: Iterable[NotRead]) -> bool:
+    return any(entry.reason == NO_MEMORY for entry in not_read)
+
+
 def _explain_unrecognized(error: NothingRecognizedError) -> tuple[CaseProblem, str]:
+    if _lacked_memory(error.not_read):
+        return _OUT_OF_MEMORY
     damage = next((entry.reason for entry in error.not_read if entry.damage), None)
     if damage:
         return "damaged", f"no file could be read ({damage})"

@@ -1,6 +1,5 @@
 """The main program of a child process: it limits itself, carries out one order and reports the result."""
 
-import errno
 import gc
 import os
 import signal
@@ -11,6 +10,7 @@ from contextlib import suppress
 
 import msgspec
 
+from pveforensics.errors import is_out_of_memory
 from pveforensics.interrupts import ignore_stops
 from pveforensics.serve.disk import is_disk_full
 from pveforensics.serve.messages import ChildMessage, ChildOrder, failure, out_of_memory, out_of_space
@@ -61,20 +61,13 @@ def _carry_out(order: ChildOrder) -> AnalysisResult:
             return analysis.write_prediction(order)
         return analysis.write_reports(order, lambda path: _send(ChildMessage(reading=path)))
     except Exception as error:  # noqa: BLE001 - whatever it is, the user gets a reason
-        if _is_out_of_memory(error):
+        if is_out_of_memory(error):
             error.__traceback__ = None  # Its frames hold the memory that the answer needs.
             return out_of_memory(order)
         if is_disk_full(error):
             return out_of_space()
         traceback.print_exc()
         return failure(f"Internal error ({type(error).__name__}). The server log has the details. Please report it.")
-
-
-def _is_out_of_memory(error: Exception) -> bool:
-    # At the memory limit, loading a native library fails with this message instead of a MemoryError.
-    if isinstance(error, ImportError):
-        return "failed to map segment" in str(error)
-    return isinstance(error, MemoryError) or (isinstance(error, OSError) and error.errno == errno.ENOMEM)
 
 
 def _send(message: ChildMessage) -> None:

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from pveforensics.bundle.member import HEAD, ReadJob
 from pveforensics.bundle.unpack import read_deferred_file
-from pveforensics.errors import UsageError
+from pveforensics.errors import NO_MEMORY, UsageError, is_out_of_memory
 from pveforensics.model import LIMIT, REMARK, NotRead
 from pveforensics.rulepack.short_forms import add_short_forms
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
@@ -112,6 +112,8 @@ def try_to_read(path: str, read: Callable[[], MemberReading]) -> MemberReading:
     except UsageError:
         raise  # This machine cannot read any file of this kind, so the file is not at fault.
     except Exception as error:  # noqa: BLE001 - any error must affect only this file
+        if is_out_of_memory(error):
+            return MemberReading(skipped=NotRead(path, NO_MEMORY))
         return MemberReading(skipped=NotRead(path, f"reader failed: {type(error).__name__}: {error}"))
 
 

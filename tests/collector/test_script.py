@@ -255,6 +255,23 @@ def test_logs_beyond_the_size_limit_stay_and_are_named(make_node):
     assert "alpha/var/log/syslog" in files
 
 
+def test_a_current_log_beyond_the_size_limit_keeps_its_newest_lines(make_node):
+    node = make_node(
+        files={"var/log/syslog": b"an old line\n" * 200_000 + b"newest\n"}, stubs={"pvesr": None, "pvecm": None}
+    )
+    files = members(node.bundle("alpha.tgz", "--max-size=1"))
+    log = files["alpha/var/log/syslog"]
+    assert set(log.splitlines()) == {b"an old line", b"newest"}
+    assert len(log) < 1 << 20
+    assert manifest(files)["var/log/syslog"][0] == "cut"
+
+
+def test_a_command_with_endless_output_is_stopped_at_the_size_limit(make_node):
+    node = make_node(stubs={"pvesr": None, "pvecm": None, "dmesg": "head -c 40000000 /dev/zero; exec sleep 60"})
+    files = members(node.bundle("alpha.tgz", "--command-limit=10"))
+    assert manifest(files)["commands/dmesg.txt"][0] == "cut"
+
+
 def test_an_earlier_archive_is_evidence_and_stays(make_node):
     node = make_node()
     (node.home / "alpha.tgz").write_bytes(b"an earlier bundle")

@@ -230,7 +230,8 @@ def _logs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield each task log that shows no result, unless another record has the result of that task."""
     ended = {task.upid for task in tasks_of_node(view, node) if task.status}
     for log in view.snapshots_of(node, "task_log"):
-        if not log.fields.get("breaks_off"):
+        # The end of a log that a limit or damage has cut is unknown.
+        if not log.fields.get("breaks_off") or log.fields.get("is_cut"):
             continue
         kind, number = log.fields.get("type", ""), log.fields.get("tid", "")
         if kind not in CONSOLE_TASKS and upid_of(log.fields) not in ended:

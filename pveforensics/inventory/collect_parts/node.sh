@@ -27,6 +27,16 @@ note() { printf '%s\t%s\t%s\n' "$1" "$2" "$3" >>"$base/collect/manifest.tsv"; }
 
 # --- limits --------------------------------------------------------------------------------------
 
+# The analysis reads no more than this of the output of a command.
+OUTPUT_BYTES=33554432
+# The end of a large log is copied to the temporary directory, up to this size.
+LOG_END_KIB=262144
+# While this is set, bounded also stops a command whose output is larger.
+stop_at_bytes=''
+
+# is_larger FILE BYTES: Succeed if the file exceeds that size.
+is_larger() { [ -n "$(find "$1" -size "+${2}c")" ]; }
+
 # bounded SECONDS OUTPUT ERRORS COMMAND...: Run a command without input, write its output to a new file and stop it at its time limit.
 # A command that hangs in the kernel (state D) is left running, because timeout would wait for it indefinitely.
 # $code is set to the exit status: 124 or 137 after a timeout, or `none` if the command was left running.
@@ -45,6 +55,9 @@ bounded() {
     ticks=0
     while is_running && [ "$ticks" -lt $(((seconds + 4) * 20)) ]; do
         [ $((ticks % 20)) != 0 ] || beat
+        if [ -n "$stop_at_bytes" ] && [ $((ticks % 4)) = 3 ] && is_larger "$out" "$stop_at_bytes"; then
+            kill -s TERM "$child" 2>/dev/null
+        fi
         sleep 0.05
         ticks=$((ticks + 1))
     done
@@ -55,7 +68,7 @@ bounded() {
 has_timed_out() { [ "$code" = 124 ] || [ "$code" = 137 ] || [ "$code" = none ]; }
 
 # run NAME SECONDS COMMAND...: Save the output, times and exit status of a command to commands/NAME.txt.
-# If $most_bytes is set, longer output is cut off there.
+# The output is cut off at $most_bytes, and the command is stopped before it can fill the disk.
 run() {
     name=commands/$1.txt
     limit=$2
@@ -74,8 +87,10 @@ run() {
     printf '%s\n' "$name" >>"$work/gathered.list"
     printf '### [%s] %s ###\n# began %s, limit %s s\n' "$node" "$*" "$(stamp)" "$limit" >"$file"
     began=$(now)
+    stop_at_bytes=$OUTPUT_BYTES
     bounded "$limit" "$work/output" "$work/output" "$@"
-    head -c "${most_bytes:--0}" "$work/output" | tr -d '\0' >>"$file" # -0 keeps everything.
+    stop_at_bytes=''
+    head -c "$most_bytes" "$work/output" | tr -d '\0' >>"$file"
     took=$(($(now) - began))
     case $code in
     0) outcome=ok why=$* ;;
@@ -83,7 +98,7 @@ run() {
     none) outcome=hangs why="$*: hung in the kernel and was left running after $took s" ;;
     *) outcome=failed why="$*: failed with exit status $code" ;;
     esac
-    if [ "$code" = 0 ] && [ -n "$most_bytes" ] && [ -n "$(find "$work/output" -size "+${most_bytes}c")" ]; then
+    if ! has_timed_out && is_larger "$work/output" "$most_bytes"; then
         outcome='cut' why="$*: the output was cut off after $most_bytes bytes"
     fi
     [ -n "$(tail -c 1 "$file")" ] && echo >>"$file"
@@ -342,8 +357,14 @@ extract() {
 from_database() {
     mkdir -p "$work/raw/etc/pve"
     if open_database; then
+        # Each file takes a query, so thousands of guests would leave no time for the commands. Cluster settings come first.
+        database_deadline=$(($(now) + total / 2 + 10))
         while IFS= read -r path; do
             wanted "$path" || continue
+            if [ "$(now)" -ge "$database_deadline" ]; then
+                note failed etc/pve 'some files were not read from config.db because the time limit was reached (--limit)'
+                break
+            fi
             extract "$path" "$work/raw/etc/pve" || note failed "etc/pve/$path" 'the file could not be read from config.db'
         done <"$work/listed"
     else
@@ -361,13 +382,31 @@ add_in_place() {
     note taken "${1#./}" "$2 bytes"
 }
 
+# take_end ./PATH: Copy the newest lines of a current text log that exceeds the size limit. Fail for any other file.
+# They take half of what is left of the limit, so that the following logs still have room.
+take_end() {
+    case $1 in */syslog | */messages | *.log) ;; *) return 1 ;; esac
+    kib=$(((most - taken) / 2))
+    [ "$kib" -le "$LOG_END_KIB" ] || kib=$LOG_END_KIB
+    free=$(free_kib "$work")
+    [ -z "$free" ] || [ "$kib" -le $((free / 4)) ] || kib=$((free / 4))
+    [ "$kib" -ge 16 ] || return
+    mkdir -p "$base/${1%/*}"
+    # shellcheck disable=SC2016  # the inner shell expands them
+    bounded 30 "$work/end" /dev/null sh -c 'tail -c "$0" "$1" | tail -n +2' $((kib * 1024)) "$1"
+    [ "$code" = 0 ] && [ -s "$work/end" ] && mv "$work/end" "$base/$1" || return
+    touch -r "$1" "$base/$1"
+    taken=$((taken + kib))
+    note cut "${1#./}" "only the newest $kib KiB were collected because the size limit was reached (--max-size)"
+}
+
 # choose FIND-ARGUMENTS...: Select logs for the archive, newest first, up to the size limit.
 choose() {
     bounded 30 "$work/found" /dev/null find "$@" -xdev -type f ! -path '*[[:cntrl:]]*' -printf '%T@ %s ./%p\n'
     sort -rn "$work/found" >"$work/sorted"
     while read -r _ size path; do
         if [ $((taken + size / 1024)) -gt "$most" ]; then
-            note 'left out' "${path#./}" 'the size limit was reached (--max-size)'
+            take_end "$path" || note 'left out' "${path#./}" 'the size limit was reached (--max-size)'
         else
             taken=$((taken + size / 1024))
             add_in_place "$path" "$size"
@@ -469,7 +508,7 @@ detail_commands() {
         run_pve ceph-osd-df 15 ceph --connect-timeout 10 osd df tree
         run_pve ceph-crashes 15 ceph --connect-timeout 10 crash ls
     fi
-    most_bytes=''
+    most_bytes=$OUTPUT_BYTES
 }
 
 # The cluster commands are the most important, so they run first, before the total time limit is reached.
@@ -554,7 +593,7 @@ collect_node() {
     [ -z "$part" ] || fit_logs "$part" 1
     base=$work/archive/$node
     gathered=$work/gathered
-    pve_hangs='' ceph_answers='' most_bytes=''
+    pve_hangs='' ceph_answers='' most_bytes=$OUTPUT_BYTES
     readonly work root node base gathered output since access most total longest
     mkdir -p "$base/collect" "$base/commands" "$gathered/commands" "$work/masked/commands"
     : >"$work/gathered.list"

@@ -146,3 +146,36 @@ def test_damage_never_raises(database, data):
             blob[data.draw(st.integers(0, len(blob) - 1))] ^= 1 << data.draw(st.integers(0, 7))
     size = data.draw(st.integers(0, len(content)))
     config_db.read_config_db(bytes(content[:size]), bytes(wal[: data.draw(st.integers(0, len(wal)))]))
+
+
+def test_an_intact_database_beyond_the_size_limit_is_not_called_damaged(database, monkeypatch):
+    monkeypatch.setattr(config_db, "MOST_BYTES", 65_536)
+    found = config_db.read_config_db(database[0][:65_536])
+    assert "ha/resources.cfg" in [file.name for file in found.files]
+    assert [problem.partition(":")[0] for problem in found.problems] == ["limit"]
+
+
+def test_the_settings_and_the_newest_files_are_kept_of_too_many_rows(database, monkeypatch):
+    monkeypatch.setattr(config_db, "MOST_ROWS", 9)
+    found = config_db.read_config_db(*database)
+    assert [file.name for file in found.files] == ["ha/resources.cfg", "nodes/alpha/qemu-server/699.conf"]
+    assert found.head.version == 900
+    assert found.problems[0].startswith("limit: config.db has more than 9 rows")
+
+
+def test_guests_do_not_count_toward_the_limit_of_other_files(database, monkeypatch):
+    monkeypatch.setattr("pveforensics.sources.documents.containers.MOST_OTHER_FILES", 0)
+    own, *parts = documents_of_config_db("config.db", *database, None)
+    assert len(parts) == 600
+    assert own.snapshots[0].fields["whole"] == "no"
+
+
+def test_an_oversized_file_does_not_hide_the_others():
+    connection = sqlite3.connect(":memory:")
+    connection.execute(SCHEMA)
+    files = [(1, "a", 5 << 20), (2, "b", 1), (3, "c", 5 << 20)]
+    connection.executemany("INSERT INTO tree VALUES (?, 0, 1, 1, 1, 8, ?, zeroblob(?))", files)
+    found = config_db.read_config_db(connection.serialize())
+    connection.close()
+    assert [file.name for file in found.files] == ["b"]
+    assert found.problems == ("limit: files in config.db that are larger than 2 MiB were not read",)
