@@ -20,6 +20,8 @@ from pveforensics.user_text import plain_spacing
 ACCEPT_SCHEMA = "pveforensics.accept/1"
 
 _MOST_BYTES = 1 << 20
+_GUEST = re.compile(r"(?:(?:guest:)?(vm|ct|qemu|lxc)(?:: ?|[ /]))?(\d+)\b(?: \([^()]*\))?", re.IGNORECASE)
+_GUEST_PREFIXES = {"": "", "vm": "vm:", "qemu": "vm:", "ct": "ct:", "lxc": "ct:"}
 
 
 def load_entries(options: Options, pack: RulePack) -> tuple[AcceptEntry, ...]:
@@ -80,7 +82,20 @@ def _parse_entry(item: Any, origin: YamlPlace, rules: frozenset[str]) -> AcceptE
     if values["rule"] not in rules:
         raise replace(origin, key="rule").error(_describe_unknown_rule(values["rule"], rules))
     acceptance = Acceptance(" ".join(values["reason"].split()), values.get("expires"))
-    return AcceptEntry(values["rule"], values.get("subject", ()), acceptance, location)
+    subjects = tuple(name for typed in values.get("subject", ()) for name in _split_subject(typed))
+    return AcceptEntry(values["rule"], subjects, acceptance, location)
+
+
+def _split_subject(typed: str) -> list[str]:
+    """Return the names in a list without brackets. Spaces separate only guests, because `sda on pve1` is one thing."""
+    names = []
+    for item in re.split(r"[,;]| and ", typed):
+        if _GUEST.sub("", item).strip():
+            names.append(item.strip())
+        else:
+            names += [f"{_GUEST_PREFIXES[kind.lower()]}{vmid}" for kind, vmid in _GUEST.findall(item)]
+    # The name of one thing may contain a separator, and an entry without any name would cover every finding.
+    return list(dict.fromkeys([*names, typed]))
 
 
 def _describe_unknown_rule(rule: str, rules: frozenset[str]) -> str:

@@ -47,7 +47,34 @@ def accept_findings(case: Case, entries: Sequence[AcceptEntry]) -> Case:
             f"{entry.origin}: An outage cannot be accepted, so the entry for {entry.rule} was ignored for {count}."
         )
         warnings.warn(message, AcceptWarning, stacklevel=2)
+    nodes = {node.name.lower() for node in case.nodes}
+    for rule, rule_findings in group_by_key((finding.rule, finding) for finding in findings).items():
+        for entry in by_rule.get(rule, ()):
+            _warn_about_unknown_subject(entry, rule_findings, nodes)
     return replace(case, findings=tuple(findings))
+
+
+def _warn_about_unknown_subject(entry: AcceptEntry, findings: Sequence[Finding], nodes: Container[str]) -> None:
+    """Warn if an entry names no finding of its rule while one is left, because its subject may be mistyped."""
+    remaining = next((finding for finding in findings if not finding.accepted), None)
+    if remaining is None or not entry.subjects:
+        return
+    subjects = {subject for finding in findings for names in _complete_descriptions(finding) for subject in names}
+    if any(_names(entry, subject) for subject in subjects):
+        return
+    if any(name in nodes or _names_another_thing(name, subjects) for name in map(str.lower, entry.subjects)):
+        return
+    example = ", ".join(subjects_to_accept(remaining)) or remaining.subject
+    message = f"{entry.origin}: The subject matches no finding of {entry.rule}. One finding is about {example}."
+    warnings.warn(message, AcceptWarning, stacklevel=3)
+
+
+def _names_another_thing(name: str, subjects: set[str]) -> bool:
+    """Return whether a name is well formed, as it is in an entry for a finding that has been fixed."""
+    if guest := re.fullmatch(r"(?:vm:?|ct:?)?(\d+)", name):
+        return subjects.isdisjoint({f"guest:vm:{guest[1]}", f"guest:ct:{guest[1]}"})
+    thing = re.fullmatch(r"(\w+:)\w[\w.:@/-]*", name)
+    return thing is not None and any(subject.startswith(thing[1]) for subject in subjects)
 
 
 def is_acceptable(finding: Finding, in_outage: Container[str]) -> bool:
@@ -112,7 +139,7 @@ def _names(entry: AcceptEntry, subject: str) -> bool:
         forms |= {instance, f"{thing}@{node}"}
     spellings = forms | {form.partition(":")[2] for form in forms}
     if guest := re.fullmatch(r"guest:(?P<type>vm|ct):(?P<vmid>\d+)", thing):
-        spellings |= {guest["vmid"], f"{guest['type']} {guest['vmid']}"}
+        spellings |= {guest["vmid"], f"{guest['type']} {guest['vmid']}", f"{guest['type']}{guest['vmid']}"}
     return any(name.strip().lower() in spellings for name in entry.subjects)
 
 

@@ -81,6 +81,24 @@ def terminal_answer(document: AnyDocument | ReportContent, width: int = WIDTH, *
     return answer
 
 
+class AnswerSections(NamedTuple):
+    """The short form in pieces, for an output that has to choose among them."""
+
+    opening: list[str]
+    story: str
+    actions: str
+
+
+def answer_sections(report: ReportContent, width: int) -> AnswerSections:
+    """Return the paragraphs from the headline to the status, the story, and the urgent steps with all cautions."""
+    screen = _Screen(report, width, colour=False, wraps_logs=False)
+    return AnswerSections(
+        list(screen.opening(has_status_label=True)),
+        _section(report.story_title.upper(), screen.story(has_background=False)),
+        _section("WHAT TO DO", screen.urgent_actions(_AnswerExtent(has_later_repairs=True))),
+    )
+
+
 def _join_blocks(*blocks: str) -> str:
     return "\n\n".join(filter(None, blocks))
 
@@ -114,7 +132,7 @@ class _Screen:
             *self.opening(has_status_label=False),
             "\n".join(self.story(has_background=extent.has_background)),
             "\n".join(self.other_incidents()) if extent.has_other_incidents else "",
-            _section("WHAT TO DO", self._urgent_actions(extent)),
+            _section("WHAT TO DO", self.urgent_actions(extent)),
             _section("UNRECOGNIZED ERRORS", self.unrecognized_errors()) if shows_errors else "",
             self._pointer(extent, shows_errors=shows_errors),
         )
@@ -175,7 +193,7 @@ class _Screen:
         if report.relevant_next_failure:
             yield self.wrap(f"Next time: {report.relevant_next_failure}")
 
-    def _urgent_actions(self, extent: _AnswerExtent) -> Iterator[str]:
+    def urgent_actions(self, extent: _AnswerExtent) -> Iterator[str]:
         repairs = self.report.first_repairs
         if not extent.has_later_repairs:
             repairs = _without_later_repairs(repairs)

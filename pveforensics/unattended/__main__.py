@@ -12,10 +12,7 @@ from pathlib import Path
 from pveforensics.errors import PveForensicsError
 from pveforensics.unattended.journal import log_error, log_info
 from pveforensics.unattended.settings import SETTINGS_FILE, read_settings
-from pveforensics.unattended.store import STATE_DIRECTORY, ResultStore
-
-if sys.platform != "win32":  # The units run only on Linux, but tools import every module of a package.
-    import fcntl
+from pveforensics.unattended.store import STATE_DIRECTORY, ResultStore, lock_directory
 
 _MODULES = {"boot": "pveforensics.unattended.boot", "check": "pveforensics.unattended.nightly"}
 
@@ -37,10 +34,8 @@ def dispatch(arguments: Sequence[str]) -> int:
     settings = read_settings(Path(os.environ.get("PVEFORENSICS_SETTINGS", SETTINGS_FILE)))
     try:
         store = ResultStore(Path(os.environ.get("STATE_DIRECTORY", STATE_DIRECTORY), name), settings)
-        with (store.directory / "lock").open("w") as lock:
-            try:
-                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            except BlockingIOError:
+        with lock_directory(store.directory) as has_lock:
+            if not has_lock:
                 log_info("Another run is in progress, so this one does nothing.")
                 return 0
             return int(importlib.import_module(_MODULES[name]).run(settings, store))

@@ -6,19 +6,20 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from pveforensics.unattended.boot_report import BootMail, RebootsByNode, prepare_mail, short_notice
+from pveforensics.unattended.boot_delivery import deliver_unsent
+from pveforensics.unattended.boot_report import prepare_mail, short_notice
 from pveforensics.unattended.boot_state import WATCH_FILE, BootState, read_state, start_watching, write_state
 from pveforensics.unattended.election import await_turn
 from pveforensics.unattended.journal import log_info, log_warning
-from pveforensics.unattended.mail import node_name, send_mail
+from pveforensics.unattended.mail import node_name
 from pveforensics.unattended.peers import offline_nodes
 from pveforensics.unattended.previous_boot import current_boot, find_unexpected_reboot
 from pveforensics.unattended.settings import UnattendedSettings
 from pveforensics.unattended.store import ResultStore
 
 _POLL_S = 10
-_REMEMBERED_BOOTS = 200
-_REMEMBERED_FINDINGS = 200
+_RETRY_S = 180
+_MOST_UNSENT = 30
 
 _REBOOT_LOOP = 3
 """A node with this many unreported reboots may never stay up long enough for a report, so it mails at once."""
@@ -27,8 +28,24 @@ _REBOOT_LOOP = 3
 def run(settings: UnattendedSettings, store: ResultStore) -> int:
     """Report the unexpected reboots that no mail has covered yet. Return 1 if the mail could not be sent."""
     state = _record_boot(store.directory)
-    if not state.pending:
+    if not (state.pending or state.unsent):
         return 0
+    if state.pending:
+        state = _prepare_report(settings, store, state)
+    # The stored state keeps its pending reboots during the first attempt, so that the other nodes still wait for it.
+    state = deliver_unsent(settings, store.directory, state)
+    deadline = time.monotonic() + settings.cluster_wait_seconds
+    while state.unsent and time.monotonic() + _RETRY_S <= deadline:
+        time.sleep(_RETRY_S)
+        state = deliver_unsent(settings, store.directory, state)
+    if state.unsent:
+        log_warning("The next boot or nightly check sends this mail again.")
+    store.remove_old_results(datetime.now(UTC))
+    return 1 if state.unsent else 0
+
+
+def _prepare_report(settings: UnattendedSettings, store: ResultStore, state: BootState) -> BootState:
+    """Return the state with a mail in place of the pending reboots, unless another node has reported them."""
     own_name = node_name()
     is_looping = len(state.pending) >= _REBOOT_LOOP
     if is_looping:
@@ -37,32 +54,14 @@ def run(settings: UnattendedSettings, store: ResultStore) -> int:
         _wait_for_cluster(settings)
         reboots = await_turn(own_name, state)
     if not reboots:
-        write_state(store.directory, replace(state, pending=()))
-        return 0
+        return replace(state, pending=())
 
     write_state(store.directory, replace(state, is_sender=True))
     if is_looping:
         mail = short_notice(reboots, "The node keeps rebooting before a report is ready.")
     else:
         mail = prepare_mail(reboots, settings, store)
-    is_sent = send_mail(settings, mail.subject, mail.text, mail.result, mail.report)
-
-    # A failed mail is not repeated, because every clean reboot would then collect again. Other nodes try their own.
-    if is_sent:
-        state = _record_mail(state, reboots, mail)
-    write_state(store.directory, replace(state, pending=()))
-    store.remove_old_results(datetime.now(UTC))
-    return 0 if is_sent else 1
-
-
-def _record_mail(state: BootState, reboots: RebootsByNode, mail: BootMail) -> BootState:
-    """Return the state with what a sent mail covered, so that neither another node nor the nightly check repeats it."""
-    boot_ids = (reboot.boot_id for pending in reboots.values() for reboot in pending)
-    return replace(
-        state,
-        mailed=(*state.mailed, *boot_ids)[-_REMEMBERED_BOOTS:],
-        mailed_findings=(*state.mailed_findings, *mail.findings)[-_REMEMBERED_FINDINGS:],
-    )
+    return replace(state, pending=(), unsent=(*state.unsent, mail)[-_MOST_UNSENT:])
 
 
 def _record_boot(directory: Path) -> BootState:

@@ -16,8 +16,9 @@ from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
 from pveforensics.rulepack import RulePack, load_pack
 from pveforensics.unattended.boot_state import RebootAnalysis
-from pveforensics.unattended.boot_text import describe_outcome, mail_body
+from pveforensics.unattended.boot_text import describe_outcome, mail_body, mail_parts
 from pveforensics.unattended.journal import log_warning
+from pveforensics.unattended.mail_text import MailPart, join_paragraphs
 from pveforensics.unattended.mailed_findings import record_finding
 from pveforensics.unattended.store import ARCHIVE, HTML_REPORT, JSON_REPORT
 
@@ -31,7 +32,7 @@ _CAUSE_NOT_LOGGED = (
 def analyze_reboots(result: Path, reboots: tuple[NodeEndQuery, ...], accept_file: str) -> RebootAnalysis:
     """Write the reports on the archive in `result`. Return the summary of these reboots and their incidents' events."""
     pack = load_pack((), examples=False)
-    options = _add_accept_file(Options(lead=reboots), accept_file, pack)
+    options, notice = _add_accept_file(Options(lead=reboots), accept_file, pack)
     case, document = finish_case(analyze([str(result / ARCHIVE)], pack, options), None)
     content = ReportContent(document)
     with write_outputs() as outputs:
@@ -40,25 +41,31 @@ def analyze_reboots(result: Path, reboots: tuple[NodeEndQuery, ...], accept_file
     ends = [finding.id for finding in find_node_ends(case.findings, reboots)]
     if not ends:
         # The summary would describe an older incident, or state that nothing failed.
-        return RebootAnalysis("Cause: unknown.", _CAUSE_NOT_LOGGED.format(node=reboots[0].node))
+        return RebootAnalysis(
+            "Cause: unknown.", join_paragraphs(_CAUSE_NOT_LOGGED.format(node=reboots[0].node), notice)
+        )
     owners = incidents_by_finding(content.doc)
     own = {owners[end].incident: owners[end] for end in ends if end in owners}
     reported = {*ends, *(finding_id for finding_id, incident in owners.items() if incident.incident in own)}
     records = (record_finding(finding) for finding in document.findings if finding.id in reported)
     incidents = list(own.values())
     return RebootAnalysis(
-        describe_outcome(content, incidents), mail_body(content, incidents), tuple(filter(None, records))
+        describe_outcome(content, incidents),
+        join_paragraphs(mail_body(content, incidents), notice),
+        tuple(filter(None, records)),
+        (*mail_parts(content, incidents), MailPart(notice)),
     )
 
 
-def _add_accept_file(options: Options, accept_file: str, pack: RulePack) -> Options:
-    """Return the options with the accepted findings. A mistake in that file must not cost the report."""
+def _add_accept_file(options: Options, accept_file: str, pack: RulePack) -> tuple[Options, str]:
+    """Return the options with the accepted findings, or else a notice, because a mistake must not cost the report."""
     if not accept_file:
-        return options
+        return options, ""
     accepting = replace(options, accept=accept_file)
     try:
         load_entries(accepting, pack)
     except UsageError as error:
-        log_warning(f"ACCEPT_FILE is ignored: {error}")
-        return options
-    return accepting
+        notice = f"ACCEPT_FILE is ignored: {error}"
+        log_warning(notice)
+        return options, notice
+    return accepting, ""

@@ -5,15 +5,15 @@ from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
-from typing import NamedTuple
 
 from pveforensics.errors import PveForensicsError
 from pveforensics.inventory.collection import CollectionRequest, collect_archive
 from pveforensics.model import NodeEndQuery
 from pveforensics.timebase import SECOND
-from pveforensics.unattended.boot_state import MailedFinding, RebootAnalysis, UnexpectedReboot
+from pveforensics.unattended.boot_state import BootMail, RebootAnalysis, UnexpectedReboot
 from pveforensics.unattended.journal import log_error, log_info, log_warning
 from pveforensics.unattended.limited import run_limited
+from pveforensics.unattended.mail_text import Mail, MailPart, join_paragraphs, paragraphs_of
 from pveforensics.unattended.peers import configured_nodes
 from pveforensics.unattended.settings import UnattendedSettings
 from pveforensics.unattended.store import ARCHIVE, HTML_REPORT, ResultStore
@@ -30,16 +30,6 @@ _WIDTH = 78
 _LONGEST_OUTCOME = 160
 
 
-class BootMail(NamedTuple):
-    """A mail, with the directory of its result and its HTML report if they exist, and the events that it reports."""
-
-    subject: str
-    text: str
-    result: Path | None = None
-    report: Path | None = None
-    findings: Sequence[MailedFinding] = ()
-
-
 def prepare_mail(reboots: RebootsByNode, settings: UnattendedSettings, store: ResultStore) -> BootMail:
     """Return the mail about these reboots, led by those of the first node. Any failure results in a short notice."""
     now = datetime.now(UTC)
@@ -53,10 +43,16 @@ def prepare_mail(reboots: RebootsByNode, settings: UnattendedSettings, store: Re
     except (PveForensicsError, OSError) as error:
         log_error(str(error))
         return short_notice(reboots, str(error), result)
-    text = "\n\n".join(filter(None, (_describe_reboots(reboots), gaps, analysis.summary)))
+    text = join_paragraphs(_describe_reboots(reboots), gaps, analysis.summary)
+    parts = (
+        MailPart(_describe_reboots(reboots), is_optional=True),
+        MailPart(gaps, ("Some nodes could not be collected.",) if gaps else ()),
+        *(analysis.parts or paragraphs_of(analysis.summary)),
+    )
     outcome = textwrap.shorten(analysis.outcome.removesuffix("."), _LONGEST_OUTCOME, placeholder=" ...")
     subject = ". ".join(filter(None, (_subject(reboots), outcome)))
-    return BootMail(subject, text, result, result / HTML_REPORT, analysis.findings)
+    mail = Mail(subject, text, parts, str(result), str(result / HTML_REPORT))
+    return BootMail(mail, _boot_ids(reboots), analysis.findings)
 
 
 def short_notice(reboots: RebootsByNode, reason: str, result: Path | None = None) -> BootMail:
@@ -66,7 +62,12 @@ def short_notice(reboots: RebootsByNode, reason: str, result: Path | None = None
     else:
         advice = f"To create a report, run this on a workstation:\n     pveforensics analyze --ssh root@{min(reboots)}"
     text = "\n\n".join((_describe_reboots(reboots), _wrap(f"No report was created. {reason}"), advice))
-    return BootMail(f"{_subject(reboots)} (no report)", text, result)
+    mail = Mail(f"{_subject(reboots)} (no report)", text, paragraphs_of(text), str(result or ""))
+    return BootMail(mail, _boot_ids(reboots))
+
+
+def _boot_ids(reboots: RebootsByNode) -> tuple[str, ...]:
+    return tuple(reboot.boot_id for pending in reboots.values() for reboot in pending)
 
 
 def _start_of_evidence(reboots: RebootsByNode) -> int:

@@ -2,11 +2,12 @@
 
 import os
 from pathlib import Path
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 import msgspec
 
 from pveforensics.unattended.journal import log_warning
+from pveforensics.unattended.mail_text import Mail, MailPart
 
 STATE_FILE = "state.json"
 
@@ -43,21 +44,33 @@ class RebootAnalysis(NamedTuple):
     outcome: str
     summary: str
     findings: tuple[MailedFinding, ...] = ()
+    parts: tuple[MailPart, ...] = ()
+
+
+class BootMail(msgspec.Struct, frozen=True):
+    """A mail with the boots and the events that it reports."""
+
+    mail: Mail
+    boot_ids: tuple[str, ...]
+    findings: tuple[MailedFinding, ...] = ()
 
 
 class BootState(msgspec.Struct, frozen=True, kw_only=True):
     """The last boot in which the unit ran, and the reboots that no mail has covered yet.
 
     `is_sender` is set once this node has begun to prepare the mail. `mailed` has the IDs of the boots, of any node,
-    that its recent mails covered, and `mailed_findings` has the events that their reports described.
+    that its recent mails covered, and `mailed_findings` has the events that their reports described. `unsent` has the
+    mails that nobody has received yet. A state with another `schema` cannot be decoded, so no node relies on it.
     """
 
+    schema: Literal["pveforensics.boot/1"] = "pveforensics.boot/1"
     boot_id: str = ""
     started_s: int = 0
     pending: tuple[UnexpectedReboot, ...] = ()
     is_sender: bool = False
     mailed: tuple[str, ...] = ()
     mailed_findings: tuple[MailedFinding, ...] = ()
+    unsent: tuple[BootMail, ...] = ()
 
 
 def read_state(directory: Path) -> BootState:
@@ -67,7 +80,7 @@ def read_state(directory: Path) -> BootState:
         return msgspec.json.decode(path.read_bytes(), type=BootState)
     except FileNotFoundError:
         return BootState()
-    except (OSError, msgspec.DecodeError) as error:
+    except (OSError, ValueError, msgspec.DecodeError) as error:
         log_warning(f"Cannot read {path}, so it is replaced: {error}")
         return BootState()
 

@@ -11,7 +11,9 @@ from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, wrap_lines
-from pveforensics.report.terminal import terminal_summary
+from pveforensics.report.terminal import answer_sections, terminal_summary
+from pveforensics.unattended.advice_text import advice_part
+from pveforensics.unattended.mail_text import MailPart
 from pveforensics.wording import count_words, guest_label, list_nodes, sort_names
 
 _WIDTH = 78
@@ -48,6 +50,20 @@ def mail_body(report: ReportContent, incidents: Sequence[schema.IncidentSummary]
     if count := sum(incident.category == IncidentCategory.OUTAGE for incident in others):
         blocks.append(f"The full report lists {count_words(count, 'other outage')}.")
     return "\n\n".join(blocks)
+
+
+def mail_parts(report: ReportContent, incidents: Sequence[schema.IncidentSummary]) -> tuple[MailPart, ...]:
+    """Return the parts of the short text, in which the status and the advice take precedence over the story."""
+    selected = ReportContent(_select(report, {incident.incident for incident in incidents}))
+    sections = answer_sections(selected, _WIDTH)
+    cautions = (caution for group in selected.what_to_do for caution in group.cautions)
+    separate = (incident for incident in incidents if incident.incident != report.lead_id)
+    return (
+        *map(MailPart, sections.opening),
+        MailPart(sections.story, is_optional=True),
+        advice_part(sections.actions, selected.first_repairs, cautions, selected.clock),
+        *(MailPart(_describe_separately(report, incident)) for incident in separate),
+    )
 
 
 def _select(report: ReportContent, own_ids: set[str]) -> schema.Document:

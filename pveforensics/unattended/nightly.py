@@ -9,13 +9,15 @@ from msgspec.structs import replace
 from pveforensics.errors import PveForensicsError
 from pveforensics.inventory.collection import CollectionRequest, collect_archive
 from pveforensics.timebase import DAY, SECOND
+from pveforensics.unattended.boot_delivery import deliver_left_over
 from pveforensics.unattended.boot_state import MailedFinding, read_state
 from pveforensics.unattended.journal import log_error, log_info, log_warning
 from pveforensics.unattended.limited import run_limited
 from pveforensics.unattended.mail import node_name, send_mail
+from pveforensics.unattended.mail_text import Mail
 from pveforensics.unattended.nightly_analysis import examine_result
-from pveforensics.unattended.nightly_memory import CheckMail, CheckMemory, load_memory, save_memory
-from pveforensics.unattended.nightly_text import failure_mail, join_mails
+from pveforensics.unattended.nightly_memory import CheckMemory, load_memory, save_memory
+from pveforensics.unattended.nightly_text import delayed_mail, failure_mail, settings_mail
 from pveforensics.unattended.peers import ask_peers, configured_nodes, find_checking_peer
 from pveforensics.unattended.settings import UnattendedSettings
 from pveforensics.unattended.store import (
@@ -39,12 +41,13 @@ _INTERRUPTED = "The previous run did not finish. It may have reached a limit of 
 
 
 def run(settings: UnattendedSettings, store: ResultStore) -> int:
-    """Carry out one check. Return 1 if it failed or its mail was not accepted."""
+    """Carry out one check. Return 1 if it failed or its mail was not delivered."""
+    deliver_left_over(settings, store.directory.with_name(BOOT_DIRECTORY))
     check = _CheckRun(settings, store)
     if peer := find_checking_peer(node_name()):
         log_info(f"The check is skipped, because {peer} checks the cluster.")
         # The state would be outdated by the time that this node takes over.
-        check.save(CheckMemory(unsent=check.memory.unsent))
+        check.save(CheckMemory(unsent=check.memory.unsent, settings_problems=check.memory.settings_problems))
         check.deliver()
         return 1 if check.memory.unsent else 0
     if check.memory.is_running and not check.memory.failure:
@@ -101,13 +104,19 @@ class _CheckRun:
         self.save(replace(self.memory, failure=stage))
 
     def deliver(self) -> None:
-        if not self.memory.unsent:
-            return
-        mail = join_mails(self.memory.unsent)
-        if send_mail(self.settings, mail.subject, mail.text, self.result, self.page):
-            self.save(replace(self.memory, unsent=()))
-        else:
-            log_warning("The next check sends this mail again.")
+        """Send each mail separately and oldest first, because a chat target shows only a short text of each."""
+        problems = self.settings.problems
+        if problems and problems != self.memory.settings_problems and not self.memory.unsent:
+            self._queue(settings_mail(node_name()))
+        undelivered = []
+        waiting = list(self.memory.unsent)
+        self.save(replace(self.memory, settings_problems=problems))
+        while waiting:
+            mail = waiting.pop(0)
+            if not send_mail(self.settings, mail):
+                undelivered.append(delayed_mail(mail))
+                log_warning("The next check sends this mail again.")
+            self.save(replace(self.memory, unsent=(*undelivered, *waiting)))
 
     def clean_up(self) -> None:
         """Remove old results. Those without a mail go first, so that they do not displace the ones that mails name."""
@@ -125,7 +134,8 @@ class _CheckRun:
         states = [own_state, *(peer.state for peer in ask_peers(node_name()).values())]
         return [finding for state in states for finding in state.mailed_findings]
 
-    def _queue(self, mail: CheckMail) -> None:
+    def _queue(self, mail: Mail) -> None:
+        mail = replace(mail, result=str(self.result or ""), report=str(self.page or ""))
         self.memory = replace(self.memory, unsent=(*self.memory.unsent, mail)[-_MOST_UNSENT:])
 
     def _collection_request(self) -> CollectionRequest:

@@ -20,7 +20,8 @@ from pveforensics.report.html import report_html
 from pveforensics.rulepack import load_pack
 from pveforensics.unattended.boot_state import MailedFinding
 from pveforensics.unattended.journal import log_warning
-from pveforensics.unattended.nightly_memory import CheckMail, CheckMemory
+from pveforensics.unattended.mail_text import Mail
+from pveforensics.unattended.nightly_memory import CheckMemory
 from pveforensics.unattended.nightly_news import find_news
 from pveforensics.unattended.nightly_text import news_mail
 from pveforensics.unattended.store import ARCHIVE, HTML_CHANGES, HTML_REPORT, JSON_REPORT
@@ -28,7 +29,7 @@ from pveforensics.unattended.store import ARCHIVE, HTML_CHANGES, HTML_REPORT, JS
 
 def examine_result(
     result: Path, memory: CheckMemory, accept_file: str, reasons: Mapping[str, str], mailed: Sequence[MailedFinding]
-) -> tuple[CheckMemory, CheckMail | None]:
+) -> tuple[CheckMemory, Mail | None]:
     """Analyze the archive of a result and write its pages. Return the new state and the mail, if there is news."""
     document, accept_error = _analyze(result / ARCHIVE, accept_file)
     now_us = time.time_ns() // 1000

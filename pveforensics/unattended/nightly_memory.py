@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.unattended.journal import log_warning
+from pveforensics.unattended.mail_text import Mail
 
 SCHEMA = "pveforensics.check/1"
 MEMORY_FILE = "state.json"
@@ -32,19 +33,12 @@ class KnownProblem(msgspec.Struct, frozen=True, kw_only=True):
     seen_us: int = 0
 
 
-class CheckMail(msgspec.Struct, frozen=True):
-    """The subject and text of a mail."""
-
-    subject: str
-    text: str
-
-
 class CheckMemory(msgspec.Struct, frozen=True, kw_only=True):
     """The state file.
 
     `result` names the directory of the last analysis, and is empty before the first one. `read_until_us` has the end of
     the logs that were checked for each node. `failure` is the stage at which the last run failed. `accept_error` says
-    why it ignored the accepted findings. `unsent` has the mails that the mail system has not accepted yet.
+    why it ignored the accepted findings. `unsent` has the mails that nobody has received yet.
     """
 
     schema: str = SCHEMA
@@ -58,7 +52,8 @@ class CheckMemory(msgspec.Struct, frozen=True, kw_only=True):
     was_damaged: bool = False
     is_running: bool = False
     failure: str = ""
-    unsent: tuple[CheckMail, ...] = ()
+    settings_problems: tuple[str, ...] = ()
+    unsent: tuple[Mail, ...] = ()
 
 
 def excerpt_report(report: ComparedReport, findings: Sequence[schema.Finding]) -> schema.Document:

@@ -4,6 +4,8 @@ import textwrap
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.case.schema import Document, Finding
 from pveforensics.compare.reports import ComparedReport
@@ -12,9 +14,11 @@ from pveforensics.report.labels import OTHER_PROBLEMS
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection, display_repairs, select_repairs
-from pveforensics.report.text_screen import TextScreen, command_lines, join_blocks
+from pveforensics.report.text_screen import TextScreen, command_lines
 from pveforensics.report.what_to_do import Action, action_of
-from pveforensics.unattended.nightly_memory import CheckMail, CheckMemory
+from pveforensics.unattended.advice_text import advice_part
+from pveforensics.unattended.mail_text import Mail, MailPart, join_paragraphs, paragraphs_of
+from pveforensics.unattended.nightly_memory import CheckMemory
 from pveforensics.unattended.nightly_news import CheckNews, NewsItem, NewsKind
 from pveforensics.wording import count_words, list_nodes
 
@@ -22,6 +26,7 @@ _WIDTH = 78
 _BULLET, _INDENT = "-  ", "   "
 _MOST_ITEMS = 15
 _MOST_SUMMARIES = 4
+_MOST_TITLES = 5
 _MOST_ACTIONS = 6
 _LONGEST_SUBJECT = 160
 _KINDS: tuple[NewsKind, ...] = ("new", "worse", "resolved")
@@ -29,7 +34,7 @@ _KINDS: tuple[NewsKind, ...] = ("new", "worse", "resolved")
 
 def news_mail(
     news: CheckNews, before: CheckMemory, document: Document, reasons: Mapping[str, str], now_us: int
-) -> CheckMail | None:
+) -> Mail | None:
     """Return the mail of a run, or None if it has nothing to report. `reasons` says why each node is missing."""
     notices = list(_notices(news.memory, before))
     if not (news.items or news.lost_nodes or news.returned_nodes or notices):
@@ -37,14 +42,17 @@ def news_mail(
     screen = _NewsScreen(news, document, now_us)
     if news.items and before.result and before.rules_sha256 != news.memory.rules_sha256:
         notices.append("The rules have changed since the previous check, so a new finding may be an older problem.")
-    sections = (screen.section(kind, reasons) for kind in _KINDS)
-    text = join_blocks(
-        [screen.introduction(before, notices), *sections, screen.other_problems(), screen.actions(), screen.status()]
+    parts = (
+        MailPart("\n".join(screen.introduction(before, notices))),
+        *(screen.section_part(kind, reasons) for kind in _KINDS),
+        MailPart("\n".join(screen.other_problems()), is_optional=True),
+        screen.advice(),
+        MailPart("\n".join(screen.status())),
     )
-    return CheckMail(screen.subject(notices), text)
+    return Mail(screen.subject(notices), join_paragraphs(*(part.text for part in parts)), parts)
 
 
-def failure_mail(node: str, problem: str) -> CheckMail:
+def failure_mail(node: str, problem: str) -> Mail:
     """Return the mail about a run without a result."""
     paragraphs = (
         f"The nightly check on {node} failed, so the cluster was not checked. {problem}",
@@ -53,17 +61,20 @@ def failure_mail(node: str, problem: str) -> CheckMail:
     text = "\n\n".join(textwrap.fill(paragraph, _WIDTH, break_on_hyphens=False) for paragraph in paragraphs)
     steps = f"Read the log on {node}:\n    journalctl -u pveforensics-check.service\n"
     steps += "After you have fixed the cause, run the check again:\n    systemctl start pveforensics-check.service"
-    return CheckMail(f"Nightly check on {node} failed", f"{text}\n\n{steps}")
+    return Mail(f"Nightly check on {node} failed", f"{text}\n\n{steps}", (*paragraphs_of(text), MailPart(steps)))
 
 
-def join_mails(mails: Sequence[CheckMail]) -> CheckMail:
-    """Return one mail with the latest news first, followed by the earlier ones that could not be sent."""
-    latest, *earlier = reversed(mails)
-    if not earlier:
-        return latest
-    parts = [f"EARLIER MAIL THAT COULD NOT BE SENT\nSubject: {mail.subject}\n\n{mail.text}" for mail in earlier]
-    subject = f"{latest.subject} (and {count_words(len(earlier), 'delayed mail')})"
-    return CheckMail(subject, f"\n\n{'=' * _WIDTH}\n".join([latest.text, *parts]))
+def settings_mail(node: str) -> Mail:
+    """Return the mail for a night on which invalid settings are the only news. Every mail lists them at its end."""
+    text = f"Some settings of pveforensics on {node} are ignored."
+    return Mail(f"Invalid settings of pveforensics on {node}", text, paragraphs_of(text))
+
+
+def delayed_mail(mail: Mail) -> Mail:
+    """Return a mail as it is sent again. One of an earlier release gets parts, because it may have been too long."""
+    subject = f"Delayed: {mail.subject.removeprefix('Delayed: ')}"
+    before_advice = mail.text.partition("\n\nWHAT TO DO\n")[0]
+    return replace(mail, subject=subject, parts=mail.parts or paragraphs_of(before_advice))
 
 
 def _notices(after: CheckMemory, before: CheckMemory) -> Iterator[str]:
@@ -132,6 +143,30 @@ class _NewsScreen(TextScreen):
             lines += self._wrap(f"The report has {count_words(len(omitted), 'more finding')}.", _BULLET)
         return [kind.upper(), *lines] if lines else []
 
+    def section_part(self, kind: NewsKind, reasons: Mapping[str, str]) -> MailPart:
+        """Return a section with shorter forms, which have fewer and fewer of its titles."""
+        nodes = {
+            "new": [f"{node} could not be collected." for node in self.news.lost_nodes],
+            "resolved": [f"{node} was collected again." for node in self.news.returned_nodes],
+        }
+        titles = [*nodes.get(kind, ()), *(self._short_title(item) for item in self.items if item.kind == kind)]
+        forms = []
+        for count in range(min(len(titles), _MOST_TITLES), 0, -1):
+            lines = [line for title in titles[:count] for line in self._wrap(title, _BULLET)]
+            if omitted := titles[count:]:
+                lines.append(f"{_BULLET}The report has {count_words(len(omitted), 'more finding')}.")
+            forms.append("\n".join([kind.upper(), *lines]))
+        return MailPart("\n".join(self.section(kind, reasons)), tuple(forms))
+
+    def _short_title(self, item: NewsItem) -> str:
+        if item.kind == "resolved":
+            return as_sentence(f"Resolved: {item.main.title}")
+        return f"{self._title(item)} ({self._describe(item)})"
+
+    def advice(self) -> MailPart:
+        cautions = (step for step in self._steps() if step.is_caution)
+        return advice_part("\n".join(self.actions()), self._repairs(), cautions, self.clock)
+
     def other_problems(self) -> Iterator[str]:
         """Yield what is wrong now although it is not among the news."""
         reported = {finding.id for item in self.problems for finding in item.findings}
@@ -188,10 +223,10 @@ class _NewsScreen(TextScreen):
         main = item.main
         near = time_us(main.start)
         if item.kind == "resolved":
-            yield from self._wrap(as_sentence(f"Resolved: {main.title}"), _BULLET, near)
+            yield from self._wrap(self._short_title(item), _BULLET, near)
             yield from self._wrap(item.remark, _INDENT, near)
             return
-        yield from self._wrap(f"{self._title(item)} ({self._describe(item)})", _BULLET)
+        yield from self._wrap(self._short_title(item), _BULLET)
         summary = main.summary if item in self.problems[:_MOST_SUMMARIES] else ""
         yield from self._wrap(f"{item.remark} {summary}".strip(), _INDENT, near)
         incident = self.report.incident_of.get(main.id)

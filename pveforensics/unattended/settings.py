@@ -1,19 +1,25 @@
 """The settings of both units, which are read from /etc/default/pveforensics."""
 
+import os
 import re
 import shlex
 from pathlib import Path
 
 import msgspec
 
+from pveforensics.errors import UsageError
 from pveforensics.unattended.journal import log_warning
+from pveforensics.user_text import decode_text, plain_spacing
 
 SETTINGS_FILE = Path("/etc/default/pveforensics")
 MIB = 2**20
 
 
 class UnattendedSettings(msgspec.Struct, frozen=True, kw_only=True):
-    """Each field is a line of the settings file, where its name is in capitals. packaging/systemd/ explains them."""
+    """Each field is a line of the settings file, where its name is in capitals. packaging/systemd/ explains them.
+
+    `problems` is not a setting. It describes the lines that could not be read.
+    """
 
     mail_to: str = "root"
     attachment_max_mib: int = 5
@@ -24,6 +30,7 @@ class UnattendedSettings(msgspec.Struct, frozen=True, kw_only=True):
     settle_seconds: int = 300
     cluster_wait_seconds: int = 900
     accept_file: str = ""
+    problems: tuple[str, ...] = ()
 
 
 _RANGES = {
@@ -36,55 +43,89 @@ _RANGES = {
     "settle_seconds": (0, 1800),
     "cluster_wait_seconds": (0, 1800),
 }
-_ADDRESS = r"\w[\w.+=%-]*(@[\w.-]+)?"
-_TEXT_FORMS = {
-    "mail_to": (rf"{_ADDRESS}(, *{_ADDRESS})*", "user names or mail addresses, separated by commas"),
-    "accept_file": (r"(/.+)?", "an absolute path"),
+# The last word of a name selects the units that its value may have, each with its factor.
+_UNITS = {
+    "results": {"(results?)?": 1},
+    "days": {"(d|days?)?": 1, "w|weeks?": 7, "months?": 31, "y|years?": 366},
+    "mib": {"(m|mi?b)?": 1, "g|gi?b": 1024},
+    "seconds": {"(s|secs?|seconds?)?": 1, "m|mins?|minutes?": 60},
 }
+_ADDRESS = re.compile(r"\w[\w.+=%-]*(@[\w.-]+)?", re.ASCII)
+_NAMED_ADDRESS = re.compile(r"(?<![^\s,;])[^,;<>@]*<([^<>]*)>")
+_QUOTED_NAME = re.compile(r'"[^"@]*"(?=\s*<)')
+_COMMENT = re.compile(r"""("[^"]*"|'[^']*')|(?<![^\s\d"';])#.*""")
+_PLAIN_QUOTES = str.maketrans("\u201c\u201d\u201e\u2018\u2019", '"""\'\'')
 
 
 def read_settings(path: Path = SETTINGS_FILE) -> UnattendedSettings:
-    """Read the settings. A bad line is logged and ignored, because a typing error must not cost the report."""
-    try:
-        text = path.read_text(encoding="utf-8-sig", errors="replace")
-    except FileNotFoundError:
-        return UnattendedSettings()
-    except OSError as error:
-        log_warning(f"Cannot read {path}: {error.strerror}. The default settings apply.")
-        return UnattendedSettings()
+    """Read the settings. A bad line is recorded and ignored, because a typing error must not cost the report."""
     values: dict[str, str | int] = {}
-    for number, line in enumerate(text.splitlines(), start=1):
+    problems = []
+    try:
+        lines = _read_text(path).splitlines()
+    except OSError as error:
+        lines = []
+        if not isinstance(error, FileNotFoundError) or os.path.lexists(path):
+            problems.append(f"Cannot read {path}: {error.strerror}. The default settings apply.")
+    for number, line in enumerate(lines, start=1):
         try:
             values.update(_read_line(line))
         except ValueError as error:
-            log_warning(f"{path}:{number}: {error} The line is ignored.")
-    return msgspec.convert(values, UnattendedSettings)
+            problems.append(f"{path}:{number}: {error} The line is ignored.")
+    for problem in problems:
+        log_warning(problem)
+    return msgspec.convert({**values, "problems": problems}, UnattendedSettings)
+
+
+def _read_text(path: Path) -> str:
+    data = path.read_bytes()
+    try:
+        text = decode_text(data, str(path))
+    except UsageError:  # A comment in an unknown encoding must not cost the other lines.
+        text = data.decode("utf-8-sig", "replace")
+    return plain_spacing(text).translate(_PLAIN_QUOTES)
 
 
 def _read_line(line: str) -> dict[str, str | int]:
     """Return the setting of a line, if it has one. Raises ValueError with a sentence if the line is invalid."""
-    try:
-        assignment = " ".join(shlex.split(line, comments=True))
-    except ValueError:
-        raise ValueError("A quotation mark is not closed.") from None
-    if not assignment:
+    statement = _COMMENT.sub(r"\1", line).strip()
+    if not statement:
         return {}
-    name, equals_sign, value = (part.strip() for part in assignment.partition("="))
-    if not equals_sign:
-        raise ValueError("Expected NAME=VALUE.")
+    assignment = re.fullmatch(r"(?:export\s+)?(\w+)\s*[=:](.*?);?", statement)
+    if assignment is None:
+        raise ValueError(f"Expected NAME=VALUE, not {statement[:40]!r}.")
+    name, quoted = assignment.groups()
+    try:
+        value = " ".join(shlex.split(_QUOTED_NAME.sub("", quoted))).strip()
+    except ValueError:
+        raise ValueError(f"A quotation mark in {name} is not closed.") from None
     return {name.lower(): _read_value(name, value)}
 
 
 def _read_value(name: str, value: str) -> str | int:
     field = name.lower()
     if field in _RANGES:
-        lowest, highest = _RANGES[field]
-        if re.fullmatch(r"[0-9]{1,9}", value) and lowest <= int(value) <= highest:
-            return int(value)
-        raise ValueError(f"{name} must be a whole number from {lowest} to {highest}, not '{value}'.")
-    if field in _TEXT_FORMS:
-        pattern, description = _TEXT_FORMS[field]
-        if re.fullmatch(pattern, value, re.ASCII):
-            return value
-        raise ValueError(f"{name} must be {description}, not '{value}'.")
-    raise ValueError(f"{name} is not a known setting.")
+        return _read_number(field, value)
+    if field == "mail_to":
+        return _read_recipients(value)
+    if field != "accept_file":
+        raise ValueError(f"{name} is not a known setting.")
+    if value and not value.startswith("/"):
+        raise ValueError(f"ACCEPT_FILE must be an absolute path, not {value!r}.")
+    return value
+
+
+def _read_number(field: str, value: str) -> int:
+    lowest, highest = _RANGES[field]
+    for unit, factor in _UNITS[field.rpartition("_")[2]].items():
+        found = re.fullmatch(rf"([0-9]{{1,9}}) ?(?:{unit})", value.lower())
+        if found and lowest <= int(found[1]) * factor <= highest:
+            return int(found[1]) * factor
+    raise ValueError(f"{field.upper()} must be a whole number from {lowest} to {highest}, not {value!r}.")
+
+
+def _read_recipients(value: str) -> str:
+    addresses = re.findall(r"[^\s,;]+", _NAMED_ADDRESS.sub(r" \1 ", value))
+    if not addresses or not all(map(_ADDRESS.fullmatch, addresses)):
+        raise ValueError(f"MAIL_TO must be user names or mail addresses, separated by commas, not {value!r}.")
+    return ", ".join(dict.fromkeys(addresses))

@@ -5,14 +5,18 @@ Only files with the names below are ever removed, and only from directories that
 
 import re
 import shutil
-from collections.abc import Collection
-from contextlib import suppress
+import sys
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from pveforensics.errors import PveForensicsError
 from pveforensics.unattended.journal import log_info
 from pveforensics.unattended.settings import MIB, UnattendedSettings
+
+if sys.platform != "win32":  # The units run only on Linux, but tools import every module of a package.
+    import fcntl
 
 STATE_DIRECTORY = Path("/var/lib/pveforensics")
 BOOT_DIRECTORY = "boot"
@@ -68,6 +72,8 @@ class ResultStore:
 
     def remove_old_results(self, now: datetime, protected: Collection[Path] = ()) -> None:
         """Remove the results beyond the limits on count, age and size. The newest and the `protected` ones stay."""
+        if self._settings.problems:  # Any line that was ignored may have been meant to raise a limit.
+            return
         total_bytes = 0
         for count, result in enumerate(reversed(self.results()), start=1):
             total_bytes += sum(path.stat().st_size for path in _own_files(result))
@@ -79,6 +85,18 @@ class ResultStore:
             if is_beyond_limits and count > 1 and result not in protected:
                 remove_result(result)
                 log_info(f"Removed the old result {result}.")
+
+
+@contextmanager
+def lock_directory(directory: Path) -> Iterator[bool]:
+    """Hold the lock of a unit's directory, and yield False if another run has it."""
+    with (directory / "lock").open("w") as lock:
+        has_lock = True
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            has_lock = False
+        yield has_lock
 
 
 def remove_result(result: Path) -> None:

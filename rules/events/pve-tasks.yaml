@@ -1298,17 +1298,21 @@
     - 'Mar 14 02:13:07 alpha pvedaemon[1501]: VM 310 qmp command ''query-status'' failed - got timeout'
 - id: notification-failed
   kind: notification.failed
-  says: A notification about the result of a task could not be delivered.
-  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
-  match: 'could not notify(?: via (?:target|endpoint)\S* ?`?(?P<target>[\w.@-]+)`?)?: (?P<reason>.+)'
+  says: A notification could not be delivered.
+  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init,
+            proxmox-mail-forward]
+  match: 'could not (?:notify(?: via (?:target|endpoint)\S* ?`?(?P<target>[\w.@-]+)`?)?|forward mail for Proxmox [\w ]+|read mail from STDIN): (?P<reason>.+)'
   versions: PVE 4-9
-  source: 'proxmox/proxmox:proxmox-notify/src/lib.rs; proxmox/pve-manager:PVE/VZDump.pm'
+  source: 'proxmox/proxmox:proxmox-notify/src/lib.rs; proxmox/pve-manager:PVE/VZDump.pm; proxmox/proxmox-mail-forward:src/main.rs'
   severity: warning
   samples:
     - line: 'Mar 14 02:13:07 alpha vzdump[1501]: could not notify via target `ops-mail`: could not notify via endpoint(s): ops-mail'
       fields:
         target: 'ops-mail'
         reason: 'could not notify via endpoint(s): ops-mail'
+    - line: 'Mar 14 02:13:07 alpha proxmox-mail-forward[1501]: could not forward mail for Proxmox VE: could not deserialize configuration'
+      fields:
+        reason: 'could not deserialize configuration'
   not:
     - 'INFO: notified via target `ops-mail`'
 - id: mail-undelivered

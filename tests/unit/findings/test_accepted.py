@@ -121,6 +121,21 @@ def test_the_subjects_must_cover_the_whole_finding(found, names, is_accepted):
     assert acceptances([found], [entry(*names)]) == [Acceptance("known") if is_accepted else None]
 
 
+@pytest.mark.parametrize(
+    "typed", ["vm:110, ct:200", "110 200", "VM 110 (web) and CT 200", "qemu/110; lxc/200", "vm110,ct200", "alpha, beta"]
+)
+def test_a_list_of_subjects_needs_no_brackets(tmp_path, typed):
+    entries = load_entries(options(tmp_path, f"{ENTRY}  subject: {typed}\n"), pack())
+    assert acceptances([replace(TWO_GUESTS, rule="disk-errors")], entries) == [Acceptance("ordered")]
+
+
+@pytest.mark.parametrize("typed", ["web", "vm:1*", "110-200", "ct:110", "sda on alpha", "','"])
+def test_a_subject_that_cannot_match_gives_a_warning(tmp_path, typed):
+    entries = load_entries(options(tmp_path, f"{ENTRY}  subject: {typed}\n"), pack())
+    with pytest.warns(PveForensicsWarning, match="ok.yaml:1: The subject matches no finding.*vm:110"):
+        assert acceptances([replace(TWO_GUESTS, rule="disk-errors")], entries) == [None]
+
+
 def test_several_entries_cover_a_finding_until_the_first_expires():
     entries = [entry("vm:110", reason="test", expires="2027-05-01"), entry("ct:200", expires="2027-01-01")]
     assert acceptances([TWO_GUESTS], entries) == [Acceptance("test; known", "2027-01-01")]

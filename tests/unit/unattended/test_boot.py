@@ -12,7 +12,8 @@ import pytest
 from pveforensics.errors import InputError
 from pveforensics.inventory.collection import CollectionResult
 from pveforensics.inventory.received_archive import MissingNode
-from pveforensics.unattended import boot, boot_report, election, peers
+from pveforensics.unattended import boot, boot_report, election, forwarder, nightly, peers
+from pveforensics.unattended import mail as mailing
 from pveforensics.unattended.__main__ import dispatch
 from pveforensics.unattended.boot_state import (
     WATCH_FILE,
@@ -26,7 +27,8 @@ from pveforensics.unattended.limited import AnalysisFailedError
 from pveforensics.unattended.previous_boot import CurrentBoot
 
 PROGRAMS = {
-    "journalctl": "for word; do case $word in --boot=*) boot=${word#*=};; UNIT=*) unit=.sysinit;; esac; done\n"
+    "journalctl": "for word; do case $word in --boot=*) boot=${word#*=};; UNIT=*) unit=.sysinit;; "
+    "--identifier=*) boot=forwarder;; esac; done\n"
     'cat "$NODE/journal/$boot$unit"',
     "ssh": 'echo "$@" >>"$NODE/ssh-calls"\nfor word; do case $word in root@*) cat "$NODE/peers/${word#*@}"; exit;; esac; done',
     "sendmail": 'cat >"$NODE/mails/$(ls "$NODE/mails" | wc -l)"',
@@ -57,7 +59,9 @@ class Node:
         monkeypatch.setenv("NODE", str(root))
         monkeypatch.setenv("STATE_DIRECTORY", str(root / "state"))
         monkeypatch.setenv("PVEFORENSICS_SETTINGS", str(root / "settings"))
-        clock = SimpleNamespace(sleep=self._sleep, monotonic=lambda: self.waited_s)
+        clock = SimpleNamespace(sleep=self._sleep, monotonic=lambda: self.waited_s, time=lambda: self.waited_s)
+        monkeypatch.setattr(forwarder, "time", clock)
+        monkeypatch.setattr(mailing, "time", clock)
         monkeypatch.setattr(boot, "time", clock)
         monkeypatch.setattr(election, "time", clock)
         monkeypatch.setattr(boot, "_POLL_S", 300)
@@ -325,3 +329,40 @@ def test_a_node_without_the_unit_is_not_waited_for(fenced):
     (fenced.root / "peers" / "fig").write_text("\ndead\n")
     fenced.run()
     assert (fenced.subjects, fenced.waited_s) == (["Unexpected reboot of lime. Cause: unknown"], 300)
+
+
+LOST = "could not notify via target `mail-to-root`: At least one recipient has to be specified!\n"
+NOTIFIED = "notified via target `chat`\n"
+
+
+@pytest.mark.parametrize("unit", ["boot", "check"])
+def test_a_mail_that_the_forwarder_lost_is_sent_by_the_next_run(node, monkeypatch, unit):
+    monkeypatch.setattr(nightly, "find_checking_peer", lambda _: "fig")
+    (node.root / "journal" / "forwarder").write_text(LOST)
+    node.restart()
+    assert (node.run(), read_state(node.state_directory).mailed) == (1, ())
+    attempts = len(node.mails)
+    assert attempts > 1
+    (node.root / "journal" / "forwarder").write_text(NOTIFIED)
+    node.reboot_cleanly()
+    assert (dispatch([unit]), dispatch([unit])) == (0, 0)
+    assert (len(node.mails), len(node.collections)) == (attempts + 1, 1)
+    assert read_state(node.state_directory).mailed_findings == (RESET,)
+
+
+@pytest.mark.parametrize(
+    ("messages", "recipients", "copies"),
+    [("", "root", 1), (LOST + NOTIFIED, "root", 2), (LOST, "root,a@example.org", 2), (LOST, "a@example.org", 1)],
+)
+def test_a_broken_target_does_not_flood_the_others(node, messages, recipients, copies):
+    (node.root / "journal" / "forwarder").write_text(messages)
+    (node.root / "settings").write_text(f"MIN_FREE_MIB=0\nMAIL_TO={recipients}")
+    node.restart()
+    assert (node.run(), len(node.mails)) == (0, copies)
+
+
+@pytest.mark.parametrize(("version", "mails"), [({}, 0), ({"schema": "pveforensics.boot/2"}, 1)])
+def test_the_state_of_an_older_peer_is_trusted_but_not_that_of_a_newer_format(fenced, version, mails):
+    (fenced.root / "peers" / "fig").write_text(f"exited\n{json.dumps({'mailed': ['boot0'], **version})}\n")
+    fenced.run()
+    assert len(fenced.mails) == mails

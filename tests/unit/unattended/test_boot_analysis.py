@@ -34,23 +34,23 @@ def after(node, seconds):
 
 
 def test_the_requested_reboot_leads_although_another_is_newer(result, capsys):
-    _, summary, findings = analyze_reboots(result, (after("beta", 0), after("Gamma", 0)), "/no/accept.yaml")
+    _, summary, findings, _ = analyze_reboots(result, (after("beta", 0), after("Gamma", 0)), "/no/accept.yaml")
     assert summary.startswith("gamma was reset")
     assert [finding.subject for finding in findings if finding.rule == "self-fence"] == ["node:gamma"]
     assert "OTHER INCIDENTS" not in summary
-    assert summary.endswith("The full report lists 1 other outage.")
+    assert "The full report lists 1 other outage.\n\nACCEPT_FILE is ignored" in summary
     assert (result / "report.html").exists()
     assert "ACCEPT_FILE is ignored" in capsys.readouterr().err
 
 
 def test_an_earlier_reset_is_not_given_as_the_cause(result):
-    _, summary, findings = analyze_reboots(result, (after("gamma", 1160),), "")
+    _, summary, findings, _ = analyze_reboots(result, (after("gamma", 1160),), "")
     assert summary.startswith("The cause is unknown")
     assert findings == ()
 
 
 def test_separate_reboots_are_not_told_as_one(result):
-    outcome, summary, _ = analyze_reboots(result, (after("gamma", 0), after("alpha", 0)), "")
+    outcome, summary, _, _ = analyze_reboots(result, (after("gamma", 0), after("alpha", 0)), "")
     assert outcome.index("Cause on gamma: ") < outcome.index("Cause on alpha: ")
     first, second = summary.split("SEPARATE INCIDENT\n")
     assert "alpha was reset" not in first

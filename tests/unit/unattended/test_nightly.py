@@ -203,9 +203,9 @@ class Node:
         shutil.copy(self.archive, path)
         return CollectionResult((), ())
 
-    def send(self, _settings, subject, text, _result, page):
+    def send(self, _settings, mail):
         if self.is_mail_working:
-            self.mails.append(f"{subject}\n{' '.join(text.split())}\n{page and page.name}")
+            self.mails.append(f"{mail.subject}\n{' '.join(mail.text.split())}\n{mail.report}")
         return self.is_mail_working
 
     def run(self):
@@ -246,7 +246,7 @@ def test_a_failed_mail_is_sent_later_even_if_the_problem_is_gone(node, document_
     node.is_mail_working, node.document = True, document_of(on_day(HEALTHY, 4))
     code, mail = node.run()
     assert code == 0
-    assert all(text in mail for text in ("1 resolved", "1 delayed mail", "first check", "changes.html"))
+    assert all(text in mail for text in ("1 resolved", "Delayed: ", "first check", "changes.html"))
     assert load_memory(node.store.directory).unsent == ()
 
 
@@ -305,3 +305,10 @@ def test_only_the_first_node_with_a_working_timer_checks(node, monkeypatch):
     assert node.run() == (0, "")
     answers["root@alpha"] = ""
     assert "first check" in node.run()[1]
+
+
+def test_a_mistake_in_the_settings_is_mailed_once_without_other_news(node):
+    node.run()
+    node.settings = replace(node.settings, problems=("KEEP_DAY is not a known setting.",))
+    assert node.run()[1].startswith("Invalid settings")
+    assert node.run() == (0, "")

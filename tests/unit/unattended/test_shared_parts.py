@@ -16,6 +16,7 @@ import pytest
 from pveforensics.errors import InputError
 from pveforensics.unattended import mail
 from pveforensics.unattended.limited import AnalysisFailedError, run_limited
+from pveforensics.unattended.mail_text import LONGEST_TEXT, Mail, MailPart
 from pveforensics.unattended.settings import MIB, UnattendedSettings, read_settings
 from pveforensics.unattended.store import ResultStore
 
@@ -26,7 +27,7 @@ NOW = datetime(2027, 5, 20, 3, tzinfo=UTC)
 def test_the_settings_file_lists_every_setting_with_its_default(tmp_path, capsys):
     text = re.sub(r"(?m)^#(?=[A-Z])", "", (SYSTEMD / "pveforensics.default").read_text())
     (tmp_path / "settings").write_text(text)
-    assert set(re.findall(r"(?m)^(\w+)=", text.lower())) == set(UnattendedSettings.__struct_fields__)
+    assert set(re.findall(r"(?m)^(\w+)=", text.lower())) == set(UnattendedSettings.__struct_fields__) - {"problems"}
     assert read_settings(tmp_path / "settings") == UnattendedSettings()
     assert capsys.readouterr().err == ""
 
@@ -37,9 +38,62 @@ def test_the_settings_file_lists_every_setting_with_its_default(tmp_path, capsys
 )
 def test_a_bad_setting_gives_one_line_and_keeps_the_others(tmp_path, capsys, line):
     (tmp_path / "settings").write_text(f'MAIL_TO="root, ops@example.org" # both\n{line}\n')
-    assert read_settings(tmp_path / "settings") == UnattendedSettings(mail_to="root, ops@example.org")
+    settings = read_settings(tmp_path / "settings")
     (message,) = capsys.readouterr().err.splitlines()
     assert message.startswith(f"{tmp_path / 'settings'}:2: ")
+    assert settings == UnattendedSettings(mail_to="root, ops@example.org", problems=(message,))
+    store = ResultStore(tmp_path / "check", settings)
+    results = add_results(store, 300, 200)
+    store.remove_old_results(NOW)
+    assert store.results() == results
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
+@pytest.mark.parametrize(
+    ("line", "values"),
+    [
+        ("export KEEP_DAYS = 365d; # It's a year.", {"keep_days": 365}),
+        ("KEEP_MAX_MIB=\u201c10 GB\u201d", {"keep_max_mib": 10_240}),
+        ("SETTLE_SECONDS: 2min", {"settle_seconds": 120}),
+        ("MAIL_TO=root; a@example.org b@example.org,", {"mail_to": "root, a@example.org, b@example.org"}),
+        ("MAIL_TO=a@example.org On Call <b@example.org>", {"mail_to": "a@example.org, b@example.org"}),
+        ('MAIL_TO="Doe, Jo" <a@example.org>', {"mail_to": "a@example.org"}),
+        ('ACCEPT_FILE="/etc/a #1.yaml"', {"accept_file": "/etc/a #1.yaml"}),
+    ],
+)
+def test_settings_are_read_as_people_type_them(tmp_path, line, values, encoding):
+    (tmp_path / "settings").write_text(f"{line}\r\n", encoding=encoding)
+    assert read_settings(tmp_path / "settings") == UnattendedSettings(**values)
+
+
+@pytest.fixture
+def send(monkeypatch):
+    sent = []
+    monkeypatch.setattr(mail, "_run_sendmail", sent.append)
+    monkeypatch.setattr(mail, "await_forwarding", lambda _: mail.Forwarding())
+
+    def send_and_parse(outgoing, **settings):
+        assert mail.send_mail(UnattendedSettings(**settings), outgoing)
+        return email.message_from_bytes(sent[-1], policy=email.policy.default)
+
+    return send_and_parse
+
+
+@pytest.mark.parametrize("subject", ["ü =?utf-8?q?a=0ABcc:_x?=", "==??utf-8?b?CkJjYzogeA==?=", "\udcff\0\x85Bcc: x"])
+def test_a_subject_adds_no_header(send, subject):
+    message = send(Mail(subject, "Text"))
+    assert message.keys() == send(Mail("Plain", "Text")).keys()
+    assert message["Subject"].isprintable()
+
+
+@pytest.mark.parametrize(("steps", "shown"), [(100, 100), (400, 0)])
+def test_a_long_text_has_all_steps_or_names_the_repair(send, steps, shown):
+    parts = (MailPart("Story. " * 220, is_optional=True), MailPart("Repair\n" + "Step\n" * steps, ("Repair",)))
+    message = send(Mail("Subject", parts[0].text + parts[1].text, parts), problems=("KEEP_DAY is unknown.",) * 200)
+    text = message.get_body().get_content()
+    assert len(text) <= LONGEST_TEXT
+    assert (text.count("Repair"), text.count("Step"), text.count("KEEP_DAY")) == (1, shown, 1)
+    assert next(message.iter_attachments()).get_content().count("Step") == steps
 
 
 def add_results(store, *ages_in_days):
@@ -77,13 +131,10 @@ def test_nothing_but_own_files_is_removed(tmp_path):
 @pytest.mark.parametrize(
     ("size", "limit_mib", "name"), [(100, 1, "report.html"), (2 * MIB, 1, "report.html.gz"), (100, 0, None)]
 )
-def test_the_report_is_attached_if_it_fits(tmp_path, monkeypatch, size, limit_mib, name):
-    sent = []
-    monkeypatch.setattr(mail, "_run_sendmail", sent.append)
+def test_the_report_is_attached_if_it_fits(tmp_path, send, size, limit_mib, name):
     (tmp_path / "report.html").write_bytes(b"x" * size)
-    settings = UnattendedSettings(attachment_max_mib=limit_mib)
-    assert mail.send_mail(settings, "Two\nlines", "Grüße\n.\nend", tmp_path, tmp_path / "report.html")
-    message = email.message_from_bytes(sent[0], policy=email.policy.default)
+    outgoing = Mail("Two\nlines", "Grüße\n.\nend", result=str(tmp_path), report=str(tmp_path / "report.html"))
+    message = send(outgoing, attachment_max_mib=limit_mib)
     attachments = {part.get_filename(): part.get_payload(decode=True) for part in message.iter_attachments()}
     assert (message["To"], message["Subject"]) == ("root", "Two lines")
     assert message.get_body().get_content().startswith("Grüße\n.\nend\n")
