@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.case.incident_lookup import incidents_by_finding
-from pveforensics.model import IncidentCategory, join_names
+from pveforensics.model import IncidentCategory, RepairStage, join_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
@@ -78,11 +78,23 @@ def _select(report: ReportContent, own_ids: set[str]) -> schema.Document:
     )
     owners = incidents_by_finding(report.doc)
     unrelated = {finding_id for finding_id, incident in owners.items() if incident.incident not in own_ids}
-    unrelated -= report.ongoing
     # A risk that let the fault become an outage has a role in the incident without being one of its members.
     unrelated -= {finding_id for role in report.lead_roles for finding_id in role.findings}
+    repairs = _defer_repairs(report.doc.repairs or (), unrelated)
+    unrelated -= report.ongoing
     steps = [replace(step, immediate=False) if _can_wait(step, unrelated) else step for step in report.doc.steps]
-    return replace(report.doc, summary=summary, steps=steps)
+    return replace(report.doc, summary=summary, steps=steps, repairs=repairs)
+
+
+def _defer_repairs(repairs: Sequence[schema.Repair], unrelated: set[str]) -> list[schema.Repair]:
+    """Return the repairs with those of other incidents only named, unless a later repair may depend on them."""
+    needed = (
+        number
+        for number, repair in enumerate(repairs, 1)
+        if repair.stage == RepairStage.DATA or not unrelated.issuperset(repair.findings)
+    )
+    count = max(needed, default=0)
+    return [*repairs[:count], *(replace(repair, immediate=False) for repair in repairs[count:])]
 
 
 def _can_wait(step: schema.AdvisedStep, unrelated: set[str]) -> bool:

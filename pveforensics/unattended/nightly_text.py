@@ -189,13 +189,13 @@ class _NewsScreen(TextScreen):
         yield from self.repair_writer.lines(repairs)
         if steps and (repairs.whole or repairs.by_goal):
             yield "In addition:"
-        for step in steps:
-            if step.is_caution:
-                yield from self._wrap(f"{step.text} {step.caution}", "Caution: ", step.near)
         for number, step in enumerate(actions[:_MOST_ACTIONS], 1):
             yield from self._wrap(f"{step.text} {step.caution}", f"{number:<2} ", step.near)
             yield from command_lines(step.node, step.command.splitlines())
             yield from self._wrap(step.expected, _INDENT, step.near)
+        for step in steps:
+            if step.is_caution:
+                yield from self._wrap(f"{step.text} {step.caution}", "Caution: ", step.near)
         if omitted := actions[_MOST_ACTIONS:]:
             yield f"The report has {count_words(len(omitted), 'more action')}."
 

@@ -1,0 +1,35 @@
+"""A mail may name a repair instead of showing it, but it never hides that data is at risk."""
+
+import pytest
+
+from pveforensics.case import schema
+from pveforensics.model import RepairStage
+from pveforensics.report.content import ReportContent
+from pveforensics.report.repairs import display_repairs, select_repairs
+from pveforensics.unattended.advice_text import advice_part
+from pveforensics.unattended.boot_text import _defer_repairs
+from pveforensics.unattended.mail_text import MailPart, fit_parts
+
+OWN = schema.Repair(goal="Start VM 100", findings=["own"], immediate=True)
+OTHER = schema.Repair(goal="Restore quorum", findings=["other"], immediate=True)
+RESCUE = schema.Repair(
+    goal="Save the newer disk", stage=RepairStage.DATA, cautions=["Do not migrate"], findings=["other"], immediate=True
+)
+
+
+@pytest.mark.parametrize(("preceding", "has_details"), [(100, True), (1680, False), (1790, True)])
+def test_the_warning_about_data_is_never_displaced(preceding, has_details):
+    clock = ReportContent(schema.Document(schema="pveforensics.case/1")).clock
+    advice = advice_part("zfs rename\n" * 200, select_repairs(display_repairs([RESCUE])), (), clock)
+    text = fit_parts([MailPart("x" * preceding), advice], 1800)
+    assert "Data is at risk." in text
+    assert "zfs" not in text
+    assert ("Repair: Save the newer disk.\nCaution: Do not migrate." in text) == has_details
+
+
+@pytest.mark.parametrize(
+    ("repairs", "are_whole"),
+    [([OTHER], [False]), ([OWN, OTHER], [True, False]), ([OTHER, OWN], [True, True]), ([RESCUE], [True])],
+)
+def test_the_boot_mail_shows_the_repair_of_another_incident_only_if_it_must_come_first(repairs, are_whole):
+    assert [repair.immediate for repair in _defer_repairs(repairs, {"other"})] == are_whole
