@@ -2,6 +2,7 @@
 
 import re
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import nullcontext
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
@@ -10,11 +11,13 @@ import msgspec
 
 from pveforensics.unattended.boot_state import STATE_FILE, BootState
 from pveforensics.unattended.commands import query
+from pveforensics.unattended.peer_files import certified_addresses, files_from_database
 from pveforensics.unattended.store import BOOT_DIRECTORY, STATE_DIRECTORY
 
 COROSYNC_CONF = Path("/etc/corosync/corosync.conf")
 PVE_DIRECTORY = Path("/etc/pve")
 
+_GLOBAL_HOST_KEYS = Path("/etc/ssh/ssh_known_hosts")
 _PMXCFS_LIMIT_S = 5
 _SSH_LIMIT_S = 30
 _AT_ONCE = 8
@@ -86,9 +89,10 @@ def _run_on_peers(peers: dict[str, list[str]], command: str) -> dict[str, str]:
     if not peers:
         return {}
     members = _read_members()
-    addresses = [[members.get(name, _PmxcfsMember()).ip, name, *rings] for name, rings in peers.items()]
-    with ThreadPoolExecutor(_AT_ONCE) as pool:
-        outputs = list(pool.map(partial(_run_on_peer, command), peers, addresses))
+    member_ips = [members.get(name, _PmxcfsMember()).ip for name in peers]
+    with nullcontext() if members else files_from_database() as copy, ThreadPoolExecutor(_AT_ONCE) as pool:
+        run_on_peer = partial(_run_on_peer, command, copy or PVE_DIRECTORY)
+        outputs = list(pool.map(run_on_peer, peers, member_ips, peers.values()))
     return {name: output for name, output in zip(peers, outputs, strict=True) if output is not None}
 
 
@@ -104,14 +108,18 @@ def _read_pve_file(path: Path) -> str:
     return query(["cat", str(path)], _PMXCFS_LIMIT_S) or ""
 
 
-def _run_on_peer(command: str, name: str, addresses: list[str]) -> str | None:
+def _run_on_peer(command: str, pve_files: Path, name: str, member_ip: str, rings: list[str]) -> str | None:
     """Connect with the same addresses and host keys as the collection script."""
     options = [*_SSH_OPTIONS, f"HostKeyAlias={name}"]
-    host_keys = PVE_DIRECTORY / "nodes" / name / "ssh_known_hosts"
+    host_keys = pve_files / "nodes" / name / "ssh_known_hosts"
     if _read_pve_file(host_keys):
         options += [f"UserKnownHostsFile={host_keys}", "GlobalKnownHostsFile=none"]
+    elif pve_files != PVE_DIRECTORY and _GLOBAL_HOST_KEYS.is_symlink():
+        # In older clusters, that file is a link to /etc/pve/priv/known_hosts.
+        options.append(f"GlobalKnownHostsFile={pve_files / 'priv' / 'known_hosts'}")
+    management = [member_ip] if member_ip else certified_addresses(pve_files / "nodes" / name / "pve-ssl.pem")
     ssh = ["ssh", "-e", "none", *(f"-o{option}" for option in options), "--"]
-    for address in dict.fromkeys(filter(None, addresses)):
+    for address in dict.fromkeys([*management, name, *rings]):
         output = query([*ssh, f"root@{address}", command], _SSH_LIMIT_S)
         if output is not None:
             return output

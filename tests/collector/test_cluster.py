@@ -19,6 +19,7 @@ from pveforensics.pipeline import make_inventory_of
 from pveforensics.report.inventory import inventory_text
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.read import read_sources
+from pveforensics.unattended import peer_files, peers
 
 SSH = """
 for argument; do case $argument in root@*) address=${argument#root@} ;; esac; command=$argument; done
@@ -243,6 +244,43 @@ def test_without_pmxcfs_the_host_keys_come_from_its_database(tmp_path, path):
     write_database(alpha, {path: "stored key\n", "priv/authkey.key": SECRET})
     alpha.collect("--cluster", "--nodes", "beta")
     assert (tmp_path / "keys").read_text() == "stored key\n"
+
+
+@pytest.fixture
+def without_pmxcfs(tmp_path):
+    """Return a node whose database has the certificate of beta, which answers only at its management address."""
+    names = "subjectAltName=IP:127.0.0.1,IP:::1,DNS:localhost,IP:203.0.113.12,DNS:beta"
+    request = ["req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=beta", "-keyout", tmp_path / "key"]
+    certificate = subprocess.check_output(["openssl", *request, "-addext", names], text=True)
+    openssl = f'exec {shutil.which("openssl")} "$@"'
+    alpha = make_cluster(tmp_path, {"203.0.113.12": "on beta"}, {"etc/pve/.members": None}, {"openssl": openssl})
+    write_database(alpha, {"nodes/beta/pve-ssl.pem": certificate, "nodes/beta/ssh_known_hosts": "stored key"})
+    return alpha
+
+
+def test_without_pmxcfs_the_management_address_comes_from_the_certificate(tmp_path, without_pmxcfs):
+    done = without_pmxcfs.collect("--cluster", "--nodes", "beta")
+    assert done.returncode == 0, done.stderr
+    assert len(calls(tmp_path)) == 1
+
+
+def test_the_units_use_the_same_address_and_host_key_without_pmxcfs(without_pmxcfs, monkeypatch):
+    attempts = []
+    query = peers.query
+
+    def record_ssh(command, seconds):
+        if command[0] != "ssh":
+            return query(command, seconds)
+        options = dict(word.split("=", 1) for word in command if word.startswith("-o"))
+        attempts.append((command[-2], Path(options["-oUserKnownHostsFile"]).read_text()))
+        return None
+
+    monkeypatch.setattr(peers, "query", record_ssh)
+    monkeypatch.setattr(peers, "configured_nodes", lambda: {"beta": ["192.0.2.12"]})
+    monkeypatch.setattr(peers, "PVE_DIRECTORY", without_pmxcfs.root / "etc/pve")
+    monkeypatch.setattr(peer_files, "DATABASE", without_pmxcfs.root / "var/lib/pve-cluster/config.db")
+    assert peers.ask_peers("alpha") == {}
+    assert attempts == [(f"root@{address}", "stored key") for address in ("203.0.113.12", "beta", "192.0.2.12")]
 
 
 def test_a_host_key_that_cannot_be_read_is_not_called_changed(tmp_path):

@@ -57,21 +57,29 @@ read_ssh_settings() {
     bounded 5 "$work/pmxcfs-members" /dev/null cat "$pve_directory/.members"
     # shellcheck disable=SC2016  # the inner shell expands them
     [ "$code" != 0 ] || bounded 5 /dev/null /dev/null \
-        sh -c 'cd "$0" && find nodes -maxdepth 2 -name ssh_known_hosts -exec cp --parents -t "$1" {} +' "$pve_directory" "$keys"
+        sh -c 'cd "$0" && find nodes -maxdepth 2 \( -name ssh_known_hosts -o -name pve-ssl.pem \) -exec cp --parents -t "$1" {} +' "$pve_directory" "$keys"
     [ "$code" != 0 ] || return 0
     if has_timed_out; then pve_problem="/etc/pve on $node does not respond"; else pve_problem="/etc/pve on $node is not available"; fi
     if open_database; then
-        say "Warning: $pve_problem, so the host keys are read from config.db."
-        grep -x -e 'nodes/[A-Za-z0-9][A-Za-z0-9.-]*/ssh_known_hosts' -e priv/known_hosts "$work/listed" >"$work/key-files"
+        say "Warning: $pve_problem, so the addresses and host keys are read from config.db."
+        grep -x -E -e 'nodes/[A-Za-z0-9][A-Za-z0-9.-]*/(ssh_known_hosts|pve-ssl\.pem)' -e priv/known_hosts "$work/listed" >"$work/key-files"
         while IFS= read -r path; do extract "$path" "$keys"; done <"$work/key-files"
     fi
     rm -rf "$work/database"
 }
 
-# addresses_of NODE: Print the address that pmxcfs knows, the name and the ring addresses, each only once.
+# certified_addresses NODE: Print the management addresses for which the cluster issued the certificate of a node.
+certified_addresses() {
+    openssl x509 -noout -ext subjectAltName -in "$keys/nodes/$1/pve-ssl.pem" 2>/dev/null | tr ',' '\n' |
+        sed -n -E 's/^ *IP Address:([0-9A-F.:]+) *$/\1/p' | grep -v -x -E '127\..*|[0:]+1'
+}
+
+# addresses_of NODE: Print the management address, the name and the ring addresses, each only once.
+# The default firewall rules allow ssh only on the management network, and the name of a peer often does not resolve.
 addresses_of() {
     {
-        tr -d ' \t\n' <"$work/pmxcfs-members" | tr '}' '\n' | grep -F "\"$1\":{" | sed -n -E 's/.*"ip":"([0-9A-Fa-f.:]+)".*/\1/p'
+        tr -d ' \t\n' <"$work/pmxcfs-members" | tr '}' '\n' | grep -F "\"$1\":{" | sed -n -E 's/.*"ip":"([0-9A-Fa-f.:]+)".*/\1/p' |
+            grep . || certified_addresses "$1"
         awk -v name="$1" '$1 == name ""' "$work/members" | tr ' ' '\n'
     } | awk 'NF && !seen[$0]++'
 }
