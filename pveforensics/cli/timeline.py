@@ -1,6 +1,8 @@
 """The `timeline` command."""
 
+import enum
 import os
+import sys
 from collections import deque
 from collections.abc import Iterable
 from contextlib import ExitStack
@@ -19,6 +21,13 @@ if TYPE_CHECKING:
     from pveforensics.rulepack import RulePack
     from pveforensics.timeline.dated_bundle import TimelineStream
     from pveforensics.timeline.engine import TimelineEngine
+
+
+class TimeFormat(enum.StrEnum):
+    """How the text shows a time."""
+
+    LOCAL = "local"
+    RFC3339 = "rfc3339"
 
 
 def timeline(
@@ -42,6 +51,15 @@ def timeline(
         ),
     ] = None,
     json: arguments.Json = None,
+    time_format: Annotated[
+        TimeFormat | None,
+        typer.Option(
+            metavar="FORMAT",
+            case_sensitive=False,
+            help="Print times as local (the cluster's time zone) or rfc3339 (one field in UTC). "
+            "The default is local on a terminal and rfc3339 otherwise.",
+        ),
+    ] = None,
     since: arguments.Since = None,
     until: arguments.Until = None,
     node: Annotated[
@@ -80,8 +98,8 @@ def timeline(
     """Merge the logs of all nodes into one timeline.
 
     Known clock offsets between the nodes are corrected. By default, the timeline contains only recognized events.
-    The text shows the cluster's time zone, and files contain UTC. A letter after a time means that its time zone (z) or
-    year (y) was inferred, or that it was aligned with the clocks of the other nodes (a).
+    A terminal shows the cluster's time zone, and pipes and files get UTC. A letter after a time means that its time
+    zone (z) or year (y) was inferred, or that it was aligned with the clocks of the other nodes (a).
     """
     from pveforensics.model import Options
     from pveforensics.rulepack import load_pack
@@ -118,7 +136,7 @@ def timeline(
         with redaction.writing(output, json) as files:
             _write_files(files, engine, stream, output, json)
         if not target:
-            _print_rows(engine, stream, quiet=quiet)
+            _print_rows(engine, stream, time_format, quiet=quiet)
     if not quiet:
         redaction.announce_map()
         notices.warn_about_missing_year(stream.clocks)
@@ -161,11 +179,14 @@ def _write_files(
             deque(batches, maxlen=0)  # The document is written as the rows are consumed.
 
 
-def _print_rows(engine: "TimelineEngine", stream: "TimelineStream[Any, Any]", *, quiet: bool) -> None:
+def _print_rows(
+    engine: "TimelineEngine", stream: "TimelineStream[Any, Any]", time_format: TimeFormat | None, *, quiet: bool
+) -> None:
     """Print the rows as text. The legend goes to standard error, so that every line of the output is a row."""
     from pveforensics.timeline.notation import TextStyle
 
-    style = TextStyle(stream.nodes, stream.zone, colour=outputs.wants_colour())
+    is_local = time_format == TimeFormat.LOCAL if time_format else sys.stdout.isatty()
+    style = TextStyle(stream.nodes, stream.zone if is_local else None, colour=outputs.wants_colour())
     is_complete = outputs.print_lines(engine.text_lines(stream.batches, style))
     if is_complete and not quiet:
         outputs.print_notices(style.legend())

@@ -44,9 +44,12 @@ def describe_basis(basis: str) -> str:
 
 
 class TextStyle:
-    """Formats, pads and colors the parts of a line of text. Times are shown in the given time zone."""
+    """Formats, pads and colors the parts of a line of text.
 
-    def __init__(self, nodes: Sequence[str], zone: dt.tzinfo = dt.UTC, *, colour: bool = False) -> None:
+    Times are shown in the given time zone. With None, a time and its mark are one field, in RFC 3339 and UTC.
+    """
+
+    def __init__(self, nodes: Sequence[str], zone: dt.tzinfo | None = dt.UTC, *, colour: bool = False) -> None:
         self._zone = zone
         self._marked: set[str] = set()
         self._width = max(map(len, nodes), default=0)
@@ -65,10 +68,11 @@ class TextStyle:
 
     def mark(self, basis: str | None) -> str:
         """Return the column that shows how a time was determined, and remember the mark for the legend."""
+        gap = "" if self._zone is None else " "
         if basis not in _MARKS:
-            return "  "
+            return f"{gap} "
         self._marked.add(basis)
-        return f" {_MARKS[basis][0]}"
+        return gap + _MARKS[basis][0]
 
     def legend(self) -> list[str]:
         """Return a line for each mark that has been written."""
@@ -87,8 +91,10 @@ class TextStyle:
 
 
 @functools.lru_cache(maxsize=64)
-def _write_minute(minute: int, zone: dt.tzinfo) -> str:
-    """Return `14 Mar 2026 02:31:` and ` CET` around a placeholder for the seconds."""
+def _write_minute(minute: int, zone: dt.tzinfo | None) -> str:
+    """Return `14 Mar 2026 02:31:` and ` CET` around a placeholder for the seconds, or RFC 3339 without a zone."""
+    if zone is None:
+        return f"{Instant(minute * MINUTE).as_datetime():%Y-%m-%dT%H:%M}:{_SECONDS}Z"
     local = Instant(minute * MINUTE).as_datetime().astimezone(zone)
     return f"{local.day:>2} {MONTHS[local.month - 1][:3]} {local.year} {local:%H:%M}:{_SECONDS} {zone_words(local)}"
 

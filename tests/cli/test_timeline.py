@@ -22,9 +22,9 @@ def test_events_of_all_nodes_come_in_order_with_their_node(tmp_path, bundle):
     done = run("timeline", bundle, cwd=tmp_path)
     assert (done.returncode, done.stderr) == (0, "")
     lines = done.stdout.splitlines()
-    times = [datetime.strptime(f"{line[:24].strip()} +0000", "%d %b %Y %H:%M:%S.%f %z") for line in lines]
+    times = [datetime.fromisoformat(line.split()[0].rstrip("zya")) for line in lines]
     assert times == sorted(times)
-    assert {line[31:].split()[0] for line in lines} == {"alpha", "beta", "gamma"}
+    assert {line.split()[1] for line in lines} == {"alpha", "beta", "gamma"}
     assert list(tmp_path.iterdir()) == []
 
 
@@ -94,7 +94,7 @@ def test_a_closed_pipe_is_not_an_error(tmp_path):
     (tmp_path / "syslog").write_text("".join(line.format(at // 60 % 60, at % 60) for at in range(20_000)))
     pipe = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
     with subprocess.Popen(command("timeline", "--all", "syslog"), cwd=tmp_path, **pipe) as process:
-        assert process.stdout.readline().startswith("14 Mar 2026 01:00:00.000 UTC")
+        assert process.stdout.readline().startswith("2026-03-14T01:00:00.000Z")
         process.stdout.close()
         assert process.stderr.read() == ""
         assert process.wait(60) == 0
@@ -122,7 +122,9 @@ def test_a_terminal_gets_colors_unless_they_are_disabled(tmp_path, bundle):
         return b"".join(parts)
 
     assert b"\x1b[" in seen()
-    assert b"\x1b[" not in seen(NO_COLOR="1")
+    plain = seen(NO_COLOR="1")
+    assert b"\x1b[" not in plain
+    assert plain.split()[1].isalpha(), "A terminal shows the name of the month."
     assert b"\x1b[" not in seen(TERM="dumb")
 
 

@@ -13,6 +13,8 @@ _BEGINNINGS = re.compile(
     r'|\ufeff?"guest","name","effect","planned",'
     r'|\{"message":".*"timestamp_desc":"Time logged"'
     r"|(?:(?:\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z\w{0,3}|\?) {1,2}\S+  [a-z][a-z0-9_]+  \S.*\n){2}"
+    # Without a mark or an event kind in any row, this could be a log that another program exported.
+    r"|(?:[\dT:.-]{23}Z  \S+ {2,}\S.*\n)*[\dT:.-]{23}Z(?:[zya] \S+ {2,}|  \S+ {2,}[a-z]+[_.][a-z0-9_.]+  \S+: )"
     r"|(?:[ \d]\d \w{3} \d{4} \d\d:\d\d:\d\d\.\d{3} [A-Z][\w+:-]+ [ zya] \S+ {2,}\S.*\n){2}"
     r"|(?:\S+: )?(?:If |[\w ]{1,40}single\sfailure)[^\0]{0,800}\((?:as\sof\s(?:\d{4}-\d\d-\d\d|\d\d?\s\w{3}\s\d{4})\s|date\sunknown\))"
     r"|\*\*[^\0]{0,1600}\nCluster .{1,200} nodes?, [\d,]+ guests?, (?:as of \d|date unknown)"

@@ -136,7 +136,7 @@ def test_inventory_and_timeline_apply_the_offset(bundle):
     assert inventory["generator"]["options"]["clock_offsets"] == {"kestrel": -120}
     assert inventory["nodes"][0]["coverage"][0]["start"].startswith("2026-11-22T09:12:00")
     printed = CliRunner().invoke(app, ["timeline", "b", "--all", "--clock-offset", "kestrel=-2m"]).stdout
-    assert printed.startswith("22 Nov 2026 09:12:00.000 UTC")
+    assert printed.startswith("2026-11-22T09:12:00.000Z")
 
 
 @pytest.mark.parametrize("command", ["analyze", "inventory"])

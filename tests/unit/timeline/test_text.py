@@ -37,20 +37,22 @@ def labels_in(done):
 
 
 def test_times_are_local_across_the_end_of_daylight_saving_time(timeline):
-    done = timeline()
+    done = timeline("--time-format", "local")
     rows = done.stdout.splitlines()
     assert rows[0].startswith("26 Oct 2025 02:59:58.250 CEST   wren  ")
     assert rows[2].startswith("26 Oct 2025 02:00:01.000 CET   wren  ")
     assert done.stderr == ""
 
 
-@pytest.mark.parametrize("options", [(), ("--all", "--clock-offset", "wren=+1s"), ("--json", "-")])
+@pytest.mark.parametrize(
+    "options", [(), ("--time-format", "local"), ("--all", "--clock-offset", "wren=+1s"), ("--json", "-")]
+)
 def test_a_saved_timeline_is_not_evidence(timeline, options):
     assert is_own_output(timeline(*options).stdout_bytes)
 
 
 def test_the_legend_explains_the_marks_that_occur(timeline):
-    done = timeline("--clock-offset", "wren=+1s")
+    done = timeline("--clock-offset", "wren=+1s", "--time-format", "local")
     assert " CEST a wren" in done.stdout
     assert done.stderr == "a after a time: The time was corrected for the clock offset of its node.\n"
 
@@ -107,3 +109,8 @@ def test_the_table_names_only_kinds_and_values_that_signatures_give():
         for field, labels in fields.items():
             assert f"(?P<{field}>" in expressions
             assert all(value in expressions for value in labels)
+
+
+def test_a_pipe_gets_the_time_and_its_mark_as_one_field(timeline):
+    assert timeline().stdout.startswith("2025-10-26T00:59:58.250Z  wren  ")
+    assert timeline("--clock-offset", "wren=+1s").stdout.startswith("2025-10-26T00:59:57.250Za wren  ")
