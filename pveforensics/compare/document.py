@@ -147,8 +147,8 @@ def _notes(old: ComparedReport, new: ComparedReport, *, is_swapped: bool) -> Ite
         yield "The order of the inputs could not be verified, because at least one of them has no dated logs."
     elif new.start is not None and new.start.us < old.end.us:
         yield "The logs overlap. Events up to the end of the old logs count only for the old bundle."
-    if old.document.generator.rules_sha256 != new.document.generator.rules_sha256:
-        yield "The reports were created with different rules, which can cause differences. If possible, compare the bundles."
+    if not old.has_same_analysis(new):
+        yield "The reports were created with different rules or versions, which can cause differences. If possible, compare the bundles."
     has_one_map = old.has_map_of_run and new.has_map_of_run
     if old.is_redacted and new.is_redacted and not has_one_map:
         yield "Both reports are redacted. Their pseudonyms match only if both were created with the same redaction map."

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pveforensics.case.schema import Finding
 from pveforensics.compare.pairing import FindingPair
 from pveforensics.compare.reports import ComparedReport, moment_of
-from pveforensics.model import Course
+from pveforensics.model import Course, Ending
 from pveforensics.wording import name_guests
 
 DATA_AT_RISK_RULE = "came-back-with-old-data"
@@ -32,6 +32,16 @@ def join_outcomes(pairs: Sequence[FindingPair]) -> list[FindingPair]:
     return [*others, *(FindingPair(risk.old, outcome.new) for risk, outcome in joined)]
 
 
+def is_reinterpreted(pair: FindingPair, old: ComparedReport, new: ComparedReport) -> bool:
+    """Return whether a recovery would be only another version's reading of what the old bundle already had."""
+    if old.has_same_analysis(new):
+        return False
+    if old.end is None or new.end is None or new.end.us <= old.end.us:
+        return True
+    recoveries = [moment_of(finding.end) if finding.ending == Ending.RECOVERY else None for finding in pair.new]
+    return bool(recoveries) and all(moment and moment.us <= old.end.us for moment in recoveries)
+
+
 def has_ended(pair: FindingPair, old: ComparedReport, new: ComparedReport) -> bool:
     """Return whether a lasting failure was ongoing in the old report, and the new report shows its recovery.
 
@@ -51,6 +61,8 @@ def shows_recovery(pair: FindingPair, old: ComparedReport, new: ComparedReport) 
     ongoing = [finding for finding in pair.old if finding.id in old.ongoing]
     if not ongoing or any(finding.id in new.ongoing for finding in pair.new):
         return False
+    if is_reinterpreted(pair, old, new):
+        return False
     if pair.new and all(map(new.has_recovered, pair.new)):
         return True
     needs = [_needs_working(finding) for finding in ongoing]
@@ -69,7 +81,7 @@ def _needs_working(finding: Finding) -> Sequence[str]:
 def works_again(pair: FindingPair, old: ComparedReport, new: ComparedReport) -> bool:
     """Return whether only the new report shows that what failed in an event, such as the start of a guest, is working."""
     was_unresolved = any(_is_unresolved_event(finding, old) for finding in pair.old)
-    if not was_unresolved or not pair.new or len(pair.new) > len(pair.old):
+    if not was_unresolved or not pair.new or len(pair.new) > len(pair.old) or is_reinterpreted(pair, old, new):
         return False
     return all(finding.recovered_by is not None and finding.id not in new.ongoing for finding in pair.new)
 

@@ -61,6 +61,11 @@ class ComparedReport:
         """The incident of each finding that has one, by the ID of the finding."""
         return incidents_by_finding(complete_document(self.document)) if self.document.incidents else {}
 
+    def has_same_analysis(self, other: "ComparedReport") -> bool:
+        """Return whether the same version and the same rules created both reports."""
+        own, theirs = self.document.generator, other.document.generator
+        return (own.version, own.rules_sha256) == (theirs.version, theirs.rules_sha256)
+
     def is_main(self, finding: schema.Finding) -> bool:
         """Return whether a finding is its incident's main failure, on whichever node, or belongs to no incident."""
         incident = self.incident_of.get(finding.id)

@@ -14,12 +14,13 @@ from pveforensics.compare.recoveries import (
     DATA_SAVED_RULE,
     describe_working,
     has_ended,
+    is_reinterpreted,
     join_outcomes,
     works_again,
 )
 from pveforensics.compare.reports import ComparedReport, moment_of, seconds_in
 from pveforensics.compare.schema import STATUSES, Observation, Row, RowStatus
-from pveforensics.compare.visibility import Blindness, can_check, find_blindness, find_witnesses
+from pveforensics.compare.visibility import Blindness, can_check, doubt_resolution, find_blindness, find_witnesses
 from pveforensics.timebase import SECOND, Instant
 from pveforensics.wording import list_nodes, sort_names
 
@@ -189,11 +190,8 @@ class _PairJudge:
     def _judge_absence(self) -> RowVerdict:
         if blindness := find_blindness(self.before, self.old, self.new, "new", is_state=self.is_state):
             return _unknown(blindness)
-        if self.rule == MISSING_LOG_RULE:
-            why = "The new bundle has this log. This says nothing about the health of the node."
-            return RowVerdict("repaired", "Log now included", why)
         if self.is_state:
-            return RowVerdict("repaired", "Resolved", "The check ran on the new bundle and no longer finds this.")
+            return self._judge_absent_state()
         seconds = self._new_log_seconds()
         if seconds <= _SAME_MOMENT_S:
             return _unknown(Blindness(self._describe_short_logs(), "Collect a bundle with later logs."))
@@ -208,6 +206,14 @@ class _PairJudge:
             why = " ".join([f"{extent} and do not show it.", *reasons])
         why += " This does not prove that the cause was fixed."
         return RowVerdict("quiet", f"Not seen in {length} of logs", why)
+
+    def _judge_absent_state(self) -> RowVerdict:
+        if doubt := doubt_resolution(self.before, self.old, self.new):
+            return _unknown(doubt)
+        if self.rule == MISSING_LOG_RULE:
+            why = "The new bundle has this log. This says nothing about the health of the node."
+            return RowVerdict("repaired", "Log now included", why)
+        return RowVerdict("repaired", "Resolved", "The check ran on the new bundle and no longer finds this.")
 
     def _find_fence_after_near_miss(self) -> Finding | None:
         """Return a later fence of a node that only came close to one in the old logs."""
@@ -313,7 +319,7 @@ def _judge_outcome(pair: FindingPair, old: ComparedReport, new: ComparedReport) 
     """Return the verdict on a failure whose end the new report shows, or None for any other."""
     if pair.old and pair.new and pair.old[0].rule != pair.new[0].rule:
         why = f"{pair.new[0].title.rstrip('. ')}."
-        if pair.new[0].rule == DATA_SAVED_RULE:
+        if pair.new[0].rule == DATA_SAVED_RULE and not is_reinterpreted(pair, old, new):
             return RowVerdict("repaired", "Resolved", why)
         if pair.new[0].rule == DATA_LOST_RULE:
             return RowVerdict("worse", "Worse (overwritten)", "Replication has since overwritten the newer data.")

@@ -7,6 +7,7 @@ import msgspec
 
 from pveforensics.case.schema import Finding, Source
 from pveforensics.compare.pairing import has_same_event, node_of_subject, nodes_of, objects_of
+from pveforensics.compare.refused_edits import standing_refusals
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.findings.checks import BOOT_END_CLASSES, overlapping_classes
 from pveforensics.model import Course, Outcome
@@ -16,6 +17,8 @@ SYSTEM_LOGS = frozenset({"syslog", "journal"})
 """Each of these kinds of source can replace any other log of its node."""
 
 GUEST_CONFIGURATION = "guest_config"
+
+_FAILOVER_CLASS = "ha_replication_mismatch"
 
 
 class Blindness(msgspec.Struct, frozen=True):
@@ -75,6 +78,27 @@ def find_blindness(
     if findings[0].class_ in BOOT_END_CLASSES and (blindness := _has_similar_finding(findings, origin, other, label)):
         return blindness
     return _lacks_result(rule, origin, other, label, witnesses)
+
+
+def doubt_resolution(findings: Sequence[Finding], old: ComparedReport, new: ComparedReport) -> Blindness | None:
+    """Return why a state may persist although the check of the new report ran and did not find it."""
+    is_corosync_setting = any(source.kind == "corosync.conf" for source in _cited_sources(findings, old))
+    if is_corosync_setting and (refusals := standing_refusals(old.document, new.document)):
+        nodes = list_nodes(refusal.node for refusal in refusals)
+        return Blindness(
+            f"corosync.conf no longer shows this, but corosync on {nodes} did not apply an edit of that file.",
+            "Collect a bundle after corosync has accepted the configuration.",
+        )
+    if not old.has_same_analysis(new):
+        return Blindness(
+            "The new report does not have this finding, but it was created with another version or other rules.",
+            "Compare the two bundles instead of their reports.",
+        )
+    # Whether a guest can fail over depends on the bridges, devices and storages of nodes that the finding does not cite.
+    absent = (old.nodes_in_bundle & new.nodes.keys()) - new.nodes_in_bundle
+    if absent and findings[0].class_ == _FAILOVER_CLASS:
+        return _describe_unchecked(findings[0].rule, sort_names(absent), new, "new")
+    return None
 
 
 def _has_similar_finding(

@@ -65,6 +65,7 @@ def excerpt_report(report: ComparedReport, findings: Sequence[schema.Finding]) -
     rules = {finding.rule for finding in findings}
     return schema.Document(
         schema=document.schema,
+        generator=document.generator,
         at_end=schema.AtEnd(ongoing=[finding.id for finding in findings if finding.id in report.ongoing]),
         nodes=[
             schema.Node(name=node.name, in_bundle=node.in_bundle, coverage=node.coverage) for node in document.nodes

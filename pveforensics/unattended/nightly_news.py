@@ -1,7 +1,7 @@
 """Decides what the nightly check reports: what is new, worse or resolved, measured against all that it has reported."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -9,6 +9,7 @@ from pveforensics.case.schema import Document, Finding
 from pveforensics.compare.pairing import FindingPair, nodes_of, objects_of, pair_findings
 from pveforensics.compare.phrases import SEVERITY_RANKS
 from pveforensics.compare.recoveries import DATA_SAVED_RULE, join_outcomes, shows_recovery
+from pveforensics.compare.refused_edits import standing_refusals
 from pveforensics.compare.reports import ComparedReport, moment_of
 from pveforensics.compare.rows import MISSING_LOG_RULE, judge_pair
 from pveforensics.compare.schema import Row
@@ -16,6 +17,7 @@ from pveforensics.model import Ending, join_names
 from pveforensics.timebase import DAY
 from pveforensics.unattended.boot_state import MailedFinding
 from pveforensics.unattended.mailed_findings import SAME_MOMENT_US, was_mailed
+from pveforensics.unattended.nightly_items import NewsItem, highest_rank, join_by_incident, needs_action
 from pveforensics.unattended.nightly_memory import CheckMemory, KnownProblem, excerpt_report
 from pveforensics.wording import name_guests, sort_names
 
@@ -27,26 +29,6 @@ _FORGET_US = 7 * DAY
 
 _LONG_PAUSE_US = 2 * DAY
 """A severe event that returns after this time is news again."""
-
-NewsKind = Literal["new", "worse", "resolved"]
-
-
-class NewsItem(NamedTuple):
-    """One problem for the mail. The findings of a resolved one are those of an earlier report."""
-
-    kind: NewsKind
-    findings: Sequence[Finding]
-    remark: str = ""
-
-    @property
-    def main(self) -> Finding:
-        """The most severe finding, and the latest of several."""
-        return max(self.findings, key=lambda finding: (_rank([finding]), finding.start or ""))
-
-    @property
-    def rank(self) -> int:
-        """The rank of the highest severity."""
-        return _rank(self.findings)
 
 
 class CheckNews(NamedTuple):
@@ -67,7 +49,7 @@ def find_news(memory: CheckMemory, document: Document, now_us: int, mailed: Sequ
     decisions = [judge.judge(known, findings) for known, findings in _pair_problems(memory, document)]
     problems = (decision.problem for decision in decisions if decision.problem)
     return CheckNews(
-        items=[decision.item for decision in decisions if decision.item],
+        items=join_by_incident((decision.item for decision in decisions if decision.item), report),
         lost_nodes=sort_names(missing - memory.missing_nodes),
         returned_nodes=sort_names(memory.missing_nodes & report.nodes_in_bundle),
         unchanged=sum(decision.is_unchanged for decision in decisions),
@@ -160,6 +142,9 @@ class _NewsJudge:
         return min((times.get(node, default) for node in nodes), default=max(times.values(), default=default))
 
     def _judge_unknown(self, findings: Sequence[Finding]) -> _Decision:
+        if not any(needs_action(finding, self.report) for finding in findings):
+            # If it were remembered, a later occurrence that does need action would count as already reported.
+            return _Decision(None)
         # Logs that were already read can give other findings if a node is missing, or if they now begin in mid-incident.
         fresh = [
             finding
@@ -186,18 +171,21 @@ class _NewsJudge:
 
     def _has_returned(self, known: KnownProblem, active: Sequence[Finding], recurrences: Sequence[Finding]) -> bool:
         """Return whether a problem is back. An event that recurs every day is reported once, unless it is an outage."""
-        if any(map(self.report.is_in_outage, recurrences)) or _rank(recurrences) == SEVERITY_RANKS["catastrophic"]:
+        if (
+            any(map(self.report.is_in_outage, recurrences))
+            or highest_rank(recurrences) == SEVERITY_RANKS["catastrophic"]
+        ):
             return True
         if known.is_confirmed:
             return False
-        if _rank(recurrences) >= SEVERITY_RANKS["high"] and _pause_us(known, recurrences) > _LONG_PAUSE_US:
+        if highest_rank(recurrences) >= SEVERITY_RANKS["high"] and _pause_us(known, recurrences) > _LONG_PAUSE_US:
             return True
         return any(map(self._is_open, recurrences if known.is_open else active))
 
     def _describe_worsening(
         self, known: KnownProblem, active: Sequence[Finding], row: Row, *, has_recurred: bool
     ) -> str:
-        if _rank(active) > SEVERITY_RANKS.get(known.severity, 0):
+        if highest_rank(active) > SEVERITY_RANKS.get(known.severity, 0):
             return f"The severity rose from {known.severity} to {_severity(active)}."
         if added := objects_of(active) - known.affected:
             return name_guests(f"It now also affects {join_names(sort_names(added))}.")
@@ -213,6 +201,9 @@ class _NewsJudge:
 
     def _carry_over(self, known: KnownProblem) -> KnownProblem | None:
         """Return a problem of which this run has no news, or None if it is time to forget it."""
+        # An edit that corosync refused stays without effect after the refusal has left the collected logs.
+        refusals = standing_refusals(known.report, self.report.document)
+        known = replace(known, report=replace(known.report, events=refusals))
         if not self.missing.isdisjoint(nodes_of(known.report.findings)):
             return replace(known, seen_us=self.now_us)
         return replace(known, is_confirmed=False) if self.now_us - known.seen_us <= _FORGET_US else None
@@ -233,8 +224,10 @@ class _NewsJudge:
         )
 
     def _may_be_news(self, finding: Finding) -> bool:
-        """Return whether a finding is neither accepted nor a past event that the mail after a reboot has reported."""
-        return not finding.accepted and (self._is_open(finding) or not was_mailed(finding, self.mailed))
+        """Return whether a finding needs action and is not a past event that the mail after a reboot has reported."""
+        if finding.accepted or not needs_action(finding, self.report):
+            return False
+        return self._is_open(finding) or not was_mailed(finding, self.mailed)
 
     def _is_open(self, finding: Finding) -> bool:
         return finding.kind == "state" or finding.id in self.report.ongoing
@@ -288,9 +281,5 @@ def _is_accepted(findings: Sequence[Finding]) -> bool:
     return all(finding.accepted for finding in findings)
 
 
-def _rank(findings: Sequence[Finding]) -> int:
-    return max((SEVERITY_RANKS.get(finding.criticality, 0) for finding in findings), default=0)
-
-
 def _severity(findings: Sequence[Finding]) -> str:
-    return max(findings, key=lambda finding: _rank([finding])).criticality
+    return max(findings, key=lambda finding: highest_rank([finding])).criticality

@@ -18,8 +18,9 @@ from pveforensics.report.text_screen import TextScreen, command_lines
 from pveforensics.report.what_to_do import Action, action_of
 from pveforensics.unattended.advice_text import advice_part
 from pveforensics.unattended.mail_text import Mail, MailPart, join_paragraphs, paragraphs_of
+from pveforensics.unattended.nightly_items import NewsItem, NewsKind
 from pveforensics.unattended.nightly_memory import CheckMemory
-from pveforensics.unattended.nightly_news import CheckNews, NewsItem, NewsKind
+from pveforensics.unattended.nightly_news import CheckNews
 from pveforensics.wording import count_words, list_nodes
 
 _WIDTH = 78
@@ -27,6 +28,7 @@ _BULLET, _INDENT = "-  ", "   "
 _MOST_ITEMS = 15
 _MOST_SUMMARIES = 4
 _MOST_TITLES = 5
+_MOST_RELATED = 3
 _MOST_ACTIONS = 6
 _LONGEST_SUBJECT = 160
 _KINDS: tuple[NewsKind, ...] = ("new", "worse", "resolved")
@@ -232,6 +234,14 @@ class _NewsScreen(TextScreen):
         incident = self.report.incident_of.get(main.id)
         if incident and incident.kind == main.rule and incident.cause.brief:
             yield from self._wrap(f"Cause: {as_sentence(incident.cause.brief)}", _INDENT, near)
+        if item.related:
+            yield from self._wrap(self._describe_related(item.related), _INDENT, near)
+
+    def _describe_related(self, related: Sequence[Finding]) -> str:
+        sentences = [as_sentence(finding.claim) for finding in related[:_MOST_RELATED]]
+        if omitted := related[_MOST_RELATED:]:
+            sentences.append(f"The report has {count_words(len(omitted), 'more finding')}.")
+        return f"In the same incident: {' '.join(sentences)}"
 
     def _title(self, item: NewsItem) -> str:
         return plain_prose(item.main.claim, self.clock, time_us(item.main.start))
@@ -245,8 +255,8 @@ class _NewsScreen(TextScreen):
             parts.append(f"{self.clock.date(start)} {self.clock.time(start)}")
         if len(item.findings) > 1:
             parts.append(count_words(len(item.findings), "finding"))
-        if any(finding.id in self.document.at_end.ongoing for finding in item.findings):
-            parts.append("ongoing")
+        if ongoing_rules := {finding.rule for finding in item.findings if finding.id in self.report.ongoing}:
+            parts.append("ongoing" if main.rule in ongoing_rules else "partly ongoing")
         return ", ".join(parts)
 
     def _addressed_findings(self) -> set[str]:

@@ -342,3 +342,22 @@ def test_a_failed_start_that_was_over_in_the_old_bundle_is_no_repair(compare, do
     old = replace(document_of(SICK), findings=[failed], intervals=[running])
     new = minutes_later(old, 5, findings=[replace(failed, recovered_by="2026-03-01T07:00:00Z")])
     assert (statuses(compare(old, new), failed.rule) == ["repaired"]) == is_resolved
+
+
+@pytest.mark.parametrize("difference", [{"version": "0.0.1"}, {"rules_sha256": "other"}])
+def test_another_version_resolves_nothing_in_the_same_bundle(compare, document_of, difference):
+    document = document_of(SICK)
+    events = [finding for finding in document.findings if finding.kind != "state"]
+    old = replace(document, at_end=replace(document.at_end, ongoing=[finding.id for finding in events]))
+    recovered = [replace(finding, ending="recovery") for finding in events]
+    new = replace(document, findings=recovered, at_end=replace(document.at_end, ongoing=[]))
+    assert statuses(compare(old, new), "root-nearly-full", NAS.rule) == ["repaired"] * 2
+    old = replace(old, generator=replace(old.generator, **difference))
+    assert {row.status for row in compare(old, new).rows} == {"cannot_tell"}
+
+
+def test_a_failover_risk_is_not_resolved_while_a_node_is_missing(compare, document_of):
+    document = document_of(SICK)
+    old = replace(document, findings=[replace(each, class_="ha_replication_mismatch") for each in document.findings])
+    assert statuses(compare(old, HEALTHY), "one-corosync-link") == ["repaired"]
+    assert statuses(compare(old, HEALTHY._replace(without=("beta",))), "one-corosync-link") == ["cannot_tell"]

@@ -19,6 +19,7 @@ from pveforensics.unattended.boot_state import BootState, write_state
 from pveforensics.unattended.mailed_findings import record_finding
 from pveforensics.unattended.nightly_memory import MEMORY_FILE, CheckMemory, load_memory, save_memory
 from pveforensics.unattended.nightly_news import find_news
+from pveforensics.unattended.nightly_text import news_mail
 from pveforensics.unattended.settings import UnattendedSettings
 from pveforensics.unattended.store import BOOT_DIRECTORY, ResultStore
 
@@ -137,6 +138,43 @@ def test_an_accepted_finding_is_quiet_until_its_entry_expires(night, document_of
 def test_a_new_rule_reports_a_state_but_no_event_from_logs_that_were_checked(night, document_of):
     night(replace(document_of(SICK), findings=[], checks=[]))
     assert night(SICK) == {("new", FULL)}
+
+
+def test_an_incident_is_one_entry_named_after_its_main_failure(document_of):
+    document = document_of(HEALTHY._replace(faults=(FENCE,)))
+    now_us = parse_moment(document.at_end.at).us
+    news = find_news(CheckMemory(), document, now_us)
+    (item,) = news.items
+    assert item.main.rule == FENCE.rule
+    text = " ".join(news_mail(news, CheckMemory(), document, {}, now_us).text.split())
+    assert "beta lost quorum." in text.partition("In the same incident: ")[2]
+
+
+def test_a_minor_failure_is_news_only_when_it_has_not_recovered(night, document_of):
+    def errors_on(day, ending):
+        document = document_of(on_day(HEALTHY, day, faults=(Fault("disk-errors", "beta"),)))
+        document = edited(document, "disk-errors", criticality="low", ending=ending)
+        return night(replace(document, at_end=replace(document.at_end, ongoing=[])))
+
+    assert errors_on(1, "recovery") == set()
+    assert errors_on(2, "last_message") == {("new", "disk-errors")}
+
+
+RELOAD = "[CFG   ] Config reload requested by node 1"
+REFUSAL = "[CFG   ] Cannot configure new interface definitions: nodeid 2 has no address for link 1"
+
+
+@pytest.mark.parametrize("load", [RELOAD, "[MAIN  ] Corosync Cluster Engine 3.1.7 starting up"])
+def test_an_edit_that_corosync_refused_resolves_nothing_until_it_is_loaded(night, document_of, tmp_path, load):
+    def edited_and_logged(time, *messages):
+        log = tmp_path / "syslog"
+        log.write_text("".join(f"2026-03-04T{time}+00:00 beta corosync[9]: {message}\n" for message in messages))
+        return replace(document_of(on_day(HEALTHY, 4)), events=load_or_analyze(str(log), rule_pack()).events)
+
+    night(HEALTHY._replace(links=1))
+    assert night(edited_and_logged("01:00:00", RELOAD, REFUSAL)) == set()
+    assert night(replace(document_of(on_day(HEALTHY, 4)), events=[])) == set()
+    assert night(edited_and_logged("02:00:00", load)) == {("resolved", "one-corosync-link")}
 
 
 def boot_mail_of(document):
