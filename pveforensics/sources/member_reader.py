@@ -65,6 +65,9 @@ LOG_ONLY = 0.99
 _LONGEST_KNOWN = 8 << 20
 """A file at a well-known path is offered to its reader only up to this size in bytes, because it is held twice."""
 
+_LONG_HISTORY = 2 << 20
+"""From this size on, a history is identified by its beginning, because scoring all of it takes seconds."""
+
 _MOST_CACHED_TEXTS = 256
 """For this many task logs, it is remembered whether they need a scan. Most tasks write the same lines each time."""
 
@@ -334,7 +337,10 @@ def _read_text(file: _OpenFile, options: _ScanOptions) -> MemberReading:
 def _read_as_document(file: _OpenFile, start: bytes, log_score: float) -> Document | None:
     """Return the document that begins with the consumed `start`. A long history is consumed to its end."""
     path = file.stored.path
-    reader = None if fits_on_page(start) else best_reader(path, file.head)
+    fits = fits_on_page(start)
+    reader = None if fits and len(start) < _LONG_HISTORY else best_reader(path, file.head)
+    if fits and reader is not None and reader.pasted:
+        reader = None  # The outputs of other commands may follow.
     history = None
     # The rest of a text that is also a system log is left to the scan.
     if reader is not None and (log_score < LOG_SCORE or reader.kind in DATED):

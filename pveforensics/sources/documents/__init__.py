@@ -68,7 +68,7 @@ def best_reader(path: str, head: bytes) -> DocumentReader | None:
 
 
 def read_long_history(reader: DocumentReader, path: str, pieces: Iterable[bytes]) -> Document | None:
-    """Return the newest entries of a file that is too long for a page.
+    """Return the entries of a long history, or only the newest if they do not fit on a page.
 
     Return None, without consuming the pieces, if the reader is not that of a history.
     """

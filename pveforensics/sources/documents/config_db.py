@@ -30,7 +30,9 @@ _SECRET = re.compile(r"(?:^|/)priv(?:/|$)|\.(?:key|pw)$|(?:^|/)(?:authkey|pve-ro
 # The content of an oversized file is not selected, because SQLite would end the query with an error.
 _ROWS = """SELECT inode, parent, version, writer, mtime, type, CAST(name AS TEXT),
     CASE WHEN length(data) <= :longest THEN CAST(data AS BLOB) END, coalesce(length(data), 0) FROM tree"""
-_MOST_NEEDED = """WHERE inode IN (SELECT inode FROM tree
+# The sort is much faster if it meets the newest rows first. Without a LIMIT, SQLite would ignore the inner order.
+_MOST_NEEDED = """WHERE inode IN (SELECT inode
+    FROM (SELECT inode, type, name, version FROM tree ORDER BY inode DESC LIMIT -1)
     ORDER BY inode = 0 DESC, type = :folder OR name GLOB '*.cfg' OR name = 'corosync.conf' DESC, version DESC
     LIMIT :most)"""
 """Selects the state of the database, the directories, the settings of the cluster, and then the newest files."""

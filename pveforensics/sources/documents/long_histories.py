@@ -17,9 +17,12 @@ def last_lines(pieces: Iterable[bytes]) -> NewestPart:
         line_ends += piece.count(b"\n")
         end += piece
         del end[: -page.LONGEST_DOCUMENT]
+    data = bytes(end)
+    if page.fits_on_page(data):
+        return NewestPart(data)
     # The first line may have lost its beginning, so it is always dropped.
     surplus = max(1, end.count(b"\n") - page.MOST_LINES)
-    data = bytes(end).replace(b"\n", b" ", surplus - 1).partition(b"\n")[2]
+    data = data.replace(b"\n", b" ", surplus - 1).partition(b"\n")[2]
     skipped = line_ends - data.count(b"\n")
     return NewestPart(data, f"limit: the file is too long, so its oldest {skipped:,} lines were not read", skipped)
 

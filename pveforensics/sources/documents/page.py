@@ -136,7 +136,7 @@ class DocumentReader(NamedTuple):
     A page that is mostly a log is offered only to readers with `beside_logs`. `pasted` marks readers of command output.
     People paste several outputs into one file, so every such reader that recognizes a page reads it.
 
-    The reader of a history has `keep_newest`, which takes the pieces of a file that is too long for a page. Of any
+    The reader of a history has `keep_newest`, which selects the part to read from the pieces of a long file. Of any
     other file, the beginning is read.
     """
 

@@ -359,3 +359,13 @@ def test_the_estimate_waits_for_samples_and_allows_for_sizes():
         meter.advance(100)
     assert describe_progress(shown[-2]) == "Analyzing: 5 of 18"
     assert describe_progress(shown[-1]) == "Analyzing: 6 of 18, about 6 to 12 min left"
+
+
+def test_a_case_that_lacked_memory_for_a_file_is_complete_after_a_retry(desk, monkeypatch):
+    write_bundle(desk.bundles / "birch/june.tgz", VISITS["birch/june.tgz"]._replace(faults=()))
+    with monkeypatch.context() as patch:
+        patch.setattr("pveforensics.sources.member_reader.scan_log", lambda *_, **__: bytes(1 << 62))
+        desk.run()
+    assert "out of memory" in desk.cases()["birch/june.tgz"]["reason"]
+    desk.run(retry=True)
+    assert desk.cases()["birch/june.tgz"]["status"] == "analyzed"

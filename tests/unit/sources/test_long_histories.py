@@ -47,6 +47,14 @@ def test_the_newest_entries_are_cited_with_their_true_lines(monkeypatch, name, m
     assert "its oldest" in document.problems[0]
 
 
+@pytest.mark.parametrize("name", ENTRIES)
+def test_a_long_history_that_fits_is_read_like_a_short_one(monkeypatch, name):
+    data = "".join(map(ENTRIES[name].format, range(100, 120))).encode()
+    expected = read(name, data)
+    monkeypatch.setattr(member_reader, "_LONG_HISTORY", 100)
+    assert read(name, data) == expected
+
+
 def test_wtmp_keeps_its_newest_records():
     records = (struct.pack("<h6x32s4x32s256s8xi40x", 2, b"~", b"reboot", b"6.8", EPOCH + boot) for boot in range(99))
     document = read("wtmp", b"".join(records))
