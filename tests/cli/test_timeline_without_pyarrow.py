@@ -33,6 +33,7 @@ Mar 14 01:59:00 beta pve-ha-lrm[78]: starting service vm:106
     [
         "timeline logs",
         "timeline logs --all",
+        "timeline logs --all --time-format local",
         "timeline key.log --all",
         "timeline logs -o out.csv",
         "timeline logs --all -o out.jsonl",
@@ -60,7 +61,7 @@ def test_the_output_is_the_same(tmp_path, monkeypatch, capsysbinary, command):
 
     with_pyarrow = output()
     monkeypatch.setitem(sys.modules, "pyarrow", None)
-    assert (b"2026-03-14T" if " -o " in command else b"14 Mar 2026") in with_pyarrow
+    assert (b"14 Mar 2026" if "local" in command else b"2026-03-14T") in with_pyarrow
     assert output() == with_pyarrow
 
 
