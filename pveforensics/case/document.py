@@ -222,7 +222,12 @@ def unpack_report(data: bytes, name: str) -> bytes:
     if not data.startswith(b"\x1f\x8b\x08"):
         return data
     try:
-        return gzip.GzipFile(fileobj=io.BytesIO(data)).read(MOST_BYTES)
+        # A single read would reserve memory for the entire limit, however small the report is.
+        unpacked = io.BytesIO()
+        with gzip.GzipFile(fileobj=io.BytesIO(data)) as compressed:
+            while piece := compressed.read(min(1 << 20, MOST_BYTES - unpacked.tell())):
+                unpacked.write(piece)
+        return unpacked.getvalue()
     except (EOFError, OSError, zlib.error) as error:
         raise UsageError(f"{name} is damaged: {_one_line(error)}") from error
 

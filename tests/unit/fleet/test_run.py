@@ -369,3 +369,8 @@ def test_a_case_that_lacked_memory_for_a_file_is_complete_after_a_retry(desk, mo
     assert "out of memory" in desk.cases()["birch/june.tgz"]["reason"]
     desk.run(retry=True)
     assert desk.cases()["birch/june.tgz"]["status"] == "analyzed"
+
+
+def test_reading_a_stored_report_reserves_no_memory_for_the_size_limit(desk, monkeypatch):
+    monkeypatch.setattr("pveforensics.case.document.MOST_BYTES", 1 << 62)
+    assert OutputStore(str(desk.output)).read_document(desk.cases()["birch/june.tgz"]["document"]).complete
