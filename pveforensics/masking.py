@@ -20,10 +20,11 @@ from typing import Any, NamedTuple
 from msgspec import Struct, msgpack
 from msgspec.structs import replace
 
+from pveforensics import typed_input
 from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 
-MASK = "********"
+MASK = typed_input.MASK
 
 _PLAIN = re.compile(r"(?:[a-z]{1,3}-)?[0-9a-f:.TZ+-]{0,35}|[0-9a-f]{64}")
 """Times, numbers, ids and file hashes contain no secrets, and make up a third of all strings in a case."""
@@ -31,7 +32,7 @@ _PLAIN = re.compile(r"(?:[a-z]{1,3}-)?[0-9a-f:.TZ+-]{0,35}|[0-9a-f]{64}")
 _TABLE = read_table(__file__, "masking.toml")
 _WORDS, _NO_SECRETS = _TABLE["words"].split(), frozenset(_TABLE["no_secrets"].split())
 _HINTS = (("", _TABLE["with_words"]), *_TABLE["without_words"])
-MAY_HOLD_SECRET = f"(?i){'|'.join(hint for _, hint in _HINTS)}"
+MAY_HOLD_SECRET = "(?i)" + "|".join([*(hint for _, hint in _HINTS), *map(re.escape, typed_input.TYPED_INPUT_HINTS)])
 """A text without a match has no secret. Python, RE2 and other engines interpret this expression alike."""
 
 _LONGEST_CACHED = 500  # Longer texts would fill the memory.
@@ -55,6 +56,10 @@ def _may_hold_secret(text: str) -> bool:
 
 
 def _has_hint(lower: str) -> bool:
+    return typed_input.may_hold_typed_input(lower) or _has_hint_of_form(lower)
+
+
+def _has_hint_of_form(lower: str) -> bool:
     # The first hint can match only a text with one of `_WORDS`, so it is skipped for all others.
     searches = _searches() if _has_word(lower) else _searches()[1:]
     return any(search(lower) for needed, search in searches if needed in lower)
@@ -233,7 +238,10 @@ _KEY_LINE = re.compile(r"(^|: |\s)[A-Za-z0-9+/]{4,}={0,2}(?=\s*$)")
 
 
 def mask_secrets(text: str) -> str:
-    """Return the text with its secrets masked. A text without secrets, or one that is already masked, is unchanged."""
+    """Return a text as any output may show it: without secrets, command arguments and the names of failed logins.
+
+    A text without those, or one that is already masked, is unchanged.
+    """
     if len(text) < 6 or not _may_hold_secret(text):
         return text
     masked, secrets = _apply_patterns(text)
@@ -247,11 +255,13 @@ def _apply_patterns(text: str) -> tuple[str, frozenset[str]]:
     """Return the masked text and the secrets that were removed from it."""
     # The forms with a name are the slowest, and each name contains one of the words.
     has_word = _has_word(text.casefold())
+    forms = _SECRETS if _has_hint_of_form(text.lower()) else ()
     with collect_secrets() as secrets:
-        for form in _SECRETS:
+        for form in forms:
             if has_word or not form.has_name:
                 text = form.pattern.sub(form.change, text)
-    return text, frozenset(secrets)
+    # The forms come first, so that a password among the arguments is also removed from other lines.
+    return typed_input.omit_typed_input(text), frozenset(secrets)
 
 
 def mask_lines(lines: Sequence[str]) -> tuple[str, ...]:

@@ -44,7 +44,7 @@ def analyze(
     """Analyze the archives, directories and files of one cluster, given singly or in lists, and return the case.
 
     The options are those of the `analyze` command. With `redact`, the case and its outputs have pseudonyms. They are
-    kept in a file only if `redact_map` names one. `logs=False` leaves out the log excerpts, like `--no-logs`.
+    kept in a file only if `redact_map` names one. `logs=False` keeps only the cited lines, like `--no-logs`.
 
     Raises InputError if nothing could be read, UsageError for an invalid option or for bundles of two clusters, and
     RulePackError for invalid rules. All three derive from PveForensicsError.

@@ -44,7 +44,13 @@ def make_document(case: model.Case) -> schema.Document:
     with collect_secrets() as found:
         document = add_missing_keys(_masked_parts(case), has_kinds=True)
     found |= secrets_near(case.events)
-    return remove_secrets(document, found)
+    return remove_secrets(document if case.options.logs else keep_cited_lines(document), found)
+
+
+def keep_cited_lines(document: schema.Document) -> schema.Document:
+    """Return a report without its log excerpts and without the lines around its evidence."""
+    evidence = {key: replace(line, before=(), after=()) for key, line in document.evidence.items()}
+    return replace(document, log_excerpts=[], evidence=evidence)
 
 
 def _masked_parts(case: model.Case) -> schema.Document:

@@ -1,20 +1,41 @@
 """Removes secrets from a finished JSON report, whichever release wrote it."""
 
+import re
 from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.known_secrets import KnownSecrets
-from pveforensics.masking import collect_secrets, mask_lines, mask_texts
+from pveforensics.masking import change_texts, collect_secrets, mask_lines, mask_texts
+from pveforensics.typed_input import omit_from_fields
+
+_QUOTED_COMMAND = 100  # A sentence quotes this many characters of a command.
 
 
 def mask_document(document: schema.Document) -> schema.Document:
     """Return a stored report masked by today's forms, because the release that wrote it knew fewer."""
     with collect_secrets() as found:
         evidence = {key: _mask_line(line) for key, line in document.evidence.items()}
-        masked = mask_texts(replace(document, evidence={}))
+        masked = mask_texts(_omit_typed_fields(replace(document, evidence={}), document.evidence))
     return remove_secrets(replace(masked, evidence=evidence), found)
+
+
+def _omit_typed_fields(document: schema.Document, evidence: Mapping[str, schema.Evidence]) -> schema.Document:
+    """Return a stored report without typed input in the fields of its events and in the sentences that quote them."""
+    events = []
+    commands: dict[str, str] = {}
+    for event in document.events:
+        line = next((evidence[key].text for key in event.evidence if key in evidence), "")
+        fields = omit_from_fields(event.fields, line)
+        events.append(replace(event, fields=dict(fields)))
+        command = event.fields.get("command", "")
+        if command != fields.get("command", ""):
+            commands[command] = commands[command[:_QUOTED_COMMAND]] = fields["command"]
+    if commands:
+        quoted = re.compile("|".join(map(re.escape, sorted(commands, key=len, reverse=True))))
+        document = change_texts(document, lambda text: quoted.sub(lambda found: commands[found[0]], text))
+    return replace(document, events=events)
 
 
 def remove_secrets(document: schema.Document, secrets: Iterable[str]) -> schema.Document:

@@ -197,7 +197,7 @@ Postmortem = Annotated[
 Jira = Annotated[
     str | None, typer.Option("--jira", metavar="FILE", help="Write the ticket summary in Jira's wiki markup to FILE.")
 ]
-NoLogs = Annotated[bool, typer.Option("--no-logs", help="Leave out the log excerpts around each incident.")]
+NoLogs = Annotated[bool, typer.Option("--no-logs", help="Include only the cited log lines.")]
 Open = Annotated[bool, typer.Option("--open", help="Open the HTML page in a web browser.")]
 Guest = Annotated[
     str | None,

@@ -26,6 +26,10 @@ if TYPE_CHECKING:
 _DAY_S = 86_400
 _DEFAULT_SPAN_S = 14 * _DAY_S
 """Without --since, the script collects this period."""
+_ARCHIVE_CAUTION = (
+    "Caution: The logs in the archive are not masked. "
+    "Binary journals hold the command lines of processes, including the password of a cluster join."
+)
 _MARGIN_S = 2 * _DAY_S
 """The cluster's time zone is not known before the collection, and it can move a time such as 09:00 by over a day."""
 
@@ -162,6 +166,7 @@ def announce_archive(plan: PlannedCollection | None, *, is_stdout_taken: bool) -
         return
     from pveforensics.report.safe_text import show_whole_name
 
+    outputs.print_notices([_ARCHIVE_CAUTION])
     label = "archive (not redacted, do not share)" if plan.is_redacted else "archive"
     if is_stdout_taken:
         outputs.print_notices([f"{label}: {plan.archive}"])

@@ -40,9 +40,7 @@ def render(
 
     The original bundle is not required.
     """
-    from msgspec.structs import replace
-
-    from pveforensics.case.document import read_document
+    from pveforensics.case.document import keep_cited_lines, read_document
     from pveforensics.report.content import ReportContent
 
     output, markdown = map(outputs.home_of, reports.sort_by_name(output, markdown))
@@ -53,7 +51,7 @@ def render(
     if at:
         document = _lead_with(document, at)
     if no_logs:
-        document = replace(document, log_excerpts=[])
+        document = keep_cited_lines(document)
     is_redacted = document.redaction is not None or redaction.redactor is not None
     report = output or reports.default_report(case.removesuffix(".gz").removesuffix(".json"), is_redacted=is_redacted)
     if document.redaction is not None:  # Its pseudonyms are no originals, and it adds nothing to a map.

@@ -11,7 +11,7 @@ from pveforensics.redaction.name_map import NameMap, Pseudonyms
 
 KINDS = (
     *("host", "guest", "storage", "pool", "domain", "realm", "cluster", "user", "token", "group", "net", "share"),
-    *("mac", "uuid", "wwn", "iqn", "serial", "fingerprint", "mapping", "path", "name", "file"),
+    *("mac", "uuid", "wwn", "iqn", "serial", "fingerprint", "mapping", "path", "unit", "name", "file", "script"),
 )
 """A name of several kinds has the pseudonym of the first, unless it is an ordinary word and its place tells the kind."""
 
@@ -69,6 +69,7 @@ def _add_users_of_logins(collector: Collector) -> None:
 def _add_parts_of_names(collector: Collector) -> None:
     """Add the customer in `shop-customer-web` and the surname in `a.surname`, which also occur alone."""
     names = [name for kind in ("guest", "cluster", "user", "mapping", "name") for name in collector.found[kind]]
+    names += [name for kind in ("unit", "script") for name in collector.found[kind] if not words.is_public_text(name)]
     for name in names:
         for part in re.split(r"[._-]", name):
             if part != name and part.isalpha() and words.is_distinctive(part):

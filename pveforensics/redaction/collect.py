@@ -23,6 +23,7 @@ _AFTER_VERSION = re.compile(r"[+~]|-(?:\d+(?![\d.])|pve|k\b)")
 _STANDARD_INTERFACE = re.compile(
     r"(?:(?:vmbr|bond|eth|vlan|nic|ib|wg|tun|tap|veth|fwbr|fwpr|fwln)\d\w*|(?:en|wl|ib)[opsxP]\w*\d\w*|lo)(?:[.:]\d+)*"
 )
+_DESCRIBED_UNIT = re.compile(r"(?P<name>[^\s@]+)(?:@\S*)?\.[a-z]+(?: - (?P<description>.+))?")
 _VOLUME = re.compile(r"(?:vm|base|subvol)-\d+-.*|__.*")
 _SYSTEM_FOLDERS = re.compile(r"(?:^|/)(?:etc|var|proc|sys|run|usr|lib)/.*|UPID.*")
 _KERNEL_FOLDERS = ("/dev/", "/proc/", "/sys/")
@@ -56,6 +57,9 @@ class Collector:
             "net": self._add_interface,
             "text": self._add_text,
             "person": self._add_person,
+            "unit": self._add_unit,
+            "description": self._add_description,
+            "script": self._add_script,
             "dashed_ip": lambda value: self._add_address(value.replace("-", ".")),
         }
 
@@ -275,6 +279,31 @@ class Collector:
         if is_private and not is_single_name:
             self.found["path"][path.rstrip("/")] = None
 
+    def _add_unit(self, value: str) -> None:
+        """Remember the name and the instance of a systemd unit, as far as an administrator has chosen them."""
+        name, _, instance = value.partition("@")
+        if not words.is_standard_unit(name) and _is_chosen_name(name):
+            self.found["unit"][name] = None
+        # The instances of systemd's and Ceph's units are devices and daemons.
+        is_generated = name.startswith(("systemd-", "ceph", "modprobe")) or words.is_public_text(instance)
+        if not is_generated and _is_chosen_name(instance):
+            self.found["unit"][instance] = None
+
+    def _add_description(self, value: str) -> None:
+        """Remember the description of a custom unit. Newer versions of systemd log it after the name of the unit."""
+        named = _DESCRIBED_UNIT.fullmatch(value)
+        if named and words.is_standard_unit(named["name"]):
+            return
+        description = (named["description"] or "") if named else value
+        if not words.is_standard_description(description):
+            self._add_text(description)
+
+    def _add_script(self, path: str) -> None:
+        """Remember the name of a custom script without its extension, and the names of its directories."""
+        for name in re.sub(r"\.[a-z]{1,4}$", "", path).split("/"):
+            if _is_chosen_name(name) and not words.is_public_word(name):
+                self.found["script"][name] = None
+
     def _add_interface(self, value: str) -> None:
         if _NAME.fullmatch(value) and not _STANDARD_INTERFACE.fullmatch(value):
             self.found["net"][value.partition(".")[0]] = None
@@ -284,6 +313,11 @@ class Collector:
         is_template = re.fullmatch(r"(?:\{\{\w+\}\}\W*)+", value.strip("'\""))
         if len(value) > 3 and value != MASK and re.search(r"[^\W\d]{3}", value) and not is_template:
             self.found["text"][value] = None
+
+
+def _is_chosen_name(name: str) -> bool:
+    """Return whether the name of a unit or script can identify someone, unlike `backup` or a number."""
+    return re.search(r"[^\W\d_]{3}", name) is not None and not words.is_ordinary(name)
 
 
 def _is_version(address: addresses.Address, match: re.Match[str]) -> bool:

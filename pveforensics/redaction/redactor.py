@@ -25,6 +25,7 @@ from pveforensics.redaction.excerpts import keep_known_lines
 from pveforensics.redaction.known_names import collect_from_report, collect_from_sources
 from pveforensics.redaction.leaks import LeakCheck
 from pveforensics.redaction.name_map import NameMap
+from pveforensics.redaction.neighbors import NeighborFilter
 from pveforensics.redaction.placeholders import Marker, ordinary_names
 from pveforensics.redaction.replace import Context, Replacer
 from pveforensics.redaction.values import Rewriter, collect_names
@@ -54,6 +55,7 @@ class Redactor:
         self.collector = Collector()
         self._shows_leaks = shows_leaks
         self._has_configuration = False
+        self._neighbors = NeighborFilter()
         self._found_secrets: list[set[str]] = []
         self._writers: list[Callable[[Marker], object]] = []
 
@@ -119,6 +121,7 @@ class Redactor:
     def _rewrite_document(self, document: AnyReport) -> AnyReport:
         """Return a document whose names were learned with pseudonyms, and with the limits of the redaction."""
         self._write_with_placeholders()
+        self._neighbors.allow(line.text for line in document.evidence.values())
         redacted: AnyReport = self.rewriter.value(document)
         generator = replace(redacted.generator, options={**redacted.generator.options, "redact": True})
         ordinary = ordinary_names(self.name_map)
@@ -174,7 +177,9 @@ class Redactor:
     @functools.cached_property
     def rewriter(self) -> Rewriter:
         """What replaces the names in single fields."""
-        return Rewriter(self._replacer, self.name_map)
+        replacer = self._replacer  # This completes the map.
+        self._neighbors.allow(pseudonym for names in self.name_map.names.values() for pseudonym in names.values())
+        return Rewriter(replacer, self.name_map, self._neighbors)
 
     @functools.cached_property
     def _replacer(self) -> Replacer:

@@ -12,6 +12,7 @@ from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.redaction.collect import ACTOR_FIELDS, KIND_OF_FIELD, Collector
 from pveforensics.redaction.name_map import NameMap
+from pveforensics.redaction.neighbors import NeighborFilter
 from pveforensics.redaction.replace import Context, Replacer
 from pveforensics.redaction.sentences import Sentences
 from pveforensics.timebase import Instant
@@ -113,7 +114,8 @@ def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None
 class Rewriter:
     """Returns copies of values with pseudonyms, and with ids and checksums that confirm no guess."""
 
-    def __init__(self, replacer: Replacer, name_map: NameMap) -> None:
+    def __init__(self, replacer: Replacer, name_map: NameMap, neighbors: NeighborFilter | None = None) -> None:
+        self._neighbors = neighbors
         self._replacer = replacer
         self._map = name_map
         self.sentences = Sentences(replacer)
@@ -198,6 +200,9 @@ class Rewriter:
         # Pseudonyms change the length of a line, so the highlighted span has to move.
         if isinstance(value, schema.Evidence | model.Evidence) and value.match:
             changed["match"] = self._replacer.move(value.text, value.match)
+        if isinstance(value, schema.Evidence | model.Evidence) and self._neighbors:
+            for side in ("before", "after"):
+                changed[side] = tuple(map(self._neighbors.show, changed[side]))
         # The file name of a bundle can contain anything, so all of it is replaced.
         if isinstance(value, model.BundleInfo):
             bundles = self._map.names.setdefault("bundle", {})

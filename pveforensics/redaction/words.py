@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from pveforensics.resources import read_table, rules_folder, templates_folder
+from pveforensics.typed_input import KNOWN_PROGRAMS
 
 _TABLE = read_table(__file__, "words.toml")
 EVERYBODY = frozenset(_TABLE["everybody"].lower().split())
@@ -15,7 +16,13 @@ _BEFORE_WORDS = frozenset(_TABLE["before_words"].split())
 _BEFORE_NAMES = frozenset(_TABLE["before_names"].split())
 _BEFORE_CLAUSES = (", which ", *(f"{verb} that " for verb in _TABLE["before_clauses"].split()))
 _AFTER_WORDS = frozenset(_TABLE["after_words"].split())
+_TWO_LETTER_WORDS = frozenset(_TABLE["two_letter_words"].split())
+_STANDARD_UNITS = frozenset(_TABLE["standard_units"].split())
+_UNIT_FAMILIES = frozenset(_TABLE["unit_families"].split())
+_STANDARD_DESCRIPTIONS = tuple(_TABLE["standard_descriptions"])
 
+_WORD = re.compile(r"[^\W_]+")
+_NUMBER_OR_DEVICE = re.compile(_TABLE["number_or_device"], re.VERBOSE)
 _TECHNICAL = re.compile(r"(?:nvme|md|dm-|osd\.?|raidz?|mirror-|ata|scsi|virtio|sata|ide|net|link|ring|ext|ipv|sha)\d+")
 _EXAMPLES = re.compile(r"^(?:examples|tests):.*?(?=^\w|\Z)", re.MULTILINE | re.DOTALL)
 _SAMPLE_LINE = re.compile(r"\d\d:\d\d:\d\d|\b(?:line|fields|sample):")
@@ -75,6 +82,41 @@ def is_ordinary(name: str) -> bool:
     return is_short or name in _vocabulary() or _TECHNICAL.fullmatch(name) is not None
 
 
+def split_words(text: str) -> list[str]:
+    """Return the runs of letters and digits in a text, in lowercase."""
+    return _WORD.findall(text.lower().replace("\\x2d", "-"))
+
+
+@functools.cache
+def _public_words() -> frozenset[str]:
+    """Return the words of the program's texts and of the messages in its rule pack."""
+    directories = (rules_folder() / name for name in ("events", "routine"))
+    messages = (path.read_text("utf-8") for directory in directories for path in directory.glob("*.yaml"))
+    text = " ".join([*messages, *EVERYBODY, *KNOWN_PROGRAMS, *_STANDARD_UNITS, *_UNIT_FAMILIES, _TABLE["dates"]])
+    return _vocabulary().union(split_words(text))
+
+
+def is_public_word(word: str) -> bool:
+    """Return whether a lowercase word could be in the logs of any node."""
+    return word in _public_words() or bool(_NUMBER_OR_DEVICE.fullmatch(word) or _TECHNICAL.fullmatch(word))
+
+
+def is_public_text(text: str) -> bool:
+    """Return whether a text has only words that could be in the logs of any node."""
+    return all(map(is_public_word, split_words(text)))
+
+
+def is_standard_unit(name: str) -> bool:
+    """Return whether a lowercase unit name, without its instance and type, comes with Debian or Proxmox VE."""
+    family = name.partition("-")[0]
+    return name in _STANDARD_UNITS or family == "systemd" or (family in _UNIT_FAMILIES and is_public_text(name))
+
+
+def is_standard_description(description: str) -> bool:
+    """Return whether the lowercase description of a unit has no free text of an administrator."""
+    return description.startswith(_STANDARD_DESCRIPTIONS) or is_public_text(description)
+
+
 def is_own_text(text: str) -> bool:
     """Return whether a lowercase text occurs in the texts of the program."""
     return text in _own_text()
@@ -103,6 +145,17 @@ def is_place_of_name(kind: str, text: str, start: int, end: int, *, only_certain
     return any(
         after.match(text, end) and before.search(text, max(0, start - _REACH), start) for before, after in places
     )
+
+
+def is_short_name(text: str, start: int, end: int) -> bool:
+    """Return whether a name that is ordinary only because it is short, such as `qx`, can mean nothing else here."""
+    name = text[start:end].lower()
+    if not is_public_word(name):
+        return True
+    # A name such as `ab` can also be a byte or an abbreviation in a message.
+    follows_preposition = text.endswith((" from ", " to ", " on ", " with ", " host ", " node "), 0, start)
+    is_word = name in _TWO_LETTER_WORDS if len(name) == 2 else name in _vocabulary()
+    return follows_preposition and name.isalpha() and not is_word
 
 
 def is_name_in_sentence(text: str, start: int, end: int) -> bool:

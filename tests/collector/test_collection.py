@@ -215,6 +215,7 @@ def test_with_redact_no_name_is_shown_and_the_archive_is_marked(fake_ssh, analyz
     assert code == 0
     assert "node #1: 12 MiB in 28 s\n" in err
     assert "A node could not be collected: No route to host." in err
+    assert "password of a cluster join" in err
     assert "archive (not redacted, do not share): PRIVATE-evidence-" in err
     assert "alpha" not in err
     assert "beta" not in err

@@ -128,10 +128,17 @@ open_output() {
     part=$(mktemp "$directory/.pveforensics.XXXXXX") || fail 1 "Cannot create a file in the directory of $output."
 }
 
+# With a heartbeat, another program receives the archive and prints this itself.
+warn_about_logs() {
+    [ -z "$heartbeat" ] || return 0
+    say 'Caution: The logs in the archive are not masked. Binary journals hold the command lines of processes, including the password of a cluster join.'
+}
+
 # write_archive COMMAND: Write the output of the command to the archive, which appears only if it is complete.
 write_archive() {
     if [ "$output" = - ]; then
         "$1" || fail 1 'Cannot write the archive.'
+        warn_about_logs
         return
     fi
     if ! "$1" >"$part"; then
@@ -140,6 +147,7 @@ write_archive() {
     fi
     mv -f "$part" "$output" || fail 1 "Cannot write $output."
     part=''
+    warn_about_logs
     say "Created $output with sha256 $(sha256sum "$output" | cut -d ' ' -f 1)"
 }
 

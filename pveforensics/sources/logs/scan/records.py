@@ -17,6 +17,7 @@ from pveforensics.sources.logs.formats.line import ParsedLine
 from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
 from pveforensics.sources.readings import MatchedLine, WrittenStamp
 from pveforensics.timebase import MINUTE, SECOND
+from pveforensics.typed_input import omit_from_fields
 
 if TYPE_CHECKING:
     from pveforensics.sources.logs.routine.gathered import RoutineCollector
@@ -61,7 +62,7 @@ def record_of_match(
         once(line.program),
         once(line.pid),
         text[:LONGEST_TEXT],
-        fields,
+        omit_from_fields(fields, text[:LONGEST_TEXT]),
         span if span[1] <= LONGEST_TEXT else None,
         uptime_us=line.uptime_us,
         **more,

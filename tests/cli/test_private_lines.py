@@ -1,0 +1,125 @@
+"""Random strings in commands, failed logins, unrelated lines and custom units near an incident stay private."""
+
+import json
+import random
+import re
+import string
+
+import compose
+import pytest
+from cluster_story import write_tree
+from command_line import run
+
+from pveforensics.case.document import load_document
+from pveforensics.report.content import ReportContent
+from pveforensics.unattended.boot_text import mail_body
+
+SUDO = "sudo[51]:      ops : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND="
+TYPED = [
+    SUDO + "/usr/sbin/qm guest exec 105 -- net user Administrator {}",
+    SUDO + "/usr/sbin/iptables -A INPUT -j DROP -m comment --comment {}",
+    SUDO + "/usr/bin/pvecm add {}",
+    SUDO + "/usr/sbin/reboot -f {}",
+    SUDO + "/usr/bin/logger TASK ERROR: {}",
+    "CRON[52]: (root) CMD (curl -fsS https://uptime.example/beat/{})",
+    "CRON[52]: (root) CMD (PIN={} /usr/local/bin/job || echo fatal error)",
+    "sshd[53]: Invalid user {} from 192.0.2.90 port 50190",
+    "sshd-session[53]: Failed password for invalid user {} from 192.0.2.90 port 50190 ssh2",
+    "sshd[53]: error: maximum authentication attempts exceeded for {} from 192.0.2.90 port 50190 ssh2 [preauth]",
+    "login[54]: FAILED LOGIN (1) on '/dev/tty1' FOR '{}', Authentication failure",
+    "pvedaemon[55]: authentication failure; rhost=::ffff:192.0.2.90 user={0}@pve msg=no such user ('{0}@pve')",
+    "IPCC.xs[55]: pam_unix(proxmox-ve-auth:auth): authentication failure; logname= uid=0 ruser= rhost=::1  user={}",
+]
+CUSTOM = [
+    "systemd[1]: export-{}.service: Failed with result 'exit-code'.",
+    "systemd[1]: backup@{}.service: Failed with result 'exit-code'.",
+    "systemd[1]: Failed to start backup.service - Export for {} AG.",
+    "systemd[1]: Failed to start Nightly export for {}.",
+    "pve-ha-lrm[56]: hookscript error for 105 on pre-start: command '/var/lib/vz/snippets/{}.sh 105 pre-start' failed: exit code 1",
+]
+LOST = "corosync[15]:   [QUORUM] This node is within the non-primary component and will NOT provide any services."
+TEXTS = ("-o", "r.html", "--markdown", "r.md", "--jira", "r.jira", "--postmortem", "p.md", "--downtime", "d.csv")
+ANALYZE = ("analyze", "../bundle", "--jobs", "1", "--json", "r.json", "--timeline", "t.csv", *TEXTS)
+
+
+def plant(folder, templates, seed=0):
+    """Write a log with a loss of quorum among the lines, and return their random strings."""
+    chance = random.Random(seed)
+    alphabet = string.ascii_lowercase + ("" if seed % 2 else string.ascii_uppercase + string.digits)
+    planted = ["".join(chance.choices(alphabet, k=10)) for _ in templates]
+    lines = [template.format(text) for template, text in zip(templates, planted, strict=True)]
+    chance.shuffle(lines)
+    log = "".join(f"2026-03-14T02:11:{second:02}Z alpha {line}\n" for second, line in enumerate([*lines, LOST, *lines]))
+    write_tree({"syslog": log.encode()}, folder / "bundle")
+    return planted
+
+
+def outputs_of(folder, *arguments):
+    """Run a command in a new directory, and return all that it printed and wrote, except the map."""
+    folder.mkdir()
+    done = run(*arguments, cwd=folder)
+    assert done.returncode == 0, done.stderr
+    files = [path.read_text() for path in folder.iterdir() if "PRIVATE" not in path.name]
+    return "\n".join([done.stdout, done.stderr, *files])
+
+
+def leaks(planted, text):
+    return [text[max(found.start() - 80, 0) : found.end()] for found in re.finditer("|".join(planted), text)]
+
+
+@pytest.mark.parametrize("seed", range(2))
+def test_no_argument_or_failed_login_reaches_an_output(seed, tmp_path):
+    planted = plant(tmp_path, TYPED, seed)
+    report = outputs_of(tmp_path / "report", *ANALYZE)
+    lines = outputs_of(tmp_path / "lines", "timeline", "--all", "../bundle")
+    document = load_document((tmp_path / "report/r.json").read_bytes())
+    mail = mail_body(ReportContent(document), document.summary.incidents)
+    assert "quorum" in mail
+    assert "qm guest exec 105 ********" in report
+    assert "qm guest exec 105 ********" in lines
+    assert leaks(planted, report + lines + mail) == []
+
+
+def test_a_report_of_an_older_release_is_rendered_without_them(tmp_path):
+    planted = plant(tmp_path, TYPED)
+    outputs_of(tmp_path / "new", *ANALYZE)
+    stored = (tmp_path / "new/r.json").read_text().replace("CMD (*", "CMD (PIN=*").replace("********", planted[0])
+    assert f"ran `pvecm add {planted[0]}`" in stored
+    (tmp_path / "old.json").write_text(stored)
+    assert leaks(planted, outputs_of(tmp_path / "old", "render", "../old.json", *TEXTS)) == []
+
+
+@pytest.mark.parametrize("option", ["--redact", "--no-logs"])
+def test_the_options_cover_the_lines_around_the_evidence(option, tmp_path):
+    planted = plant(tmp_path, ["hook[57]: + echo {}"])
+    assert leaks(planted, outputs_of(tmp_path / "plain", *ANALYZE))
+    assert leaks(planted, outputs_of(tmp_path / "analyzed", *ANALYZE, option)) == []
+    assert leaks(planted, outputs_of(tmp_path / "rendered", "render", "../plain/r.json", option)) == []
+
+
+def test_custom_units_and_scripts_are_private_names(tmp_path):
+    standard = "Failed to start pvestatd.service - PVE Status Daemon."
+    identifying = [
+        "app[58]: serverid: 9E7B0C55A1D24F63B8F01CE2743A6D91",
+        "app[58]: ssh-ed25519 AAAAC3NzaC1lZDI1 ann@{}",
+    ]
+    planted = plant(tmp_path, [*CUSTOM, *identifying, f"systemd[1]: {standard}"], seed=1)
+    for command in (ANALYZE, ("timeline", "--all", "../bundle")):
+        shown = outputs_of(tmp_path / command[0], *command, "--redact")
+        assert leaks([*planted, "9E7B0C55"], shown) == []
+        assert standard in shown
+
+
+def test_node_names_of_two_letters_are_replaced(tmp_path):
+    names = {"alpha": "qx", "beta": "zv", "gamma": "k7"}
+
+    def rename(text):
+        return re.sub("|".join(names), lambda name: names[name[0]], text)
+
+    files = compose.SCENARIOS["isolated-node-fenced"]().files
+    renamed = {rename(path): rename(data.decode("latin-1")).encode("latin-1") for path, data in files.items()}
+    renamed["qx/var/log/daemon.log"] = b"2026-03-14T02:11:00Z qx sync[9]: fatal error: copy from qx to zv failed\n"
+    write_tree(renamed, tmp_path / "bundle")
+    shown = outputs_of(tmp_path / "report", *ANALYZE, "--redact")
+    assert len(json.loads((tmp_path / "report/r.json").read_text())["nodes"]) == len(names)
+    assert leaks([rf"\b{name}\b" for name in names.values()], shown) == []
