@@ -98,7 +98,7 @@ def test_the_options_cover_the_lines_around_the_evidence(option, tmp_path):
 
 
 def test_custom_units_and_scripts_are_private_names(tmp_path):
-    standard = "Failed to start pvestatd.service - PVE Status Daemon."
+    standard = "Stopped target veritysetup.target - Local Verity Protected Volumes."
     identifying = [
         "app[58]: serverid: 9E7B0C55A1D24F63B8F01CE2743A6D91",
         "app[58]: ssh-ed25519 AAAAC3NzaC1lZDI1 ann@{}",

@@ -139,7 +139,7 @@ def test_a_redactor_that_forgets_one_string_writes_nothing(run, tmp_path, monkey
 def test_a_forgotten_secret_writes_nothing(run, tmp_path, monkeypatch):
     (tmp_path / "bakery-logs/quokka/etc/pve/storage.cfg").write_text("cifs: nas\n\tpassword Kq7-x2Lm9w\n")
     redact = Rewriter.text
-    monkeypatch.setattr(Rewriter, "text", lambda *given: redact(*given).replace("is late", "Kq7-x2Lm9w"))
+    monkeypatch.setattr(Rewriter, "text", lambda *given: redact(*given).replace("]: ", "]: Kq7-x2Lm9w "))
     code, printed = run("analyze", "../bakery-logs", "--redact", "--json", "r.json", "-v")
     assert (code, list((tmp_path / "out").iterdir())) == (2, [])
     assert "would contain a secret" in printed
