@@ -204,7 +204,7 @@ def test_analyze_keeps_the_archive_next_to_the_report_and_names_the_missing_node
     assert code == 0
     assert out.endswith("report: out/r.html\narchive: out/alpha-evidence-20260315T100000Z-2.tgz\n")
     assert err.startswith(f"pveforensics: warning: beta could not be collected ({NO_ROUTE}).")
-    assert err.count("\n") == 1
+    assert err.count("\n") == 2
     assert earlier.read_text() == "evidence"
     assert Path("out/alpha-evidence-20260315T100000Z-2.tgz").read_bytes() == ARCHIVE
 
