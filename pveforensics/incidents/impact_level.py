@@ -44,12 +44,12 @@ def rate_impact(
         return _rate_small_outage(outages, status)
     if status is Status.NO_FAILURE:
         return ImpactRating(ImpactLevel.NONE, _why_no_failure(findings))
-    return _rate_without_downtime(index, failures, status)
+    return _rate_without_downtime(index, failures, rows, status)
 
 
 def _why_no_failure(findings: Sequence[Finding]) -> str:
     if {finding.class_ for finding in findings} == {"guest_stopped"}:
-        return "A stop on request does not count as an outage."
+        return "The stop was requested, but the logs do not show whether it was meant to last."
     is_only_risk = bool(findings) and all(map(is_risk, findings))
     return "This is a risk, not a failure." if is_only_risk else "No failure was found that affected a guest."
 
@@ -180,12 +180,16 @@ def _rate_small_outage(outages: Sequence[ImpactRow], status: Status) -> ImpactRa
     return ImpactRating(ImpactLevel.MINOR, _describe_outages(outages))
 
 
-def _rate_without_downtime(index: CaseIndex, failures: Sequence[Finding], status: Status) -> ImpactRating:
+def _rate_without_downtime(
+    index: CaseIndex, failures: Sequence[Finding], rows: Sequence[ImpactRow], status: Status
+) -> ImpactRating:
     """Rate failures for which no downtime is logged. That proves nothing if they are of a kind that stops guests."""
     harmful = [failure for failure in failures if not _is_one_of(failure, _MEANINGS["spares_guests"])]
     if failures and not harmful and status is Status.RECOVERED and _are_fully_logged(index, failures):
         return ImpactRating(ImpactLevel.NONE, "The logs cover the failure and show no guest downtime.")
     if harmful and all(_has_limited_effect(failure, status) for failure in harmful):
+        if not_started := {row.guest for row in rows if row.observed == "not_started"}:
+            return ImpactRating(ImpactLevel.MINOR, f"{count_words(len(not_started), 'guest')} could not be started.")
         service = _interrupted_service(harmful)
         effect = f"The failure disrupted {service}." if service else "An operation failed."
         return ImpactRating(ImpactLevel.MINOR, f"{effect} No guest downtime is logged for this incident.")

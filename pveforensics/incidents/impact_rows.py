@@ -273,9 +273,15 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
     return _with_times_of(finding, row)
 
 
-def _worst_effect_first(finding: Finding) -> tuple[int, bool, bool]:
-    """Return a sort key. Among equal effects, a finding that has a text and the guest's own time comes first."""
-    return _EFFECTS.index(finding.impact.effect), not finding.impact.text, _gathers_guests_of_runs(finding)
+def _worst_effect_first(finding: Finding) -> tuple[int, bool, bool, bool]:
+    """Return a sort key. Among equal effects, a text counts first, then a failed start, then the guest's own time."""
+    is_failed_start = finding.rule == "guest-start-failed"
+    return (
+        _EFFECTS.index(finding.impact.effect),
+        not finding.impact.text,
+        not is_failed_start,
+        _gathers_guests_of_runs(finding),
+    )
 
 
 def _gathers_guests_of_runs(finding: Finding) -> bool:

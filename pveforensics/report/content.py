@@ -10,7 +10,7 @@ from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.grouping import group_by_key
 from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure
-from pveforensics.model import FindingRole, IncidentCategory, Phrase, Purpose, Status, join_names
+from pveforensics.model import FindingRole, IncidentCategory, NarrativeRole, Phrase, Purpose, Status, join_names
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
@@ -106,6 +106,8 @@ class ReportContent:
     @property
     def relevant_next_failure(self) -> str:
         """The same for the first screen, where a report on an incident has only a scenario that bears on it."""
+        if self._is_about_requested_stop:
+            return ""
         prediction = self.doc.next_failure
         failures = [
             finding for finding in self.look_up(self.summary.findings) if finding.class_ not in HARMLESS_CLASSES
@@ -159,8 +161,13 @@ class ReportContent:
 
     @property
     def paragraphs(self) -> list[Paragraph]:
-        """Return the narrative of the leading incident."""
-        return paragraphs_of(self.summary.narrative, self.clock)
+        """Return the narrative of the leading incident, without the effects that the headline has word for word."""
+        news = [sentence for sentence in self.summary.narrative if not self._repeats_headline(sentence)]
+        return paragraphs_of(news, self.clock)
+
+    def _repeats_headline(self, sentence: schema.NarrativeSentence) -> bool:
+        is_dispensable = sentence.role == NarrativeRole.EFFECT and not sentence.starts_paragraph
+        return is_dispensable and f". {sentence.text}" in self.summary.headline
 
     @property
     def paragraphs_with_metrics(self) -> list[Paragraph]:
@@ -192,6 +199,12 @@ class ReportContent:
         return any(finding.accepted and is_failure(finding) for finding in self.doc.findings)
 
     @property
+    def _is_about_requested_stop(self) -> bool:
+        """Whether the headline reports a guest that a user stopped, which the status and the rating must not deny."""
+        classes = {finding.class_ for finding in self.look_up(self.summary.findings)}
+        return self.summary.status == Status.NO_FAILURE and classes == {"guest_stopped"}
+
+    @property
     def status(self) -> str:
         """Return the status as a text states it. The part of a bundle that was not read could change it."""
         return self.status_name if self.doc.complete else f"{self.status_name} (incomplete analysis)"
@@ -199,6 +212,8 @@ class ReportContent:
     @property
     def status_name(self) -> str:
         """Return the display name of the status. It does not deny a failure that was accepted."""
+        if self._is_about_requested_stop:
+            return "Still stopped"
         if self.summary.status == "no_failure" and self.has_accepted_failure:
             return "No other failure"
         return label_of(STATUSES, self.summary.status)
@@ -224,6 +239,8 @@ class ReportContent:
     def impact_line(self) -> str:
         """Return the rating for the first screen, with its reason unless the rest of that screen gives it."""
         level = self.summary.impact_level
+        if self._is_about_requested_stop:
+            return self.summary.impact_reason
         if level == "unknown":
             return self._risk or self.impact_reason
         return f"Impact: {level}." if self._is_rating_evident() else f"Impact: {level}. {self.impact_reason}".rstrip()
@@ -252,7 +269,9 @@ class ReportContent:
         if not is_risk or summary.severity in ("info", "low"):
             return ""
         ending = f", because {as_sentence(summary.severity_reason)}" if summary.severity_reason else "."
-        return f"Risk: {summary.severity}{ending}"
+        # A failure that is under way is no longer a risk.
+        label = "Severity" if status == Status.ONGOING and summary.impact_level == "unknown" else "Risk"
+        return f"{label}: {summary.severity}{ending}"
 
     @property
     def end_of_logs(self) -> int | None:

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.metrics.columns import find_subject
 from pveforensics.report.content import location_of
 from pveforensics.report.log_pane import LogPanes
 from pveforensics.report.safe_text import shorten, split_at_match
@@ -66,11 +67,7 @@ class Quotes:
             return None
         self._linked[key] = None
         line = self._evidence[key]
-        text = line.path.rpartition("/")[2]
-        text = text if len(text) <= 24 else f"{text[:23]}…"
-        text += f" line {line.line}" if line.line else ""
-        anchor = self._panes.anchor_of(line) or key
-        return anchor, text if line.node in ("", UNKNOWN_NODE) else f"{text} ({line.node})"
+        return self._panes.anchor_of(line) or key, _link_text(line)
 
     def distinct_links(self, citations: Iterable[Iterable[str]]) -> list[tuple[str, str] | None]:
         """Return the link of each sentence in a paragraph, or None if an earlier sentence has the same link."""
@@ -90,6 +87,16 @@ class Quotes:
 
     def _has_place(self, key: str) -> bool:
         return key in self._quoted or key in self._linked
+
+
+def _link_text(line: schema.Evidence) -> str:
+    """Return the file, line and node. An RRD file has no lines, and is named only after what it measures."""
+    if subject := find_subject(line.path):
+        return f"metrics of {subject.kind} {subject.name}"
+    text = line.path.rpartition("/")[2]
+    text = text if len(text) <= 24 else f"{text[:23]}…"
+    text += f" line {line.line}" if line.line else ""
+    return text if line.node in ("", UNKNOWN_NODE) else f"{text} ({line.node})"
 
 
 def _has_own_timestamp(line: schema.Evidence) -> bool:

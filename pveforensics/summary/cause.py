@@ -13,7 +13,7 @@ from pveforensics.model import CONFIRMED, NODE_ENDING_CLASSES, CauseBasis, Findi
 from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.recent_changes import name_candidate_cause
-from pveforensics.wording import repeats_error
+from pveforensics.wording import repeats_error, without_parentheses
 
 _UNDETERMINED_REASON = "The underlying reason was not determined."
 _QUOTED_WORDS = 30
@@ -69,7 +69,9 @@ def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     statement = f"{clause} at {at.utc_words()}" if at and logs.is_from_logs(root) else title_of(root)
     role = "" if certainty >= CONFIRMED else f"This is {_AS_CAUSE[confidence_word(certainty)]} of the failure."
     detail = f"{role} {_underlying_cause(root)}".strip()
-    brief = _hedge(root.headline.because or clause, certainty)
+    # The hedge is in parentheses too, and two such remarks in a row are hard to read.
+    has_two_remarks = certainty < CONFIRMED and root.class_ == "unclean_boot"
+    brief = _hedge(root.headline.because or (without_parentheses(clause) if has_two_remarks else clause), certainty)
     return CauseWords(as_sentence(doubt_about(root) + statement), detail, brief)
 
 

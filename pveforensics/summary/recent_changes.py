@@ -8,7 +8,7 @@ from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import KeyFact
-from pveforensics.summary.clauses import as_sentence
+from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.wording import list_nodes
 
 _MOST_SHOWN = 3
@@ -20,11 +20,17 @@ def describe_recent_changes(logs: LogContext, incident: AssessedIncident) -> Key
     if not shown:
         return None
     newest, *earlier = (_describe_change(logs, equal) for equal in shown)
-    detail = "This change is a candidate cause because it concerns what failed next."
+    detail = _describe_relevance(logs, shown[0][0])
     if earlier:
         detail += f" Before that, {', and '.join(earlier)}."
     evidence = tuple(line for equal in shown for line in equal[0].change.evidence[:1])
     return KeyFact("changes", as_sentence(newest), detail, evidence=evidence)
+
+
+def _describe_relevance(logs: LogContext, candidate: CandidateChange) -> str:
+    """Name the failure that a change may explain, which need not be the one that followed it most closely."""
+    clause = in_mid_sentence(describe([candidate.failure], logs.count_nodes()), logs.nodes)
+    return f"This change is a candidate cause of a later failure: {clause}."
 
 
 def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:

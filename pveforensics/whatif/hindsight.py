@@ -15,8 +15,8 @@ from pveforensics.wording import sort_names
 _STOP_A_NODE = frozenset({"unclean_boot", "kernel_crash", "planned_shutdown"})
 
 # The logs do not show whether the fault would also have hit the new link or the path to the QDevice.
-_CLAIM_FOR_LINK = "If only the corosync link failed, a replay shows that {victims} would then have kept quorum"
-_CLAIM_FOR_QDEVICE = "If only {node} failed, a replay shows that {victims} would then have kept quorum"
+_CLAIM_FOR_LINK = "If only the corosync link failed, {victims} would have kept quorum with a second one"
+_CLAIM_FOR_QDEVICE = "If only {node} failed, {victims} would have kept quorum with this vote"
 
 
 def add_hindsight(case: Case, state: ClusterState) -> tuple[AdvisedStep, ...]:

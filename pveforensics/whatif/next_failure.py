@@ -50,4 +50,4 @@ def _write_opening(offline: tuple[str, ...]) -> str:
     """Return the first words of a scenario. A node that is offline may be running, but cut off from the others."""
     if not offline:
         return "If"
-    return f"While {join_names(offline)} {'is' if len(offline) == 1 else 'are'} offline, if"
+    return f"While {join_names(offline)} {'is' if len(offline) == 1 else 'are'} unavailable, if"

@@ -15,7 +15,7 @@ cautions:
 steps:
   - role: protect
     each: enabled_jobs
-    text: Disable replication, because its next run overwrites the disks on {target}.
+    text: "Disable replication, because its next run[[, due at {next_run},]] overwrites the disks on {target}."
     on: "{any_node}"
     command: pvesr disable {item}
   - role: protect

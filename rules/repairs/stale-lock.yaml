@@ -112,6 +112,7 @@ steps:
     command: "{tool} config {vmid} | grep ^lock"
     expect: "no output."
 afterward:
+  - {text: "If {guest} is still stopped, repeat the refused start with `{tool} start {vmid}` on {node}.", when: [is_stale, was_start_refused, lock=backup]}
   - {text: "Back up {guest} again.", when: [is_stale, lock=backup]}
   - {text: "Once the rollback has succeeded, start {guest} if it should run.", when: lock=rollback}
   - {text: "Repeat the creation, restore or clone with a new VMID. Remove {guest} only after the new guest works.", when: [is_stale, lock=create|clone]}
@@ -127,6 +128,17 @@ examples:
       alpha/var/log/pve/tasks/active: |
         UPID:alpha:00001000:00002000:69B3CF10:vzdump:100:root@pam: 1 69B3D000 received interrupt
     expect: {commands: [pvenode task list, qm unlock 100, qm config 100], never: [qm start, ha-manager]}
+  - name: the lock refused a start
+    base: guest-on-nas
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        lock: backup
+        memory: 2048
+        scsi0: nas:100/a.qcow2
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001100:00008000:69B3D010:qmstart:100:root@pam: 1 69B3D010 VM is locked (backup)
+        UPID:alpha:00001000:00002000:69B3CF10:vzdump:100:root@pam: 1 69B3D000 interrupted by signal
+    expect: {commands: [qm unlock 100], says: [repeat the refused start]}
   - name: a job for all guests is running
     base: ha-guest-on-nas
     files:

@@ -1,6 +1,6 @@
 id: storage-without-space
 stage: storage
-goal: Free up space on storage {storage}.
+goal: "Free up space on storage {storage}[[ if it is still too full for a backup of {guests_that_may_fit}]]."
 goal_many: Free up space on the storages {subjects}.
 table: {Storage: storage, Node: node}
 cautions:
@@ -69,7 +69,7 @@ examples:
         INFO: zstd: error 70 : Write error : cannot write block : No space left on device
         ERROR: Backup of VM 200 failed - command 'tar cpf - ./ | zstd >/mnt/pve/nas/dump/vzdump-lxc-200.tar.dat' failed: exit code 70
         TASK ERROR: job errors
-    expect: {commands: [pvesm status --storage nas, vzdump 200 --storage nas --compress zstd --prune-backups keep-all=1]}
+    expect: {commands: [pvesm status --storage nas, vzdump 200 --storage nas --compress zstd --prune-backups keep-all=1], says: [if it is still too full]}
   - name: an uncompressed backup did not fit, and one node shows outdated usage
     files:
       alpha/etc/pve/storage.cfg: |

@@ -6,7 +6,7 @@ when: start_failed
 sentences:
   - text: "{moved.at}, HA moved {guests} from {source} to {target}."
     link: HA moved
-  - text: "A recovery moves only the configuration, and a disk of the guest[[ on {local_storage}]] was not available there."
+  - text: "A recovery moves only the configuration, and {target} lacked a disk of the guest[[ on the local storage {local_storage}]]."
     when: [rule=started-without-its-disk, moved]
   - role: effect
     text:
@@ -28,7 +28,7 @@ examples:
     expect:
       says:
         - "At 02:13:05, HA moved CT 107 from alpha to beta."
-        - "moves only the configuration"
+        - "moves only the configuration, and beta lacked a disk"
         - "failed at 02:13:16 with “no such logical volume pve/vm-107-disk-0”"
         - "At 02:13:45, HA put the guest into the error state"
       never: [could not be started by HA]

@@ -16,7 +16,7 @@ sentences:
     when: is_first
     replaces: [unknown]
 examples:
-  - name: HA manages only another guest
+  - name: the cleanup is late, and HA manages only another guest
     base: ha-guest-on-nas
     lines:
       alpha: |
@@ -24,7 +24,7 @@ examples:
         Mar 14 02:09:58 alpha pvedaemon[731]: <root@pam> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmstart:103:root@pam:
         Mar 14 02:10:02 alpha pvedaemon[731]: <root@pam> end task UPID:alpha:0000128F:000BE618:69B4C376:qmstart:103:root@pam: OK
         Mar 14 02:20:00 alpha systemd[1]: 103.scope: Deactivated successfully.
-        Mar 14 02:20:01 alpha qmeventd[6822]: Starting cleanup for 103
+        Mar 14 02:20:11 alpha qmeventd[6822]: Starting cleanup for 103
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     files:
       alpha/etc/pve/nodes/alpha/qemu-server/103.conf: |
@@ -34,7 +34,7 @@ examples:
         onboot: 1
     expect:
       says:
-        - "the QEMU process of VM 103 (files) on alpha ended."
+        - "At 02:20:00, the QEMU process of VM 103 (files) on alpha ended."
         - "HA does not manage the VM"
         - "Whether the guest powered itself off"
       never: [is still down]

@@ -36,12 +36,12 @@ def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
     assert second_link["text"].startswith(
         "Bond eno1 on gamma with a second NIC, because it is the only uplink of vmbr0."
     )
-    assert "NIC eno1 is the only uplink of vmbr0." in sentences
+    assert sum("only uplink" in sentence for sentence in sentences) == 1
     assert "config_version" in second_link["caution"]
     (shop,) = report["impact"]
     assert (shop["name"], shop["data_age_s"], shop["last_backup"][:10]) == ("shop", 130, "2026-03-13")
     (changes,) = [fact for fact in report["summary"]["facts"] if fact["topic"] == "changes"]
-    assert "candidate cause" in changes["detail"]
+    assert "candidate cause of a later failure: NIC eno1 on gamma lost its link" in changes["detail"]
     assert (report["unexplained"], report["not_read"]) == ([], [])
 
 

@@ -132,3 +132,8 @@ def test_a_repaired_replica_leaves_nothing_to_change():
     repaired = [finding for finding in case.findings if finding.class_ == "replication_divergence"]
     assert repaired
     assert {remedy.step for finding in repaired for remedy in finding.remedies} <= {"look"}
+
+
+def test_the_repair_says_when_replication_overwrites_the_newest_data():
+    first_step = recorded_case("fenced-newer-data-on-old-node").repairs[0].steps[0]
+    assert "due at 2026-12-26 12:31:01 UTC" in first_step.text

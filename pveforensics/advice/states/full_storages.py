@@ -122,11 +122,15 @@ def _backups_to_repeat(context: StateContext) -> dict[_Location, list[Finding]]:
     return backups
 
 
-def _may_be_full(context: StateContext, node: str, name: str) -> bool:
+def _collected_usage(context: StateContext, node: str, name: str) -> list[str]:
     storage = context.configuration.storage(name)
     nodes = context.view.nodes if storage and storage.shared else (node,)
     rows = (row for reporter in nodes for row in last_rows(context, reporter, "pvesm_status"))
-    usage = [row["percent"] for row in rows if row["storage"] == name and row.get("percent")]
+    return [row["percent"] for row in rows if row["storage"] == name and row.get("percent")]
+
+
+def _may_be_full(context: StateContext, node: str, name: str) -> bool:
+    usage = _collected_usage(context, node, name)
     # Each node caches the usage, so one of them may still show the value from before the storage filled up.
     return not usage or any(map(NEARLY_FULL.match, usage))
 
@@ -145,6 +149,8 @@ def _full_storage(
     fields = fault.fields if fault else {}
     kind = storage.type if storage else fields.get("kind", "")
     is_path = name.startswith("/")
+    guests = {guest for backup in backups for guest in backup.guests}
+    is_measured = fault is not None or bool(_collected_usage(context, node, name))
     facts: RepairFacts = {
         "node": node,
         "storage": name,
@@ -152,7 +158,8 @@ def _full_storage(
         "is_id": not is_path and fields.get("ids", name) == name,
         "path": name if is_path else options.get("path", ""),
         "pool": name if kind == "zfs" else options.get("pool", "").partition("/")[0],
-        "backups": guest_records(context, {guest for backup in backups for guest in backup.guests}),
+        "backups": guest_records(context, guests),
+        "guests_that_may_fit": [] if is_measured else sorted(guests),
         "users": fields.get("guests", "").split(),
     }
     procedure = "zfs-pool-without-space" if kind in ("zfs", "zfspool") else "storage-without-space"

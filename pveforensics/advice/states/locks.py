@@ -33,6 +33,7 @@ def _need(context: StateContext, guest: str, lock: Interval, findings: Sequence[
     node = context.node_of(guest) or lock.node
     # A migration task runs on the source node, which may no longer have the guest.
     peers = [name for name, peer in context.nodes.items() if not peer.is_unavailable] if kind in ("migrate", "") else []
+    refused_starts = list(_find_refused_starts(context, guest, findings))
     return Need(
         "stale-lock",
         subject=guest,
@@ -44,12 +45,24 @@ def _need(context: StateContext, guest: str, lock: Interval, findings: Sequence[
             # A refused action shows only that the lock existed at that time.
             "is_stale": lock.state == "set" and lock.fields["held"] == "no",
             "is_incomplete": is_incomplete,
+            "was_start_refused": bool(refused_starts),
             "task_nodes": sorted({node, *peers}),
         },
-        findings=tuple(findings),
+        findings=(*findings, *refused_starts),
         guests=(guest,),
         settles=(guest,) if is_incomplete else (),
     )
+
+
+def _find_refused_starts(context: StateContext, guest: str, locks: Sequence[Finding]) -> Iterator[Finding]:
+    """Yield the failed starts of a guest that its lock caused."""
+    lock_ids = {lock.id for lock in locks}
+    for failure in context.index.failures_naming(guest):
+        incident = context.incident_of(failure)
+        if incident is None or failure.rule != "guest-start-failed":
+            continue
+        if any(link.cause in lock_ids and link.effect == failure.id for link in incident.view.incident.links):
+            yield failure
 
 
 def _leftovers(guest: Guest | None) -> dict[str, str | Sequence[str]]:

@@ -135,6 +135,7 @@ class _ReplicaStates:
         facts = {**self._facts(route), **self._migration_facts(route)}
         findings = (*self._findings_by_guest.get(route.guest, ()), *of_jobs)
         was_recovered = any(finding.rule == "came-back-with-old-data" for finding in findings)
+        facts["next_run"] = self._next_run(route)
         facts["was_recovered"] = was_recovered
         facts["newer_backup"] = self._newer_backups.get(route.guest, "") if was_recovered else ""
         facts["is_start_unproven"] = was_recovered and self._guest_states.get(route.guest) is not GuestState.RUNNING
@@ -232,6 +233,14 @@ class _ReplicaStates:
             "datasets": datasets,
             "disks": [{"dataset": dataset, "aside": name_aside(listing, dataset)} for dataset in datasets],
         }
+
+    def _next_run(self, route: ReplicaRoute) -> str:
+        """Return when the job is due. A target that is down has no such time, because its return triggers a run."""
+        if self._is_down(route.target):
+            return ""
+        syncs = self._configuration.syncs_of(route.guest.partition(":")[2])
+        due = [sync.next_run for sync in syncs if sync.target == route.target and sync.next_run]
+        return min(due).utc_words() if due else ""
 
     def _datasets(self, route: ReplicaRoute) -> list[str]:
         """Return the datasets to rename, or none if the guest may be using them or may need them to start."""

@@ -17,6 +17,7 @@ from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 _START_TAKES_US = 5 * MINUTE
 _SAME_END_US = 30 * SECOND
+_PROMPT_CLEANUP_US = 2 * SECOND
 _STATED_ENDS = (GuestChangeKind.ENDED, GuestChangeKind.STOPPED, GuestChangeKind.KILLED, GuestChangeKind.MOVED)
 _SIGNS_OF_PROCESS = (*_STATED_ENDS, GuestChangeKind.STARTED, GuestChangeKind.UNIT_ENDED, GuestChangeKind.SEEN)
 
@@ -24,7 +25,23 @@ _SIGNS_OF_PROCESS = (*_STATED_ENDS, GuestChangeKind.STARTED, GuestChangeKind.UNI
 def with_implied_changes(view: TimelineIndex, logged: Sequence[GuestChange]) -> list[GuestChange]:
     """Return the changes by time, with the starts at boot and the ends that only systemd logged."""
     changes = sorted((*logged, *_starts_at_boot(view, logged)), key=lambda change: change.at.us)
-    return sorted((*changes, *_ends_of_units(view, changes)), key=lambda change: change.at.us)
+    return sorted((*_backdate_late_cleanups(changes), *_ends_of_units(view, changes)), key=lambda change: change.at.us)
+
+
+def _backdate_late_cleanups(changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
+    """Yield the changes, in which a cleanup that qmeventd began late has the time at which the guest's unit ended."""
+    unit_ends: dict[tuple[str, str], GuestChange] = {}
+    for change in changes:
+        process = change.guest, change.node
+        end = unit_ends.pop(process, change)
+        delay_us = change.at.us - end.at.us
+        if change.what is GuestChangeKind.UNIT_ENDED:
+            # The CPU time of a unit is logged right after its end.
+            unit_ends[process] = end if delay_us <= SECOND else change
+        if change.what is GuestChangeKind.ENDED and _PROMPT_CLEANUP_US < delay_us <= _SAME_END_US:
+            yield replace(change, at=end.at, evidence=(*end.evidence, *change.evidence))
+        else:
+            yield change
 
 
 def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Iterator[GuestChange]:

@@ -43,7 +43,10 @@ def tell_contributing(logs: LogContext, incident: AssessedIncident, covered: Col
     yield from _tell_lead_up(
         logs, view, [finding for finding in lead_up if finding.id not in covered], NarrativeRole.CONTRIBUTING
     )
-    for uplink in incident.lost_uplinks[:1]:
+    root = incident.cause.finding
+    is_uplink_told = root.rule == "card-lost-link" and bool(root.headline.lead)
+    if incident.lost_uplinks and not is_uplink_told:
+        uplink = incident.lost_uplinks[0]
         text = f"NIC {uplink.nic} is {uplink.description}."
         yield Statement(NarrativeRole.CONTRIBUTING, text, uplink.evidence)
     for risk in incident.risks[:1]:

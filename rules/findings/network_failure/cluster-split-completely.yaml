@@ -21,7 +21,7 @@ headline:
   now_many: "are cut off from each other"
   recovered: "regained corosync connectivity"
   consequence: "A shared switch is the likely cause."
-  reason: "the whole cluster network failed, as when a switch fails"
+  reason: "the whole corosync network failed"
 criticality: high
 severity_reason: "nodes that cannot reach a majority lose quorum, and are fenced if HA is active"
 criticality_when:

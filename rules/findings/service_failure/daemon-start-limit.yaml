@@ -12,6 +12,7 @@ headline:
   recovered: "was running again"
   consequence: "systemd refused to start it again after repeated attempts."
   detail: "[[{svc.fields.reason}]]"
+  because: "[[a user or script sent it {killed.fields.signal} through systemd]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] {svc.fields.began}"
 proof: [limit, svc]
 phrases:
@@ -32,12 +33,20 @@ merge: 10m
 find:
   - {as: svc, state: service.down, where: {ended: start_limit}, on: same}
   - {as: limit, event: service.restart_gave_up, where: {unit: ["{svc.fields.unit}", "{svc.fields.unit}.service"]}, on: same, between: [svc.start, svc.end], pick: first, optional: true}
+  - {as: killed, event: service.kill_requested, where: {unit: "{svc.fields.unit}"}, on: same, between: [svc.start - 5s, svc.start + 1s], pick: first, optional: true}
   - as: osd  # The health line of an OSD that is still down links the two findings.
     all:
       - {state: ceph.unhealthy, where: {lost_unit: "{svc.fields.unit}"}, on: any}
       - {state: service.down, where: {unit: "{svc.fields.unit}", closed_by: ""}, on: same, between: [svc.start, svc.start]}
     optional: true
 causes:
+  - name: killed-on-request
+    cause: operator
+    where: {began: [crash, unknown]}
+    prior: -3.0
+    for:
+      - {weight: 10.0, stated: true, because: "systemd sent a fatal signal to the service on a client's request", event: service.kill_requested, where: {unit: "{svc.fields.unit}"}, on: same, between: [svc.start - 5s, svc.start + 1s]}
+    decided_by: "the shell history and the logins of the node"
   - name: name
     cause: configuration
     prior: 0.0
@@ -94,6 +103,16 @@ examples:
         Mar 14 02:13:07 alpha systemd[1]: Failed to start pve-cluster.service - The Proxmox VE cluster filesystem.
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], cause: configuration}}
+  - name: an abort on request is no defect of the daemon
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:13:07 alpha systemd[1]: ceph-osd@4.service: Sent signal SIGABRT to main process 1005 (ceph-osd) on client request.
+        Mar 14 02:13:07 alpha systemd[1]: ceph-osd@4.service: Main process exited, code=killed, status=6/ABRT
+        Mar 14 02:13:07 alpha systemd[1]: ceph-osd@4.service: Failed with result 'signal'.
+        Mar 14 02:13:17 alpha systemd[1]: ceph-osd@4.service: Start request repeated too quickly.
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha], cause: operator}}
   - name: one restart
     lines:
       alpha: |

@@ -102,6 +102,8 @@ press:
     where: {how: damaged}
     while: lasting
 later:
+  - text: "Run `ceph osd ok-to-stop` with the ID of an OSD before you stop it"
+    where: {cause: osds_down, stopped: {not: ""}}
   - text: "Raise the size of pool {pool.fields.pool} above its min_size once Ceph has recovered and has enough hosts and free space"
     caution: "Do not lower min_size to 1, because a single disk failure can then lose acknowledged writes."
     where: {pool.fields.pool: {not: ""}, pool.fields.type: {not: erasure}}

@@ -1,0 +1,46 @@
+"""The parts of the first screen neither contradict nor repeat the headline."""
+
+from functools import cache
+from unittest import mock
+
+from pveforensics.authoring.run_examples import case_of_example
+from pveforensics.case import schema
+from pveforensics.case.document import make_document
+from pveforensics.report.quotes import Quotes
+from pveforensics.report.terminal import terminal_summary
+from pveforensics.rulepack import load_pack
+
+shipped_pack = cache(load_pack)
+
+
+def screen_of(story_id):
+    """Return the terminal summary of the first example of a story as one line."""
+    story = next(story for story in shipped_pack().stories if story.id == story_id)
+    document = make_document(case_of_example(story.examples[0], shipped_pack()))
+    return " ".join(terminal_summary(document).split())
+
+
+def test_a_guest_that_a_user_stopped_gets_no_all_clear():
+    screen = screen_of("user-stopped-guest")
+    assert "Status: Still stopped" in screen
+    assert "Impact: none" not in screen
+
+
+def test_a_refused_start_is_the_impact_of_a_lock():
+    screen = screen_of("lock-left-behind")
+    assert "Impact: minor. 1 guest could not be started." in screen
+    assert "Start failed" in screen
+
+
+def test_an_ongoing_failure_is_not_called_a_risk():
+    assert "Severity: catastrophic" in screen_of("blocked-ceph")
+
+
+def test_the_story_does_not_repeat_a_sentence_of_the_headline():
+    assert screen_of("oom-kill").partition("WHAT TO DO")[0].count("VM 101 is still down.") == 1
+
+
+def test_a_link_to_an_rrd_file_names_what_it_measures():
+    line = schema.Evidence(path="alpha/var/lib/rrdcached/db/pve2-node/beta", line=1, node="alpha")
+    no_panes = mock.Mock(anchor_of=lambda _line: "")
+    assert Quotes({"e": line}, no_panes).link(["e"]) == ("e", "metrics of node beta")
