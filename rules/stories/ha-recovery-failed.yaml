@@ -6,7 +6,7 @@ when: start_failed
 sentences:
   - text: "{moved.at}, HA moved {guests} from {source} to {target}."
     link: HA moved
-  - text: "A recovery moves only the configuration, and {target} lacked a disk of the guest[[ on the local storage {local_storage}]]."
+  - text: "A recovery moves only the configuration, and {target} lacked a disk of the guest[[ on storage {local_storage}]]."
     when: [rule=started-without-its-disk, moved]
   - role: effect
     text:

@@ -133,3 +133,8 @@ def test_a_planned_reboot_becomes_an_outage_if_the_start_at_boot_fails(tmp_path,
     case = analyze([str(tmp_path)], load_pack(examples=False))
     down = [guest.guest for guest in case.at_end.guests if guest.state == "down"]
     assert down == (["vm:120"] if onboot else [])
+
+
+def test_a_vm_is_down_from_the_end_of_its_scope_and_not_from_the_late_cleanup():
+    (outage,) = (row for row in lived_in_case("qemu-process-killed").impact if row.ongoing)
+    assert outage.start.iso().startswith("2026-12-27T09:07:09")

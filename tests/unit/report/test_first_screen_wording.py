@@ -37,7 +37,7 @@ def test_an_ongoing_failure_is_not_called_a_risk():
 
 
 def test_the_story_does_not_repeat_a_sentence_of_the_headline():
-    assert screen_of("oom-kill").partition("WHAT TO DO")[0].count("VM 101 is still down.") == 1
+    assert screen_of("oom-kill").partition("WHAT TO DO")[0].count("no restart of VM 101.") == 1
 
 
 def test_a_link_to_an_rrd_file_names_what_it_measures():
