@@ -1354,6 +1354,8 @@ class LeadUp(Struct, frozen=True):
     backups: tuple[BackupPeriod, ...]
     charts: tuple[MetricChart, ...]
     evidence: tuple[Evidence, ...]
+    notable: bool = False
+    """Whether the text is worth showing without the charts."""
 
 
 class Phrase(Struct, frozen=True):

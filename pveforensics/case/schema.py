@@ -563,6 +563,7 @@ class LeadUp(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     backups: list[BackupPeriod] = []
     charts: list[MetricChart] = []
     evidence: list[str] = []
+    notable: bool = False
 
 
 class KeyFact(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -171,8 +171,8 @@ class ReportContent:
 
     @property
     def paragraphs_with_metrics(self) -> list[Paragraph]:
-        """Return the narrative and what the metrics show, for the formats that have no charts."""
-        texts = [lead_up.text for lead_up in self.doc.metrics if lead_up.incident == self.lead_id]
+        """Return the narrative and any notable metrics, for the formats that have no charts."""
+        texts = [lead_up.text for lead_up in self.doc.metrics if lead_up.incident == self.lead_id and lead_up.notable]
         metrics = (Paragraph("Metrics", [schema.NarrativeSentence(text=text)], self.clock) for text in texts if text)
         return [*self.paragraphs, *metrics]
 

@@ -4,6 +4,7 @@ import textwrap
 from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.case import schema
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.certainty import doubt_about
 from pveforensics.incidents.root_cause import cause_name
 from pveforensics.model import GuestState, IncidentCategory, Purpose
@@ -29,7 +30,7 @@ from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.report.what_to_do import Action
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
 from pveforensics.summary.accepted_findings import ACCEPTED_RISK
-from pveforensics.wording import count_words
+from pveforensics.wording import count_words, list_nodes
 
 _OUTCOMES = {
     "recovered": "The logs show a recovery.",
@@ -225,10 +226,9 @@ class _Postmortem:
 
     def _finding(self, card: Card) -> str:
         """Return a finding with its role and confidence, and the similar ones as a nested list."""
-        first, *similar = dict.fromkeys(
-            self._prose(as_sentence(each.summary or each.title), time_us(each.start))
-            for each in (card.finding, *card.equals)
-        )
+        finding = card.finding
+        first = self._prose(as_sentence(finding.summary or finding.title), time_us(finding.start))
+        similar = [self._prose(text, time_us(finding.start)) for text in _describe_equals(card)]
         if card.equals_left_out:
             similar.append(f"The JSON report lists {count_words(card.equals_left_out, 'more similar finding')}.")
         accepted = f" {ACCEPTED_RISK}" if card.finding.accepted else ""
@@ -391,6 +391,23 @@ def _labeled(label: str, text: str) -> str:
 
 def _bullets(items: Iterable[str]) -> str:
     return "\n".join(f"- {item}" for item in items)
+
+
+def _describe_equals(card: Card) -> Iterator[str]:
+    """Yield the other nodes on which a finding occurred, and the titles of those that concern something else."""
+    first = card.finding
+    nodes: set[str] = set()
+    titles = []
+    for equal in card.equals:
+        other_nodes = set(equal.nodes) - {*first.nodes, UNKNOWN_NODE}
+        is_about_same = equal.subject.partition("@")[0] == first.subject.partition("@")[0]
+        if other_nodes and (is_about_same or equal.subject.startswith("node:")):
+            nodes |= other_nodes
+        else:
+            titles.append("This was found more than once." if equal.title == first.title else as_sentence(equal.title))
+    if nodes:
+        yield f"This was also found on {list_nodes(nodes)}."
+    yield from dict.fromkeys(titles)
 
 
 def _with_details(item: str, details: Sequence[str]) -> str:

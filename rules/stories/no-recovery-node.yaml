@@ -21,3 +21,8 @@ examples:
         - "HA found no eligible node on which to recover VM 100."
         - "keeps retrying"
       never: [According to]
+  - name: the error is the only sign of the fence
+    lines:
+      beta: |
+        Mar 14 02:14:20 beta pve-ha-crm[2061]: recovering service 'vm:100' from fenced node 'alpha' failed, no recovery node found
+    expect: {says: [was fenced, HA found no eligible node on which to recover VM 100.]}

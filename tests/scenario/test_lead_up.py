@@ -47,6 +47,35 @@ def test_the_sentence_claims_only_what_the_values_show(values, usual, step_s, ex
     assert text.endswith(expected)
 
 
+@pytest.mark.parametrize(
+    ("values", "usual", "is_notable"),
+    [([20, 99, 20], None, True), ([95, 96], 20, True), ([95, 96], 95, False), ([95, 96], None, False)],
+)
+def test_a_high_value_is_notable_only_by_comparison(values, usual, is_notable):
+    node = MetricSubject("node", "pve2")
+    samples = [MetricSample(node, START.plus(60 * step), 60, {Quantity.CPU: cpu}) for step, cpu in enumerate(values)]
+    points = read_gauge(CPU, samples)
+    assert GaugeCourse(CPU, points, points, usual).is_notable is is_notable
+
+
+def test_normal_load_is_stated_if_a_node_went_down_for_an_unknown_reason(tmp_path):
+    boot = "kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP"
+    messages = {
+        "01:00:00": boot,
+        "01:00:20": "systemd[1]: Started cron.service - Regular background program processing daemon.",
+        "01:00:30": "pvestatd[1820]: starting server",
+        "02:00:00": "CRON[2203]: (root) CMD (true)",
+        "02:02:30": boot,
+        "02:02:31": "kernel: [    1.100000] EXT4-fs (dm-1): recovery complete",
+    }
+    log = "".join(f"2026-03-14T{time}+00:00 alpha {message}\n" for time, message in messages.items())
+    log_end = 1_773_453_600
+    samples = [journal_line("pve2-node/alpha", at, cpu=0.1).rstrip() for at in range(log_end - 200, log_end, 10)]
+    bundle = tmp_path / "node.tgz"
+    bundle.write_bytes(tarball({"alpha/syslog": log.encode(), f"alpha/{JOURNAL}": "\n".join([*samples, ""]).encode()}))
+    assert "Before the failure, alpha had" in pveforensics.analyze(bundle).to_markdown()
+
+
 def test_a_backup_without_a_logged_end_gets_none():
     kinds = ("guest_start", "guest_start", "guest_failed", "job_end")
     events = [Event(f"backup.{kind}", "pve2", START.plus(second)) for second, kind in enumerate(kinds)]
@@ -64,15 +93,17 @@ def test_a_guest_is_named_if_it_accounts_for_most_of_a_rise(tmp_path, share, is_
     files[f"alpha/{JOURNAL}"] = "".join(f"{line.rstrip()}\n" for line in lines).encode()
     bundle = tmp_path / "cluster.tgz"
     bundle.write_bytes(tarball(files))
-    text = pveforensics.analyze(bundle).document.metrics[0].text
+    case = pveforensics.analyze(bundle)
+    assert "Memory usage on gamma rose" in case.to_markdown()
+    text = case.document.metrics[0].text
     assert text.startswith("Memory usage on gamma rose from 61 % to 99 %")
     assert ("mostly in VM 105" in text) is is_named
 
 
-def test_the_demo_has_its_normal_load_in_the_text_and_the_table():
+def test_the_demo_has_its_normal_load_in_the_table_but_not_in_the_ticket():
     case = pveforensics.analyze(demo_bundle())
     assert "close to its usual values" in case.document.metrics[0].text
-    assert "Before the reset, gamma had" in case.to_markdown()
+    assert "Before the reset, gamma had" not in case.to_markdown()
     assert not any("no overload" in finding.summary for finding in case.document.findings)
     frame = case.to_pandas("metrics")
     assert {"cpu", "memory_used"} <= set(frame[frame["subject"] == "node:gamma"]["quantity"])

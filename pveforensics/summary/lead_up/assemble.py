@@ -7,8 +7,10 @@ from typing import NamedTuple
 from pveforensics.grouping import group_by_key
 from pveforensics.metrics.samples import RATES, MetricSample, MetricSubject, Quantity
 from pveforensics.model import (
+    NODE_ENDING_CLASSES,
     BackupPeriod,
     Case,
+    CauseBasis,
     Finding,
     IncidentCategory,
     IncidentSummary,
@@ -97,6 +99,8 @@ class _LeadUpMaker:
         failure = "reset" if head.rule == "self-fence" else "failure"
         text, evidence = describe_courses(courses, at, failure, self._grown_guest(summary, node, courses))
         start = max(period.start, min(course.drawn[0].sample.start for course in courses))
+        # Even normal values help if a node went down for no known reason, because they speak against an overload.
+        is_unexplained_loss = head.class_ in NODE_ENDING_CLASSES and summary.cause.basis is CauseBasis.UNKNOWN
         return LeadUp(
             incident=summary.incident,
             text=text,
@@ -107,6 +111,7 @@ class _LeadUpMaker:
             backups=self._backups(node, start, period.end),
             charts=tuple(map(_make_chart, drafts)),
             evidence=evidence,
+            notable=is_unexplained_loss or any(course.is_notable for course in courses),
         )
 
     def _choose_period(self, node: str, at: Instant) -> _ChartPeriod:

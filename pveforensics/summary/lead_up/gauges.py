@@ -125,6 +125,13 @@ class GaugeCourse(NamedTuple):
         return Behavior.ROSE if last - self.base.value >= self.gauge.step else Behavior.HIGH
 
     @property
+    def is_notable(self) -> bool:
+        """Whether the gauge rose, peaked or was clearly above its usual value. A high value alone may be normal."""
+        if self.behavior is Behavior.HIGH:
+            return self.usual is not None and self.last.value > self.usual
+        return self.behavior in (Behavior.ROSE, Behavior.PEAKED)
+
+    @property
     def is_steady(self) -> bool:
         """Whether most values before the failure are close to the last one."""
         close = [point for point in self.before if abs(point.value - self.last.value) < self.gauge.step]

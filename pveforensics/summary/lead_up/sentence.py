@@ -17,7 +17,7 @@ def describe_courses(
     courses: Sequence[GaugeCourse], at: Instant, failure: str, grown_guest: str
 ) -> tuple[str, tuple[Evidence, ...]]:
     """Return the text about the most notable course, or about the normal values, with the samples behind it."""
-    main = min(courses, key=lambda course: course.behavior)
+    main = min(courses, key=lambda course: (not course.is_notable, course.behavior))
     if main.behavior is not Behavior.UNREMARKABLE or main.gauge is STORAGE:
         text, points = _describe_one(main, at, failure, grown_guest)
         evidence = [_cite(main, point) for point in points]

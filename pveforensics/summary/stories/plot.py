@@ -50,7 +50,7 @@ def find_steps_between(view: IncidentView, covered: Collection[Finding]) -> list
 def find_consequences(logs: LogContext, incident: AssessedIncident, covered: Collection[Finding]) -> list[_Group]:
     """Return the worst failures that the `covered` ones led to, and those of the incident that persist."""
     view, later = incident.view, incident.later_fault
-    effects = reach_all((finding.id for finding in covered), view.effects_of)
+    effects = reach_all((finding.id for finding in covered), view.effects_of) | _errors_that_reveal_fence(view)
     with_old_data = {row.guest for row in incident.impact if row.data_age_s or row.restart == "doubled"}
     by_jobs = group_by_key((finding.jobs, finding) for finding in view.findings if finding.jobs)
     candidates = []
@@ -62,6 +62,13 @@ def find_consequences(logs: LogContext, incident: AssessedIncident, covered: Col
     candidates.sort(key=lambda finding: (finding is not later, finding.id not in logs.ongoing, -weigh_finding(finding)))
     chosen = _choose_distinct(view, candidates, covered, _MOST_CONSEQUENCES)
     return [group for group in chosen if not _began_earlier(logs, view, group)]
+
+
+def _errors_that_reveal_fence(view: IncidentView) -> set[str]:
+    """Return the IDs of the HA errors that are the evidence for a fence. Without a start, it has no links to them."""
+    lines = {line for fence in view.group if fence.class_ == "fencing" and not fence.start for line in fence.evidence}
+    errors = (finding for finding in view.findings if finding.class_ == "ha_failure")
+    return {error.id for error in errors if not lines.isdisjoint(error.evidence)}
 
 
 def guests_described_by(group: _Group, impact: Sequence[ImpactRow]) -> set[str]:

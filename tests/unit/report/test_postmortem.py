@@ -83,6 +83,12 @@ def switch_outage():
     return lead_with_time(make_document(lived_in_case("qemu-process-killed")), "2026-12-27T09:01:20.000Z")
 
 
+def test_a_finding_of_several_nodes_is_summarized_once(switch_outage):
+    root_cause = split_sections(switch_outage)["Root cause"]
+    assert root_cause.count("the evidence points to its HA watchdog") == 1
+    assert re.search(r"self-fence.*\n.*also found on hv0\d and hv0\d", root_cause)
+
+
 def test_a_guest_that_a_user_stopped_has_a_cause_and_no_all_clear():
     document = read_report(make_document(cases.nothing())).doc
     cause = schema.IncidentCause(text="helpdesk stopped it.")
