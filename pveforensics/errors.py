@@ -57,3 +57,8 @@ class PveForensicsWarning(UserWarning):
 
 class AcceptWarning(PveForensicsWarning):
     """An entry of an accept file has no effect."""
+
+    def __init__(self, *args: object, key: str = "") -> None:
+        """`key` identifies the problem across runs, in which line numbers and counts in the message may change."""
+        super().__init__(*args)
+        self.key = key or str(self)

@@ -98,6 +98,9 @@ LIMIT = "limit: "
 REMARK = "note: "
 """Begins the reason of a `NotRead` entry that is only a remark on a file."""
 
+NOT_COLLECTED = f"{REMARK}--max-size was reached, so "
+"""This begins the remark on a manifest of `collect` that lists shortened or omitted logs."""
+
 
 class NotRead(Struct, frozen=True):
     """A file that was skipped or read only in part, and the reason. `damage` is False for a file of unknown type."""

@@ -42,7 +42,7 @@ def load_entries(options: Options, pack: RulePack) -> tuple[AcceptEntry, ...]:
             valid.append(entry)
             continue
         message = f"{entry.origin}: The entry for {entry.rule} expired on {expires} and has no effect."
-        warnings.warn(message, AcceptWarning, stacklevel=2)
+        warnings.warn(AcceptWarning(message, key=f"expired {expires} {entry.rule} {entry.subjects}"), stacklevel=2)
     return tuple(valid)
 
 

@@ -46,7 +46,7 @@ def accept_findings(case: Case, entries: Sequence[AcceptEntry]) -> Case:
         message = (
             f"{entry.origin}: An outage cannot be accepted, so the entry for {entry.rule} was ignored for {count}."
         )
-        warnings.warn(message, AcceptWarning, stacklevel=2)
+        warnings.warn(AcceptWarning(message, key=f"outage {entry.rule} {entry.subjects}"), stacklevel=2)
     nodes = {node.name.lower() for node in case.nodes}
     for rule, rule_findings in group_by_key((finding.rule, finding) for finding in findings).items():
         for entry in by_rule.get(rule, ()):
@@ -66,7 +66,7 @@ def _warn_about_unknown_subject(entry: AcceptEntry, findings: Sequence[Finding],
         return
     example = ", ".join(subjects_to_accept(remaining)) or remaining.subject
     message = f"{entry.origin}: The subject matches no finding of {entry.rule}. One finding is about {example}."
-    warnings.warn(message, AcceptWarning, stacklevel=3)
+    warnings.warn(AcceptWarning(message, key=f"subject {entry.rule} {entry.subjects}"), stacklevel=3)
 
 
 def _names_another_thing(name: str, subjects: set[str]) -> bool:

@@ -28,6 +28,7 @@ from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored
 from pveforensics.sources.documents.dumps.task_text import dated_lines, stated_time
 from pveforensics.sources.documents.known_paths import KnownPath, find_known_path
 from pveforensics.sources.documents.lone_error import read_lone_error
+from pveforensics.sources.documents.long_histories import PassingText
 from pveforensics.sources.documents.page import LONGEST_DOCUMENT, exceeds_parser_limit, fits_on_page
 from pveforensics.sources.documents.reference_files import is_known_log
 from pveforensics.sources.documents.terminal_session import heed_words_above
@@ -353,7 +354,7 @@ def _add_messages(
 ) -> MemberReading:
     """Return the reading of a text with its log messages. `start` is the part that was consumed for `document`."""
     stored, content = file.stored, file.content
-    scan = _scan_text_log(file, start, recognition, document, options)
+    scan, document = _scan_to_the_end(file, start, recognition, document, options)
     if scan is None and _may_quote_messages(file, start, document):
         text = start or content.read(LONGEST_EXCERPT + 1)
         scan = _scan_quoted_messages(stored, text, options, document)
@@ -370,6 +371,19 @@ def _add_messages(
     if document is not None and isinstance(content, RestoredMember):
         document = _mark_restored(document, content)
     return _reading_of(stored, _without_false_hosts(scan, document, start), document)
+
+
+def _scan_to_the_end(
+    file: _OpenFile, start: bytes, recognition: FileKind, document: Document | None, options: _ScanOptions
+) -> tuple[ScannedLog | None, Document | None]:
+    """Return the log and the document. A long task log with timestamps gets its result as the scan passes its end."""
+    is_task_log = document is not None and document.kind == TASK_LOGS.kind
+    pieces = itertools.chain([start] if start else [], file.content.chunks())
+    if not is_task_log or recognition.score < LOG_SCORE or fits_on_page(start):
+        return _scan_text_log(file, pieces, recognition, document, options), document
+    rest = PassingText()
+    scan = _scan_text_log(file, itertools.chain([next(pieces)], rest.watch(pieces)), recognition, document, options)
+    return scan, read_long_history(TASK_LOGS, file.stored.path, itertools.chain([start], rest.replay(), pieces))
 
 
 def _own_messages(file: _OpenFile, scan: ScannedLog | None, document: Document | None) -> ScannedLog | None:
@@ -396,9 +410,9 @@ def _take_document_text(file: _OpenFile, log_score: float) -> bytes:
 
 
 def _scan_text_log(
-    file: _OpenFile, start: bytes, recognition: FileKind, document: Document | None, options: _ScanOptions
+    file: _OpenFile, pieces: Iterable[bytes], recognition: FileKind, document: Document | None, options: _ScanOptions
 ) -> ScannedLog | None:
-    """Scan a text as a log. `start` is the part that was already consumed to read it as `document`.
+    """Scan the pieces of a text, which may also be a `document`, as a log.
 
     Return None if too few lines look like a log, if the text has timestamps but is not a system log (dpkg.log), or if
     it is a document without any log line. For a text restored from another format, the result records how it changed.
@@ -408,7 +422,7 @@ def _scan_text_log(
     content = file.content
     scan = scan_log(
         file.stored.path,
-        itertools.chain([start] if start else [], content.chunks()),
+        pieces,
         options.signatures,
         recognition=recognition,
         keeps_routine=options.keeps_routine,

@@ -12,6 +12,7 @@ from pveforensics.model import (
     CONFIRMED,
     LIKELY,
     LIMIT,
+    NOT_COLLECTED,
     Finding,
     NarrativeRole,
     NarrativeSentence,
@@ -26,7 +27,7 @@ from pveforensics.wording import (
 
 def describe_gaps(index: CaseIndex) -> list[str]:
     """Return a sentence on each gap that concerns the whole bundle."""
-    return [*_other_cluster_stack(index), *_missing_logs(index), *_damaged_files(index)]
+    return [*_other_cluster_stack(index), *_missing_logs(index), *_uncollected_logs(index), *_damaged_files(index)]
 
 
 def lacks_logs(index: CaseIndex) -> bool:
@@ -73,6 +74,20 @@ def _votes_without_logs(index: CaseIndex) -> list[str]:
         return []
     logged = count_words(len(index.nodes), "node")
     return [f"The cluster expects {cluster.expected_votes} votes, but the bundle has logs from only {logged}."]
+
+
+def _uncollected_logs(index: CaseIndex) -> list[str]:
+    """Return the sentences on logs that `collect` shortened or left out. They name the logs of the first such node."""
+    remarks = [entry for entry in index.case.not_read if entry.reason.startswith(NOT_COLLECTED)]
+    if not remarks:
+        return []
+    nodes = {source.path: source.node for source in index.case.sources}
+    first, *others = (nodes.get(remark.path) or remark.path for remark in remarks)
+    lack = remarks[0].reason.removeprefix(NOT_COLLECTED)
+    sentences = [f"The collection on {first} reached its size limit (`--max-size`), so {lack}."]
+    if others:
+        sentences.append(f"The logs of {list_nodes(sort_names(set(others)))} are incomplete for the same reason.")
+    return sentences
 
 
 def _damaged_files(index: CaseIndex) -> list[str]:

@@ -15,6 +15,7 @@ from pveforensics.pipeline import analyze, finish_case
 from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
 from pveforensics.rulepack import RulePack, load_pack
+from pveforensics.unattended.accept_warnings import collect_accept_warnings, describe_accept_warnings
 from pveforensics.unattended.boot_state import RebootAnalysis
 from pveforensics.unattended.boot_text import describe_outcome, mail_body, mail_parts
 from pveforensics.unattended.journal import log_warning
@@ -32,8 +33,10 @@ _CAUSE_NOT_LOGGED = (
 def analyze_reboots(result: Path, reboots: tuple[NodeEndQuery, ...], accept_file: str) -> RebootAnalysis:
     """Write the reports on the archive in `result`. Return the summary of these reboots and their incidents' events."""
     pack = load_pack((), examples=False)
-    options, notice = _add_accept_file(Options(lead=reboots), accept_file, pack)
-    case, document = finish_case(analyze([str(result / ARCHIVE)], pack, options), None)
+    with collect_accept_warnings() as accept_warnings:
+        options, notice = _add_accept_file(Options(lead=reboots), accept_file, pack)
+        case, document = finish_case(analyze([str(result / ARCHIVE)], pack, options), None)
+    notice = notice or describe_accept_warnings(list(accept_warnings.values()))
     content = ReportContent(document)
     with write_outputs() as outputs:
         outputs.write(str(result / HTML_REPORT), report_html(content).encode("utf-8", "backslashreplace"))

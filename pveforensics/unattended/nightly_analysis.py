@@ -1,7 +1,6 @@
 """The part of the nightly check that runs in a child process: the analysis, its news and its pages."""
 
 import time
-import warnings
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
@@ -18,6 +17,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.report.compare.html import compare_html
 from pveforensics.report.html import report_html
 from pveforensics.rulepack import load_pack
+from pveforensics.unattended.accept_warnings import collect_accept_warnings
 from pveforensics.unattended.boot_state import MailedFinding
 from pveforensics.unattended.journal import log_warning
 from pveforensics.unattended.mail_text import Mail
@@ -31,9 +31,12 @@ def examine_result(
     result: Path, memory: CheckMemory, accept_file: str, reasons: Mapping[str, str], mailed: Sequence[MailedFinding]
 ) -> tuple[CheckMemory, Mail | None]:
     """Analyze the archive of a result and write its pages. Return the new state and the mail, if there is news."""
-    document, accept_error = _analyze(result / ARCHIVE, accept_file)
+    with collect_accept_warnings() as accept_warnings:
+        document, accept_error = _analyze(result / ARCHIVE, accept_file)
     now_us = time.time_ns() // 1000
-    news = find_news(replace(memory, accept_error=accept_error), document, now_us, mailed)
+    news = find_news(
+        replace(memory, accept_error=accept_error, accept_warnings=accept_warnings), document, now_us, mailed
+    )
     mail = news_mail(news, memory, document, reasons, now_us)
     (result / JSON_REPORT).write_bytes(document_json(document))
     (result / HTML_REPORT).write_text(report_html(document), encoding="utf-8", errors="backslashreplace")
@@ -46,16 +49,12 @@ def _analyze(archive: Path, accept_file: str) -> tuple[Document, str]:
     """Return the report, and the error in the file of accepted findings. That error must not stop the checks."""
     pack = load_pack((), examples=False)
     options, accept_error = Options(accept=accept_file or None), ""
-    with warnings.catch_warnings(record=True) as caught:
-        try:
-            load_entries(options, pack)
-        except UsageError as error:
-            log_warning(f"ACCEPT_FILE is ignored: {error}")
-            options, accept_error = Options(), str(error)
-        document = make_document(analyze([str(archive)], pack, options))
-    for message in dict.fromkeys(str(warning.message) for warning in caught):
-        log_warning(message)
-    return document, accept_error
+    try:
+        load_entries(options, pack)
+    except UsageError as error:
+        log_warning(f"ACCEPT_FILE is ignored: {error}")
+        options, accept_error = Options(), str(error)
+    return make_document(analyze([str(archive)], pack, options)), accept_error
 
 
 def _write_changes(previous: Path, result: Path, document: Document) -> None:

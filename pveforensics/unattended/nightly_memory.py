@@ -49,6 +49,7 @@ class CheckMemory(msgspec.Struct, frozen=True, kw_only=True):
     missing_nodes: frozenset[str] = frozenset()
     is_partial: bool = False
     accept_error: str = ""
+    accept_warnings: dict[str, str] = {}
     was_damaged: bool = False
     is_running: bool = False
     failure: str = ""

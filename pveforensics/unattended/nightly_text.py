@@ -16,6 +16,7 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection, display_repairs, select_repairs
 from pveforensics.report.text_screen import TextScreen, command_lines
 from pveforensics.report.what_to_do import Action, action_of
+from pveforensics.unattended.accept_warnings import describe_accept_warnings
 from pveforensics.unattended.advice_text import advice_part
 from pveforensics.unattended.mail_text import Mail, MailPart, join_paragraphs, paragraphs_of
 from pveforensics.unattended.nightly_items import NewsItem, NewsKind
@@ -90,6 +91,8 @@ def _notices(after: CheckMemory, before: CheckMemory) -> Iterator[str]:
         yield "This is the first check on this node. It covers all current problems and the events of the last day."
     if after.accept_error and after.accept_error != before.accept_error:
         yield f"ACCEPT_FILE is ignored until it is fixed. {as_sentence(after.accept_error)}"
+    if new_warnings := [text for key, text in after.accept_warnings.items() if key not in before.accept_warnings]:
+        yield describe_accept_warnings(new_warnings)
     if after.is_partial and not before.is_partial:
         yield "Some files could not be analyzed, so findings may be missing."
 

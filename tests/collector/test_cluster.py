@@ -249,6 +249,8 @@ def test_without_pmxcfs_the_host_keys_come_from_its_database(tmp_path, path):
 @pytest.fixture
 def without_pmxcfs(tmp_path):
     """Return a node whose database has the certificate of beta, which answers only at its management address."""
+    if shutil.which("openssl") is None:
+        pytest.skip("openssl is not installed")
     names = "subjectAltName=IP:127.0.0.1,IP:::1,DNS:localhost,IP:203.0.113.12,DNS:beta"
     request = ["req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=beta", "-keyout", tmp_path / "key"]
     certificate = subprocess.check_output(["openssl", *request, "-addext", names], text=True)

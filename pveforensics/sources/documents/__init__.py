@@ -75,7 +75,7 @@ def read_long_history(reader: DocumentReader, path: str, pieces: Iterable[bytes]
     if reader.keep_newest is None:
         return None
     newest = reader.keep_newest(pieces)
-    document = shift_lines(read_page_with(reader, make_page(path, newest.data)), newest.skipped_lines)
+    document = shift_lines(read_page_with(reader, make_page(path, newest.data)), newest)
     return mark_cut(document, newest.problem) if newest.problem else document
 
 

@@ -125,6 +125,7 @@ class NewestPart(NamedTuple):
     data: bytes
     problem: str = ""
     skipped_lines: int = 0
+    leading_lines: int = 0  # The skipped lines come after this many lines of `data`.
 
 
 class DocumentReader(NamedTuple):

@@ -8,7 +8,7 @@ import pytest
 
 from pveforensics.errors import NO_MEMORY
 from pveforensics.sources import member_reader
-from pveforensics.sources.documents import page
+from pveforensics.sources.documents import long_histories, page
 from pveforensics.sources.documents.dumps import last
 from pveforensics.sources.members import MadeMember
 
@@ -53,6 +53,29 @@ def test_a_long_history_that_fits_is_read_like_a_short_one(monkeypatch, name):
     expected = read(name, data)
     monkeypatch.setattr(member_reader, "_LONG_HISTORY", 100)
     assert read(name, data) == expected
+
+
+@pytest.mark.parametrize("most_lines", [50, 10_000])
+@pytest.mark.parametrize("stamp", ["", "2026-03-15 10:00:00 "])
+def test_a_task_log_keeps_its_subject_and_its_error(monkeypatch, stamp, most_lines):
+    monkeypatch.setattr(page, "MOST_LINES", most_lines)
+    lines = [f"{stamp}starting migration of VM 100 to node 'beta' (192.0.2.2)"]
+    lines += [f"{stamp}drive-scsi0: transferred {size} MiB of 32.0 GiB" for size in range(3000)]
+    lines += [f"{stamp}ERROR: No space left on device", "TASK ERROR: migration aborted"]
+    name = "pve/tasks/0/UPID:alpha:00001234:00005678:69B65700:qmigrate:100:root@pam:"
+    document = read(name, "\n".join([*lines, ""]).encode())
+    (dump,) = document.snapshots
+    assert (dump.fields["target"], dump.fields["error"], dump.line) == ("beta", "migration aborted", len(lines))
+    assert "No space left" in lines[int(dump.fields["line"]) - 1]
+    assert "were not read" in document.problems[0]
+
+
+def test_a_scanned_text_is_remembered_only_by_its_end_and_its_line_count():
+    pieces = [b"%d is a line\nand a ha" % number for number in range(5000)]
+    text = long_histories.PassingText()
+    assert list(text.watch(pieces)) == pieces
+    assert long_histories.last_lines(text.replay()) == long_histories.last_lines(pieces)
+    assert pieces[1000] not in text.replay()
 
 
 def test_wtmp_keeps_its_newest_records():

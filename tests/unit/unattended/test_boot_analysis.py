@@ -43,6 +43,14 @@ def test_the_requested_reboot_leads_although_another_is_newer(result, capsys):
     assert "ACCEPT_FILE is ignored" in capsys.readouterr().err
 
 
+def test_a_warning_about_the_accept_file_is_in_the_mail_once(result):
+    accept_file = result / "accept.yaml"
+    accept_file.write_text("- rule: self-fence\n  reason: A test.\n  expires: 2020-01-01\n")
+    _, summary, _, parts = analyze_reboots(result, (after("gamma", 0),), str(accept_file))
+    assert summary.count("expired on 2020-01-01") == 1
+    assert "expired on 2020-01-01" in parts[-1].text
+
+
 def test_an_earlier_reset_is_not_given_as_the_cause(result):
     _, summary, findings, _ = analyze_reboots(result, (after("gamma", 1160),), "")
     assert summary.startswith("The cause is unknown")

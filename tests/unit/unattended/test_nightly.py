@@ -329,6 +329,19 @@ def test_a_mistake_in_the_accept_file_is_mailed_once_and_does_not_stop_the_check
     assert node.run() == (0, "")
 
 
+def test_a_warning_about_the_accept_file_is_mailed_once_even_if_its_line_moves(node, tmp_path, monkeypatch):
+    monkeypatch.setattr(nightly_analysis, "_analyze", ANALYZE)
+    monkeypatch.setattr(nightly_analysis, "load_pack", lambda *_, **__: rule_pack())
+    node.run()
+    accept_file = tmp_path / "accepted.yaml"
+    node.settings = replace(node.settings, accept_file=str(accept_file))
+    entry = f"- rule: {FULL}\n  reason: A disk is ordered.\n  expires: 2020-01-01\n"
+    accept_file.write_text(entry)
+    assert "2020-01-01" in node.run()[1]
+    accept_file.write_text(f"# A comment\n{entry}")
+    assert node.run() == (0, "")
+
+
 def test_only_the_first_node_with_a_working_timer_checks(node, monkeypatch):
     names = ("alpha", "beta", "gamma")
     peers.COROSYNC_CONF.write_text("".join(f"node {{\n name: {name}\n}}\n" for name in names))

@@ -1,12 +1,13 @@
 """Reads the manifest of `pveforensics collect`, and the heading and trailer that it writes around each output."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.bundle.names import printable
+from pveforensics.model import NOT_COLLECTED, join_names
 from pveforensics.sources.documents.cut_lists import mark_cut
 from pveforensics.sources.documents.dumps.command_output import prompt_command
 from pveforensics.sources.documents.dumps.dates import WrittenDate, find_date
@@ -28,6 +29,7 @@ STORED = re.compile(r"collect/manifest\.tsv$")
 _TITLE = re.compile(r"# pveforensics collect (?P<version>\S+)(?: on (?P<node>\S+))?")
 _MOMENT = re.compile(r"# (began|ended) ")
 _ETC_PVE_TIMEOUT = re.compile(r"/etc/pve (?:does not respond|could not be read \(find exit status 1(?:24|37)\))")
+_MOST_NAMED_LOGS = 2
 _COLUMNS = "outcome\twhat\twhy"
 
 
@@ -62,7 +64,22 @@ def read(page: DocumentPage) -> DocumentReading:
         if began and epoch is not None
         else ()
     )
-    return DocumentReading(snapshots=(snapshot,), hints=hints)
+    return DocumentReading(snapshots=(snapshot,), hints=hints, problems=_describe_missing_logs(rows))
+
+
+def _is_over_size_limit(row: Mapping[str, str]) -> bool:
+    """Return whether a row is about a log that was shortened or left out because the archive was full."""
+    return row.get("outcome") in ("cut", "left out") and row.get("why", "").endswith("(--max-size)")
+
+
+def _describe_missing_logs(rows: Iterable[Mapping[str, str]]) -> tuple[str, ...]:
+    """Return one remark on the logs that did not fit into the archive. Task logs are many, so they are named last."""
+    missing = sorted(filter(_is_over_size_limit, rows), key=lambda row: "/pve/tasks/" in row["what"])
+    clauses = []
+    for outcome, prefix in (("cut", "the older lines of "), ("left out", "")):
+        if paths := [row["what"] for row in missing if row["outcome"] == outcome]:
+            clauses.append(prefix + join_names(paths, _MOST_NAMED_LOGS))
+    return (f"{NOT_COLLECTED}the bundle lacks {', as well as '.join(clauses)}",) if clauses else ()
 
 
 def _manifest_row(outcome: str, what: str, why: str) -> dict[str, str]:

@@ -27,7 +27,7 @@ from pveforensics.sources.documents.dumps.task_text import (
     says_what_task_does,
     seconds_stopped,
 )
-from pveforensics.sources.documents.long_histories import last_lines
+from pveforensics.sources.documents.long_histories import first_and_last_lines, last_lines
 from pveforensics.sources.documents.page import LOG_LINE, DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 from pveforensics.timebase import MINUTE, SECOND, parse_local
@@ -446,7 +446,7 @@ def _task_type(tool: str, verb: str) -> str:
     return _TYPES[tool].get(verb.replace("_", "-"), f"{prefix}{verb}")
 
 
-TASK_LOGS = DocumentReader(LOG, score_task_log, read_task_log)
+TASK_LOGS = DocumentReader(LOG, score_task_log, read_task_log, keep_newest=first_and_last_lines)
 TASK_LISTS = DocumentReader(LIST, score_by_most_lines(_ENTRY, 0.3), read_task_list, keep_newest=last_lines)
 READERS = (
     TASK_LISTS,

@@ -1,0 +1,33 @@
+"""Collects the warnings about the file of accepted findings, because nobody reads the journal of a unit."""
+
+import contextlib
+import warnings
+from collections.abc import Iterator, Sequence
+
+from pveforensics.errors import AcceptWarning
+from pveforensics.unattended.journal import log_warning
+from pveforensics.wording import count_words
+
+_MOST_WARNINGS = 2
+
+
+@contextlib.contextmanager
+def collect_accept_warnings() -> Iterator[dict[str, str]]:
+    """Log each warning of the block once. Afterward, the mapping has those about accepted findings by their keys."""
+    messages: dict[str, str] = {}
+    with warnings.catch_warnings(record=True, action="always", category=AcceptWarning) as caught:
+        yield messages
+    for text, warning in {str(record.message): record.message for record in caught}.items():
+        log_warning(text)
+        if isinstance(warning, AcceptWarning):
+            messages[warning.key] = text
+
+
+def describe_accept_warnings(messages: Sequence[str]) -> str:
+    """Return a paragraph that is short enough for a mail, or nothing if there are no warnings."""
+    if not messages:
+        return ""
+    sentences = ["Check ACCEPT_FILE.", *messages[:_MOST_WARNINGS]]
+    if omitted := len(messages[_MOST_WARNINGS:]):
+        sentences.append(f"The journal has {count_words(omitted, 'more warning')}.")
+    return " ".join(sentences)
