@@ -753,14 +753,14 @@
   says: The scope of a VM ended with its QEMU process, and systemd reported the CPU time that it consumed.
   program: [systemd]
   pid: '1'
-  match: '^(?P<unit>\d+\.scope): Consumed (?P<cpu>.+) CPU time'
+  match: '^(?P<vmid>\d+)\.scope: Consumed (?P<cpu>.+) CPU time'
   versions: Debian 11-13
   source: 'systemd/systemd:src/core/unit.c'
   severity: info
   samples:
     - line: 'Mar  4 02:14:31 alpha systemd[1]: 101.scope: Consumed 4.702s CPU time.'
       fields:
-        unit: '101.scope'
+        vmid: '101'
         cpu: '4.702s'
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: session-101.scope: Consumed 1.204s CPU time.'
