@@ -20,7 +20,8 @@ class PrebuildHook(BuildHookInterface[Any]):
         gc.set_threshold(250_000)  # As in the program, the search for reference cycles would slow down the parsing.
         sys.dont_write_bytecode = True
         sys.path.insert(0, self.root)
-        from pveforensics import RulePackError, prebuild  # noqa: PLC0415 - It needs the changed search path.
+        from pveforensics import RulePackError  # noqa: PLC0415 - It needs the changed search path.
+        from pveforensics.report import prebuild  # noqa: PLC0415 - It needs the changed search path.
 
         try:
             prebuild.write_prebuilt_files(Path(self._output.name))

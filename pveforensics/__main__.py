@@ -4,7 +4,7 @@ import gc
 import os
 import sys
 
-from pveforensics.interrupts import end_process_on_stop, ignore_stops
+from pveforensics.common.interrupts import end_process_on_stop, ignore_stops
 
 
 def main() -> None:

@@ -1,4 +1,4 @@
-"""Runs the stages of an analysis in order. Together with `model.py`, this module gives an overview of the program.
+"""Runs the stages of an analysis in order. Together with `model/`, this module gives an overview of the program.
 
 `CONTRIBUTING.md` explains where to add a new message, rule or format.
 """
@@ -28,6 +28,8 @@ from pveforensics.clocks.align import apply_manual_offsets
 from pveforensics.clocks.dating import date_stamps
 from pveforensics.clocks.dating.window import check_incident_time, parse_incident_time
 from pveforensics.clocks.manual import resolve_clock_options
+from pveforensics.common.free_memory import return_free_memory
+from pveforensics.common.masking import collect_secrets, mask_texts
 from pveforensics.errors import InputError
 from pveforensics.excerpts.assemble import make_excerpts
 from pveforensics.findings.accepted import AcceptEntry, accept_findings
@@ -36,7 +38,6 @@ from pveforensics.findings.fence_timing import add_fence_timing
 from pveforensics.findings.idle_rules import report_unknown_names
 from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.findings.unexplained import account_for_errors, drop_lines_of_successful_tasks
-from pveforensics.free_memory import return_free_memory
 from pveforensics.history import Reconstruction, reconstruct_boots, reconstruct_with_state
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.incidents.at_end import add_state_at_end
@@ -44,9 +45,8 @@ from pveforensics.incidents.downtime_rows import add_downtimes
 from pveforensics.incidents.guest_outages import add_guest_outages
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.wall_clock import find_wall_clock
-from pveforensics.known_secrets import KnownSecrets
-from pveforensics.masking import collect_secrets, mask_texts
 from pveforensics.model import Case, Event, Facts, Finding, History, Options, Timeline, Verdicts
+from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors
 from pveforensics.rulepack.shadowing import add_shadowed_events

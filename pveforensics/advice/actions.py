@@ -13,8 +13,8 @@ from msgspec.structs import replace
 from pveforensics.advice.long_lists import drop_side_issues
 from pveforensics.advice.purposes import assign_purposes
 from pveforensics.advice.repair_selection import find_answered, is_outage_addressed
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.same_steps import ANY_NODE, is_protective, merge_equal_steps
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.causal_chain import NO_CHAIN, CausalChain
 from pveforensics.model import (
     AdvisedStep,

@@ -9,14 +9,14 @@ from pveforensics.advice.later_boots import has_booted_since
 from pveforensics.advice.preconditions import PreconditionEvidence
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.vacuumed_journals import reads_removed_entries
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.remedies import extend_until
 from pveforensics.findings.same_steps import split_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.incidents.recovery import Recoveries
-from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import (
     LIKELY,
     NODE_ENDING_CLASSES,
@@ -30,8 +30,8 @@ from pveforensics.model import (
     Remedy,
     join_names,
 )
+from pveforensics.model.wording import name_guests
 from pveforensics.rulepack.vocabulary import HASTES
-from pveforensics.wording import name_guests
 
 _WRITES_TO_ETC_PVE = LazyPattern(
     r"\b(?:qm|pct) (?:unlock|set|create|clone|destroy|migrate|template|delsnapshot|snapshot|rollback|move[-_]disk|disk|resize)\b"

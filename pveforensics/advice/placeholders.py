@@ -7,8 +7,8 @@ from typing import TypeAlias
 from pveforensics.findings.remedies import as_argument
 from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE
 from pveforensics.model import join_names
+from pveforensics.model.wording import name_guests
 from pveforensics.rulepack.procedures import FACT, ConditionalText
-from pveforensics.wording import name_guests
 
 Fact: TypeAlias = "str | bool | Sequence[str] | Sequence[RepairFacts]"
 RepairFacts: TypeAlias = Mapping[str, Fact]

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.findings.conditions import Passes
 from pveforensics.model import AtEnd, Finding, GuestState, History, Interval, Precondition, Remedy, join_names
-from pveforensics.wording import sort_names
+from pveforensics.model.wording import sort_names
 
 _ANSWERS = {"yes": Passes.YES, "no": Passes.NO}
 _IS_STOPPED = {

@@ -9,7 +9,7 @@ from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.root_cause import find_ancestors
 from pveforensics.model import LIKELY, AdvisedStep, Finding, Purpose, Remedy
-from pveforensics.wording import list_nodes
+from pveforensics.model.wording import list_nodes
 
 _SECOND_LINK = "redundant link"
 _NODE_FAULTS = frozenset({"unclean_boot", "kernel_crash"})

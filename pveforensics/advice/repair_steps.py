@@ -8,10 +8,10 @@ from msgspec.structs import replace
 from pveforensics.advice.placeholders import MOST_NAMED, RepairFacts, fill_shell, fill_text, names_in, select_facts
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.states.context import Need
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import RepairStep, StepRole
+from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.rulepack.procedures import FACT, ConditionalText, Procedure, StepTemplate
-from pveforensics.wording import name_guests, sort_names
 
 _EVERY = "every_"
 _UNNAMED_NODE = "the affected node"

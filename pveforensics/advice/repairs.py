@@ -13,14 +13,14 @@ from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.states import FINDERS
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.guests_down import GUEST_STOPPED, find_guests_down, find_start_obstacles
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, GuestStory, Repair, RepairStage, content_id
+from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.rulepack.procedures import Procedure
-from pveforensics.wording import name_guests, sort_names
 
 _FOR_EVERY_ROW = (
     "The steps name only the first row of the table. Complete each step for every row before the next. "

@@ -14,9 +14,9 @@ from pveforensics.api.prediction import Prediction
 from pveforensics.case.document import document_json, read_document
 from pveforensics.clocks.manual import check_clock_values
 from pveforensics.model import Options
-from pveforensics.outputs import check_outputs, write_file
 from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
+from pveforensics.report.output_files import check_outputs, write_file
 from pveforensics.rulepack import load_pack
 from pveforensics.summary.migration import complete_document
 

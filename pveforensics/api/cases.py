@@ -13,15 +13,15 @@ from pveforensics.case import schema
 from pveforensics.case.document import document_json, make_document
 from pveforensics.errors import PveForensicsWarning, UsageError
 from pveforensics.model import Case
-from pveforensics.outputs import check_postmortem_output, write_file
 from pveforensics.report.content import ReportContent
 from pveforensics.report.downtime_table import DowntimeCells, downtime_cells, downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.notebook import notebook_fragment, one_line_summary
+from pveforensics.report.output_files import check_postmortem_output, write_file
 from pveforensics.report.postmortem import postmortem_markdown
-from pveforensics.table_libraries import require_libraries
+from pveforensics.sources.table_libraries import require_libraries
 
 if TYPE_CHECKING:
     import pandas as pd

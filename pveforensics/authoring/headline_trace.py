@@ -11,13 +11,13 @@ from pveforensics.errors import InputError, UsageError
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Finding, Options, Phrase
+from pveforensics.model.wording import name_guests
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import RulePack
 from pveforensics.summary import assemble
 from pveforensics.summary.headline import plain_text
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import Opening
-from pveforensics.wording import name_guests
 
 HEADLINE = "headline"
 """The value of `--why` that selects this trace."""

@@ -8,9 +8,9 @@ from msgspec.structs import replace
 
 from pveforensics.authoring.line_reasons import find_stated_reason, load_error_checks
 from pveforensics.authoring.single_lines import LineRecognizer, RecognizedLine
+from pveforensics.common.masking import mask_secrets
 from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.error_parts import ErrorParts, split_error
-from pveforensics.masking import mask_secrets
 from pveforensics.rulepack import RulePack, load_pack, rule_folders
 from pveforensics.rulepack.alarms import TROUBLE
 from pveforensics.rulepack.clauses import BenignRule, Where, tests_of_kind

@@ -15,9 +15,9 @@ from pveforensics.errors import InputError, UsageError
 from pveforensics.findings.apply_rule import try_steps
 from pveforensics.findings.causes import QuestionAnswer
 from pveforensics.findings.conditions import Passes, check_fields, fill_tests
-from pveforensics.findings.context import CannotTell, DoesNotHold, Holds, Result, RuleContext, moment_of, resolve_window
+from pveforensics.findings.context import DoesNotHold, Holds, Result, RuleContext, moment_of, resolve_window
 from pveforensics.findings.evaluate import evaluate
-from pveforensics.findings.index import FactIndex, FactMatch
+from pveforensics.findings.index import CannotTell, FactIndex, FactMatch
 from pveforensics.findings.rule_run import RuleRun, on_one_node
 from pveforensics.findings.sentences import clock_time
 from pveforensics.history import reconstruct

@@ -4,7 +4,7 @@ import re
 
 from pveforensics.bundle.compression import codec_of
 from pveforensics.bundle.entry import ArchiveEntry
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 
 SMALL = 1 << 16
 """A file of fewer bytes is a small file."""

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics import model
 from pveforensics.case import schema
-from pveforensics.masking import mask_lines, mask_secrets
+from pveforensics.common.masking import mask_lines, mask_secrets
 from pveforensics.model import content_id
 
 EVIDENCE_PER_PART = 60  # A finding, cause, interval or event cites at most this many lines. A storm also has its count.

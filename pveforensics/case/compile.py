@@ -6,6 +6,7 @@ from itertools import chain
 
 from msgspec.structs import asdict, replace
 
+from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.model import (
     LIKELY,
     Boot,
@@ -27,7 +28,6 @@ from pveforensics.model import (
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.read import Sources, distinct_not_read
 from pveforensics.sources.readings import NodeNames
-from pveforensics.span_index import SpanIndex, span_of_times
 from pveforensics.timebase import merge_spans
 from pveforensics.version import __version__
 

@@ -21,11 +21,11 @@ from pveforensics.case.secrets import mask_document, remove_secrets
 from pveforensics.case.twins import TwinMaker, start_meaning
 from pveforensics.case.unnamed_nodes import describe_in_headline
 from pveforensics.case.withdrawn_advice import withdraw_unsafe_advice
+from pveforensics.common.masking import collect_secrets, mask_secrets, mask_texts
+from pveforensics.common.stored_formats import require_known_format
+from pveforensics.common.user_text import parse_json
 from pveforensics.errors import InputError, UsageError
-from pveforensics.known_secrets import secrets_near
-from pveforensics.masking import collect_secrets, mask_secrets, mask_texts
-from pveforensics.stored_formats import require_known_format
-from pveforensics.user_text import parse_json
+from pveforensics.model.known_secrets import secrets_near
 
 # Cited events are always kept. Of the others, an even sample of at most this size is kept.
 EVENTS_KEPT = 2_000

@@ -6,8 +6,8 @@ import zlib
 from pathlib import Path
 
 from pveforensics.case.schema import Document
-from pveforensics.text_encodings import CODE_PAGE, decode_pieces, encoding_of
-from pveforensics.user_text import plain_spacing
+from pveforensics.common.text_encodings import CODE_PAGE, decode_pieces, encoding_of
+from pveforensics.common.user_text import plain_spacing
 
 _GZIP_MAGIC = b"\x1f\x8b"
 _HEAD_BYTES = 1024

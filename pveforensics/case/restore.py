@@ -109,7 +109,7 @@ def _field_types(kind: type[msgspec.Struct]) -> dict[str, Any]:
 
 
 class _Restorer:
-    """Turns the parts of a report into their twins in `model.py`, with lines in place of evidence ids."""
+    """Turns the parts of a report into their twins in `model/`, with lines in place of evidence ids."""
 
     def __init__(self, evidence: Mapping[str, schema.Evidence]) -> None:
         self.lines = {key: self.twin(model.Evidence, line) for key, line in evidence.items()}

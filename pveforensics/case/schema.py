@@ -1,6 +1,6 @@
 """The schema pveforensics.case/1 of the JSON report, used both for writing and for reading.
 
-Most classes have a counterpart of the same name in `model.py`, which documents them. Keys are only ever added. A reader
+Most classes have a counterpart of the same name in `model/`, which documents them. Keys are only ever added. A reader
 ignores unknown keys and uses defaults for missing ones, so it can also render a newer report. Times are RFC 3339
 strings in UTC with milliseconds, or None.
 """

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Mapping
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.known_secrets import KnownSecrets
-from pveforensics.masking import change_texts, collect_secrets, mask_lines, mask_texts
-from pveforensics.typed_input import omit_from_fields
+from pveforensics.common.masking import change_texts, collect_secrets, mask_lines, mask_texts
+from pveforensics.common.typed_input import omit_from_fields
+from pveforensics.model.known_secrets import KnownSecrets
 
 _QUOTED_COMMAND = 100  # A sentence quotes this many characters of a command.
 

@@ -6,7 +6,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.masking import change_texts
+from pveforensics.common.masking import change_texts
 
 _NUMBERED = re.compile(r"\bnode\d+\b")
 # Code and quotations come first, so that a name inside them is matched as a part of them and stays as it is.

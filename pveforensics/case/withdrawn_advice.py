@@ -8,7 +8,7 @@ import msgspec
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.resources import read_table
 
 _FIRST_WITH_REPAIRS = (0, 2, 1)

@@ -28,8 +28,8 @@ from pveforensics.cli.schema import schema
 from pveforensics.cli.serve import serve
 from pveforensics.cli.timeline import timeline
 from pveforensics.cli.whatif import whatif
+from pveforensics.common.interrupts import EXIT_INTERRUPTED
 from pveforensics.errors import InputError, PveForensicsError, is_out_of_memory
-from pveforensics.interrupts import EXIT_INTERRUPTED
 from pveforensics.version import __version__
 
 EXIT_USAGE, EXIT_NOTHING = 2, 3

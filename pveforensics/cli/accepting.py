@@ -9,7 +9,7 @@ import typer
 
 from pveforensics.cli import arguments, outputs
 from pveforensics.errors import UsageError
-from pveforensics.outputs import STDOUT, OutputSet
+from pveforensics.report.output_files import STDOUT, OutputSet
 
 if TYPE_CHECKING:
     from pveforensics.fleet.run import WorstFinding
@@ -73,9 +73,9 @@ def print_wrapped(text: str, label: str = "") -> None:
 
 def report_reached_level(findings: Iterable[Rated], fail_on: str | None, *, quiet: bool) -> bool:
     """Return whether any finding reaches the level of `--fail-on`, and name those that do unless `quiet`."""
-    from pveforensics.grouping import group_by_key
-    from pveforensics.masking import mask_secrets
-    from pveforensics.wording import count_words
+    from pveforensics.common.grouping import group_by_key
+    from pveforensics.common.masking import mask_secrets
+    from pveforensics.model.wording import count_words
 
     reached = [finding for finding in findings if arguments.reaches_level(finding.criticality, fail_on)]
     if quiet or not reached:
@@ -94,7 +94,7 @@ def report_reached_level(findings: Iterable[Rated], fail_on: str | None, *, quie
 
 def report_reached_cases(cases: Iterable["WorstFinding"], fail_on: str | None, *, quiet: bool) -> bool:
     """Return whether any case of a fleet reaches the level of `--fail-on`, and name those that do unless `quiet`."""
-    from pveforensics.wording import count_words
+    from pveforensics.model.wording import count_words
 
     reached = [case for case in cases if arguments.reaches_level(case.criticality, fail_on)]
     if quiet or not reached:

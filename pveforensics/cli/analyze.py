@@ -8,7 +8,7 @@ import typer
 from pveforensics.cli import accepting, arguments, collecting, notices, outputs, reports
 from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
-from pveforensics.outputs import STDOUT, OutputSet, check_outputs, check_postmortem_output
+from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs, check_postmortem_output
 
 if TYPE_CHECKING:
     from pveforensics.model import Case, Event
@@ -72,7 +72,7 @@ def analyze(
       pveforensics analyze cluster.tgz --since 'yesterday 22:00'
     """  # noqa: D301 - the backspace character keeps typer from wrapping the examples
     from pveforensics.case.document import document_pieces, drop_events
-    from pveforensics.free_memory import return_free_memory
+    from pveforensics.common.free_memory import return_free_memory
     from pveforensics.model import Options
     from pveforensics.pipeline import analyze as run
     from pveforensics.pipeline import finish_case

@@ -7,7 +7,7 @@ import typer
 from pveforensics.cli import arguments, outputs
 from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
-from pveforensics.outputs import STDOUT, check_outputs, write_file
+from pveforensics.report.output_files import STDOUT, check_outputs, write_file
 
 
 def inventory(

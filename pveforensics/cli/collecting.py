@@ -15,9 +15,9 @@ import typer
 
 from pveforensics.cli import arguments, notices, outputs
 from pveforensics.cli.progress import ERASE_LINE, write_status
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import InputError, UsageError
-from pveforensics.lazy_pattern import LazyPattern
-from pveforensics.outputs import STDOUT
+from pveforensics.report.output_files import STDOUT
 
 if TYPE_CHECKING:
     from pveforensics.inventory.collection import CollectionMessage, CollectionResult

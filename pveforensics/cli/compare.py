@@ -11,7 +11,7 @@ from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.progress import show_progress
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
 from pveforensics.errors import UsageError
-from pveforensics.outputs import STDOUT, OutputSet, check_outputs
+from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs
 
 if TYPE_CHECKING:
     from pveforensics.compare.reports import ComparedReport

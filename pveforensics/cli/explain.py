@@ -13,7 +13,7 @@ import typer
 
 from pveforensics.cli import arguments, outputs
 from pveforensics.errors import UsageError
-from pveforensics.outputs import STDOUT, check_outputs, write_file
+from pveforensics.report.output_files import STDOUT, check_outputs, write_file
 
 EXIT_ALL_UNKNOWN = 3
 
@@ -75,8 +75,8 @@ def _given_lines(line_parts: list[str]) -> Iterable[str]:
 
 def _read_standard_input() -> Iterator[str]:
     """Yield the lines on standard input, without the NUL bytes that an unclean shutdown leaves in a log."""
+    from pveforensics.common.text_encodings import decode_pieces
     from pveforensics.sources.saved_text.encodings import log_encoding
-    from pveforensics.text_encodings import decode_pieces
 
     if sys.stdin is None:
         return

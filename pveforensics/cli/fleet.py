@@ -12,9 +12,9 @@ from pveforensics.cli import accepting, arguments, notices, outputs, reports
 from pveforensics.cli.analyze import EXIT_FOUND
 from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
+from pveforensics.common.interrupts import cleaning_up
 from pveforensics.errors import InputError, UsageError
-from pveforensics.interrupts import cleaning_up
-from pveforensics.outputs import STDOUT, check_outputs, write_file
+from pveforensics.report.output_files import STDOUT, check_outputs, write_file
 
 if TYPE_CHECKING:
     from pveforensics.fleet.run import RunRequest, RunResult
@@ -95,7 +95,7 @@ def fleet(
     The output directory receives a page, Parquet tables and the report of each cluster. Another run with the same
     directory reads only the bundles that are new, and continues a run that was stopped.
     """
-    from pveforensics.table_libraries import require_libraries
+    from pveforensics.sources.table_libraries import require_libraries
 
     if os.name != "posix":
         raise UsageError("The fleet command requires Linux or macOS.")
@@ -259,7 +259,7 @@ def _print_summary(result: "RunResult", output: str, *, is_stdout_taken: bool) -
 def _list_notices(result: "RunResult", request: "RunRequest", options: "RunOptions") -> Iterator[str]:
     """Yield what this run did that the summary of the fleet does not show."""
     from pveforensics.fleet.redacted_directories import private_directory
-    from pveforensics.wording import count_words
+    from pveforensics.model.wording import count_words
 
     if request.roots:
         yield f"This run examined {result.examined:,} of {count_words(result.document.totals.files, 'case')}."

@@ -1,4 +1,4 @@
-"""Prints text and notices. Files are written by `pveforensics.outputs`."""
+"""Prints text and notices. Files are written by `pveforensics.report.output_files`."""
 
 import codecs
 import os
@@ -50,7 +50,7 @@ def print_notices(lines: Iterable[str]) -> None:
 
     If that fails, as on a full disk or a lost connection, only the exit code reports the result.
     """
-    from pveforensics.masking import mask_secrets
+    from pveforensics.common.masking import mask_secrets
     from pveforensics.report.safe_text import show_whole_name
 
     try:

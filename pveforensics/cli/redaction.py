@@ -12,7 +12,7 @@ import typer
 from pveforensics.cli import notices, outputs
 from pveforensics.cli.progress import ProgressCallbacks, show_progress
 from pveforensics.errors import InputError, LeakError, UsageError
-from pveforensics.outputs import STDOUT, OutputSet, StagedOutput, write_outputs
+from pveforensics.report.output_files import STDOUT, OutputSet, StagedOutput, write_outputs
 
 if TYPE_CHECKING:
     from pveforensics.redaction.redactor import Redactor

@@ -8,7 +8,7 @@ import typer
 from pveforensics.cli import arguments, notices, outputs, reports
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.errors import UsageError
-from pveforensics.outputs import STDOUT, check_outputs, check_postmortem_output
+from pveforensics.report.output_files import STDOUT, check_outputs, check_postmortem_output
 
 if TYPE_CHECKING:
     from pveforensics.case.schema import Document

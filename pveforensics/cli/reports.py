@@ -10,7 +10,7 @@ from pveforensics.bundle.names import stem
 from pveforensics.cli import notices, outputs
 from pveforensics.cli.redaction import DEFAULT_REPORT, Redaction
 from pveforensics.errors import InputError, UsageError
-from pveforensics.outputs import STDOUT, OutputSet
+from pveforensics.report.output_files import STDOUT, OutputSet
 
 if TYPE_CHECKING:
     from pveforensics.report.content import ReportContent

@@ -73,7 +73,7 @@ def serve(
 def _require_libraries() -> None:
     from importlib.util import find_spec
 
-    from pveforensics.install_advice import install_advice
+    from pveforensics.common.install_advice import install_advice
 
     if os.name != "posix":
         raise UsageError("The server requires Linux or macOS.")

@@ -15,7 +15,7 @@ from pveforensics.cli import arguments, notices, outputs
 from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.errors import UsageError
-from pveforensics.outputs import STDOUT, OutputSet, check_outputs
+from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs
 
 if TYPE_CHECKING:
     from pveforensics.rulepack import RulePack

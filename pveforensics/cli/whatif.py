@@ -9,7 +9,7 @@ from pveforensics.cli import arguments, outputs, reports
 from pveforensics.cli.analyze import EXIT_FOUND
 from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
-from pveforensics.outputs import STDOUT, OutputSet, check_outputs
+from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs
 
 if TYPE_CHECKING:
     from pveforensics.whatif.schema import WhatIfDocument

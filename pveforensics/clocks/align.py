@@ -9,9 +9,10 @@ from msgspec.structs import replace
 from pveforensics.clocks.eras import ClockStep, eras_of, steps_of
 from pveforensics.clocks.manual_offsets import describe_manual_offsets, find_contradictions, manual_shifts
 from pveforensics.clocks.offsets import ClockError, find_common_clock, offset_at_line
+from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import PveForensicsWarning
-from pveforensics.grouping import group_by_key
 from pveforensics.model import ClockOffset, ClosedBy, Coverage, Event, Interval, NodeClock, Options, Timeline
+from pveforensics.model.wording import full_time_words
 from pveforensics.timebase import (
     HOUR,
     QUARTER,
@@ -23,7 +24,6 @@ from pveforensics.timebase import (
     parse_moment,
     upper_bound_words,
 )
-from pveforensics.wording import full_time_words
 
 Shifts = Mapping[str, tuple[ClockError, ...]]
 

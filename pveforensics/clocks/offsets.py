@@ -9,7 +9,7 @@ from typing import NamedTuple
 from pveforensics.clocks.anchors import AGREE_S, SharedLine, find_shared_lines
 from pveforensics.clocks.drift import PIECE_S, find_drift, median, median_of_sorted
 from pveforensics.clocks.eras import ClockEra, ClockStep
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import AnchorPair, Event, Evidence
 from pveforensics.timebase import HOUR, SECOND, Instant
 

@@ -4,7 +4,7 @@ import functools
 from collections.abc import Sequence
 
 from pveforensics.clocks.align import Shifts, on_common_clock
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.metrics.store import MetricStore, RecordedSeries, SampleClock
 from pveforensics.sources.readings import Document, NodeNames
 from pveforensics.timebase import SECOND, Instant

@@ -4,11 +4,11 @@ import posixpath
 from collections.abc import Iterator
 
 from pveforensics.case.schema import Change, Cluster, Node
+from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.reports import ComparedReport, moment_of
 from pveforensics.compare.schema import Difference
 from pveforensics.compare.visibility import GUEST_CONFIGURATION, is_shared
-from pveforensics.grouping import group_by_key
-from pveforensics.wording import sort_names, with_actor
+from pveforensics.model.wording import sort_names, with_actor
 
 _COMPONENT_NAMES = {
     "kernel": "Kernel",

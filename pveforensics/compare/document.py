@@ -14,9 +14,9 @@ from pveforensics.compare.schema import Action, Comparison, Period, Row
 from pveforensics.compare.summary import summarize
 from pveforensics.errors import UsageError
 from pveforensics.model import WallClock
+from pveforensics.model.wording import date_words, local_time, sort_names
 from pveforensics.timebase import SECOND
 from pveforensics.version import __version__
-from pveforensics.wording import date_words, local_time, sort_names
 
 
 def make_comparison(

@@ -3,12 +3,12 @@
 import posixpath
 from collections.abc import Iterator
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.schema import Checks, LostSight
 from pveforensics.compare.visibility import has_counterpart, is_shared
-from pveforensics.grouping import group_by_key
 from pveforensics.model import Outcome, join_names
-from pveforensics.wording import list_nodes, sort_names
+from pveforensics.model.wording import list_nodes, sort_names
 
 
 def find_lost_sight(old: ComparedReport, new: ComparedReport) -> list[LostSight]:

@@ -5,9 +5,9 @@ from collections.abc import Callable, Sequence
 import msgspec
 
 from pveforensics.case.schema import Finding
+from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.reports import ComparedReport, moment_of
 from pveforensics.findings.subjects import CLUSTER
-from pveforensics.grouping import group_by_key
 
 _MOVABLE_THINGS = ("guest:", "job:", "osd:", "ceph:")
 """These are the same thing on any node."""

@@ -1,7 +1,7 @@
 """Counts and lengths of time as a comparison states them."""
 
 from pveforensics.model import Criticality
-from pveforensics.wording import count_words
+from pveforensics.model.wording import count_words
 
 SEVERITY_RANKS = {level.value: level.rank for level in Criticality}
 

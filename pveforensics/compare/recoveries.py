@@ -6,7 +6,7 @@ from pveforensics.case.schema import Finding
 from pveforensics.compare.pairing import FindingPair
 from pveforensics.compare.reports import ComparedReport, moment_of
 from pveforensics.model import Course, Ending
-from pveforensics.wording import name_guests
+from pveforensics.model.wording import name_guests
 
 DATA_AT_RISK_RULE = "came-back-with-old-data"
 DATA_SAVED_RULE = "newer-data-set-aside"

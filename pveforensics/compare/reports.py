@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
 from pveforensics.case.incident_lookup import incidents_by_finding
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Ending, IncidentCategory
 from pveforensics.summary.migration import complete_document
 from pveforensics.timebase import SECOND, Instant, merge_spans, parse_moment

@@ -21,8 +21,8 @@ from pveforensics.compare.recoveries import (
 from pveforensics.compare.reports import ComparedReport, moment_of, seconds_in
 from pveforensics.compare.schema import STATUSES, Observation, Row, RowStatus
 from pveforensics.compare.visibility import Blindness, can_check, doubt_resolution, find_blindness, find_witnesses
+from pveforensics.model.wording import list_nodes, sort_names
 from pveforensics.timebase import SECOND, Instant
-from pveforensics.wording import list_nodes, sort_names
 
 _SAME_MOMENT_S = 60  # Two analyses of the same lines can differ this much, because each aligns the clocks again.
 _SHORTEST_QUIET_S = 3600  # That an event did not recur within less time is no improvement.

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pveforensics.compare.phrases import SEVERITY_RANKS, length_words
 from pveforensics.compare.schema import STATUSES, Comparison, Fact, Row, RowStatus, Summary
 from pveforensics.model import LIKELY, Phrase, WallClock, join_names
-from pveforensics.wording import count_words, list_nodes
+from pveforensics.model.wording import count_words, list_nodes
 
 _MOST_HEADLINE_WORDS = 30
 _HEADLINE_LABELS = {

@@ -11,7 +11,7 @@ from pveforensics.compare.refused_edits import standing_refusals
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.findings.checks import BOOT_END_CLASSES, overlapping_classes
 from pveforensics.model import Course, Outcome
-from pveforensics.wording import list_nodes, sort_names
+from pveforensics.model.wording import list_nodes, sort_names
 
 SYSTEM_LOGS = frozenset({"syslog", "journal"})
 """Each of these kinds of source can replace any other log of its node."""

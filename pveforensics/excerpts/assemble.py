@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.clocks import DatedEvents
+from pveforensics.common.masking import collect_secrets, secrets_in
 from pveforensics.excerpts.copies import merge_logs, wording_of
 from pveforensics.excerpts.log_lines import DatedLine, ExcerptPeriod, LineLocation, LogLines
 from pveforensics.excerpts.notes import name_node_ids
@@ -19,9 +20,8 @@ from pveforensics.excerpts.steps import (
     periods_around,
 )
 from pveforensics.incidents.failures import is_failure
-from pveforensics.known_secrets import KnownSecrets
-from pveforensics.masking import collect_secrets, secrets_in
 from pveforensics.model import Case, Event, Evidence, ExcerptLine, LogExcerpt
+from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.alarms import TROUBLE
 from pveforensics.rulepack.routine import routine_messages

@@ -6,8 +6,8 @@ from collections.abc import Container, Iterable, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.excerpts.log_lines import DatedLine, LineLocation
-from pveforensics.grouping import group_by_key
 from pveforensics.timebase import MINUTE, SECOND
 
 _APART_US = 2 * SECOND

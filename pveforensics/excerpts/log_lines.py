@@ -12,13 +12,13 @@ from msgspec import Struct, msgpack
 
 from pveforensics.clocks import DatedEvents
 from pveforensics.clocks.line_clock import LineClock
-from pveforensics.masking import KEY_EDGE, mask_lines, mask_secrets
+from pveforensics.common.masking import KEY_EDGE, mask_lines, mask_secrets
+from pveforensics.common.span_index import SpanIndex
 from pveforensics.model import Evidence
 from pveforensics.sources.logs.formats.line import ParsedLine
 from pveforensics.sources.logs.formats.line_reader import LONGEST_HEAD, LineReader
 from pveforensics.sources.logs.scan.boot_separators import SEPARATOR
 from pveforensics.sources.readings import CoveredStretch, LineBlock, NodeNames, ScannedLog
-from pveforensics.span_index import SpanIndex
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 LineLocation = tuple[str, int]

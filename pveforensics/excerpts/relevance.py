@@ -8,9 +8,9 @@ from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.excerpts.log_lines import DatedLine
 from pveforensics.excerpts.steps import ExcerptExtent
-from pveforensics.grouping import group_by_key
 
 LONGEST_MESSAGE = 500
 STORM = 12

@@ -4,10 +4,10 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.case.incident_lookup import MOST_IN_FULL, listed_incidents
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.excerpts.log_lines import ExcerptPeriod
-from pveforensics.grouping import group_by_key
 from pveforensics.model import Case, Evidence, NarrativeRole, Status
-from pveforensics.span_index import SpanIndex, span_of_times
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _SAME_FAULT_US = 30 * SECOND

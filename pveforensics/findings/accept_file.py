@@ -9,13 +9,13 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from pveforensics.common.user_text import plain_spacing
 from pveforensics.errors import AcceptWarning, RulePackError, UsageError
 from pveforensics.findings.accepted import AcceptEntry
 from pveforensics.model import Acceptance, Options
 from pveforensics.rulepack import RulePack, fields
 from pveforensics.rulepack.fields import Required, YamlPlace
 from pveforensics.rulepack.yamlfile import YamlList, decode_yaml, parse_yaml
-from pveforensics.user_text import plain_spacing
 
 ACCEPT_SCHEMA = "pveforensics.accept/1"
 

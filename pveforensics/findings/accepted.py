@@ -7,10 +7,10 @@ from collections.abc import Container, Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import AcceptWarning
-from pveforensics.grouping import group_by_key
 from pveforensics.model import Acceptance, Case, Finding
-from pveforensics.wording import count_words
+from pveforensics.model.wording import count_words
 
 _OUTAGE_CLASSES = frozenset({"fencing", "unclean_boot", "quorum_loss", "node_lost", "kernel_crash"})
 

@@ -6,10 +6,10 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.findings.causes import causes_and_ruled_out, first_evidence, weigh_hypotheses
-from pveforensics.findings.context import CLEAR, CannotTell, DoesNotHold, Holds, Result, RuleContext, moment_of
+from pveforensics.findings.context import CLEAR, DoesNotHold, Holds, Result, RuleContext, moment_of
 from pveforensics.findings.course import choose_proof, find_ending, is_intermittent
 from pveforensics.findings.evaluate import evaluate
-from pveforensics.findings.index import FactMatch
+from pveforensics.findings.index import CannotTell, FactMatch
 from pveforensics.findings.known_faults import FoundFault, find_known_fault
 from pveforensics.findings.later_output import end_by_later_output
 from pveforensics.findings.rule_run import RuleRun

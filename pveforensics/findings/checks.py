@@ -8,18 +8,18 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.components import COMPONENT_SIGNS, find_components
-from pveforensics.findings.context import CannotTell, describe_missing_input
-from pveforensics.findings.index import FactIndex
+from pveforensics.findings.context import describe_missing_input
+from pveforensics.findings.index import CannotTell, FactIndex
 from pveforensics.findings.rule_run import RuleRun
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.grouping import group_by_key
 from pveforensics.model import POSSIBLE, Check, Facts, Finding, Outcome, join_names
+from pveforensics.model.wording import sort_names
 from pveforensics.resources import read_table
 from pveforensics.rulepack import clauses
 from pveforensics.rulepack.clauses import Clause, Rule
 from pveforensics.rulepack.errors import look_up_error
-from pveforensics.wording import sort_names
 
 _TABLES = read_table(__file__, "checks.toml")
 BOOT_END_CLASSES = frozenset(_TABLES["boot_end_classes"])

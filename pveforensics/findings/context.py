@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from msgspec import Struct
 
-from pveforensics.findings.index import FactIndex, FactMatch
+from pveforensics.findings.index import CannotTell, FactIndex, FactMatch
 from pveforensics.findings.sentences import SentenceWords
 from pveforensics.model import Evidence
 from pveforensics.rulepack.clauses import ClauseWindow, VerdictClause, WindowEdge
@@ -128,13 +128,6 @@ class Holds(Struct, frozen=True):
 
 class DoesNotHold(Struct, frozen=True):
     """The clause does not hold, and the logs would have shown it."""
-
-
-class CannotTell(Struct, frozen=True):
-    """The clause cannot be checked because a log or a time is missing. `node` is the node whose log is missing."""
-
-    reason: str
-    node: str = ""
 
 
 def describe_missing_input(name: str) -> str:

@@ -7,17 +7,17 @@ from itertools import chain
 from pveforensics.findings.apply_rule import FindingDraft, apply_to_match
 from pveforensics.findings.causes import first_evidence
 from pveforensics.findings.checks import find_inconclusive_check, qualify_checks, withhold_pass, write_checks
-from pveforensics.findings.context import CannotTell, DoesNotHold
+from pveforensics.findings.context import DoesNotHold
 from pveforensics.findings.evaluate import evaluate, holds
-from pveforensics.findings.index import FactIndex, start_us
+from pveforensics.findings.index import CannotTell, FactIndex, start_us
 from pveforensics.findings.merge import write_findings
 from pveforensics.findings.rule_run import PRIMARIES, RuleRun
 from pveforensics.findings.sentences import UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.starts import mark_starts
 from pveforensics.findings.time_order import time_order
 from pveforensics.model import Benign, Check, Criticality, Facts, Finding, Outcome, Verdicts, join_names
+from pveforensics.model.wording import count_words, sort_names
 from pveforensics.rulepack.clauses import BenignRule, EventClause, Question, Rule
-from pveforensics.wording import count_words, sort_names
 
 # If this environment variable is set, as in tests, a failing rule raises instead of leaving a note.
 STRICT = "PVEFORENSICS_STRICT"

@@ -3,8 +3,8 @@
 import re
 from typing import NamedTuple
 
-from pveforensics.reasons import unwrap_reason
 from pveforensics.rulepack.error_structure import ErrorStructure, ErrorSubject
+from pveforensics.rulepack.reasons import unwrap_reason
 
 UNRECOGNIZED_RULES = "unrecognized-"
 """The IDs of the rules that report errors by their structure begin with this."""

@@ -9,17 +9,17 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import Span, SpanIndex, open_span
 from pveforensics.findings.checks import overlapping_classes, qualify_checks
 from pveforensics.findings.detect import apply_rules, sort_findings
 from pveforensics.findings.error_parts import ErrorParts
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.shared_ids import SharedIds
-from pveforensics.grouping import group_by_key
 from pveforensics.model import ClosedBy, Course, Criticality, Event, Facts, Finding, Interval, Verdicts
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.clauses import Rule, StateClause
 from pveforensics.rulepack.error_structure import ErrorSubject, service_of
-from pveforensics.span_index import Span, SpanIndex, open_span
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant, duration_words, longest_pause_us
 
 _STATE = "error.unrecognized"

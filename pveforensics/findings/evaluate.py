@@ -12,7 +12,6 @@ from pveforensics.findings.conditions import UNKNOWN, Passes, check_fields, fill
 from pveforensics.findings.context import (
     CLEAR,
     EVERYTHING,
-    CannotTell,
     DoesNotHold,
     Holds,
     Result,
@@ -21,7 +20,7 @@ from pveforensics.findings.context import (
     describe_missing_input,
     resolve_window,
 )
-from pveforensics.findings.index import FactIndex, FactMatch, FactsByNode, NodeFacts, start_us
+from pveforensics.findings.index import CannotTell, FactIndex, FactMatch, FactsByNode, NodeFacts, start_us
 from pveforensics.rulepack import clauses
 from pveforensics.rulepack.clauses import Clause, Where
 from pveforensics.timebase import SECOND

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import index_intervals
 from pveforensics.model import Facts, Finding, Interval, Measure
-from pveforensics.span_index import index_intervals
 from pveforensics.timebase import SECOND, Instant, parse_moment
 
 # A client expires 60 s after its last update (pve-ha-manager:src/watchdog-mux.c `CLIENT_WATCHDOG_TIMEOUT`).

@@ -5,12 +5,12 @@ import re
 import textwrap
 from collections.abc import Iterator, Sequence
 
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.masking import mask_secrets
 from pveforensics.findings.accept_file import ACCEPT_SCHEMA
 from pveforensics.findings.accepted import findings_of_outages, is_acceptable, subjects_to_accept
-from pveforensics.grouping import group_by_key
-from pveforensics.masking import mask_secrets
 from pveforensics.model import Case, Criticality, Finding
-from pveforensics.wording import count_words
+from pveforensics.model.wording import count_words
 
 DESIGN_CHOICES = frozenset(
     {

@@ -7,7 +7,7 @@ from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import accumulate, chain, takewhile
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -16,9 +16,6 @@ from pveforensics.findings.older_fields import OlderFields
 from pveforensics.findings.pve_versions import name_ha_restriction
 from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot, working_things
 from pveforensics.timebase import DAY, SECOND, Instant, merge_spans
-
-if TYPE_CHECKING:
-    from pveforensics.findings.context import CannotTell
 
 FEWEST_LINES = 60
 """A node's system log with fewer lines is an excerpt. Somebody chose its lines, so what it lacks proves nothing."""
@@ -179,6 +176,13 @@ class FactsByNode:
             if nodes is None or not by_node
             else [by_node[node] for node in nodes if node in by_node]
         )
+
+
+class CannotTell(Struct, frozen=True):
+    """The clause cannot be checked because a log or a time is missing. `node` is the node whose log is missing."""
+
+    reason: str
+    node: str = ""
 
 
 class FactIndex:

@@ -9,8 +9,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.index import FactMatch
-from pveforensics.grouping import group_by_key
 from pveforensics.model import LAPSED_AT, ClosedBy, Ending, Finding, Interval
 from pveforensics.resources import read_table
 from pveforensics.timebase import Instant

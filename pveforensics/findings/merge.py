@@ -8,6 +8,7 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import asdict, replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.counting import kind_of_rule
 from pveforensics.findings.course import PROOF_LINES
@@ -21,11 +22,10 @@ from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NO
 from pveforensics.findings.stated_errors import StatedError, find_stated_error, tell_stated_error, write_steps
 from pveforensics.findings.subjects import exclusive_thing, subject_of_group, subjects_of_members
 from pveforensics.findings.time_order import time_order
-from pveforensics.grouping import group_by_key
 from pveforensics.model import Course, Ending, Finding, join_names
+from pveforensics.model.wording import list_guests, sort_names
 from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
-from pveforensics.wording import list_guests, sort_names
 
 EVIDENCE_LINES = 40  # A finding cites at most this many lines.
 GUESTS_TOLD = 7  # A sentence names at most this many guests. The finding itself lists all of them.

@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Mapping
 from functools import cached_property
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Event, Evidence, Facts, Interval
 from pveforensics.rulepack.older_fields import Derivation, older_fields
 from pveforensics.timebase import SECOND, Instant

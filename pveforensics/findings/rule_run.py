@@ -6,9 +6,9 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.findings.causes import QuestionAnswer, weigh_hypotheses
-from pveforensics.findings.context import CannotTell, Holds, Result, RuleContext
+from pveforensics.findings.context import Holds, Result, RuleContext
 from pveforensics.findings.evaluate import evaluate
-from pveforensics.findings.index import FactIndex, FactMatch
+from pveforensics.findings.index import CannotTell, FactIndex, FactMatch
 from pveforensics.rulepack import clauses
 from pveforensics.rulepack.clauses import Clause, Question
 

@@ -5,9 +5,9 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, 
 
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import AdvisedStep, Finding, join_names
-from pveforensics.wording import guest_label, sort_names
+from pveforensics.model.wording import guest_label, sort_names
 
 ANY_NODE = "any node"
 

@@ -5,12 +5,12 @@ import re
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.index import FactMatch
-from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import Evidence
+from pveforensics.model.wording import name_guests
 from pveforensics.rulepack.clauses import PLACEHOLDER
 from pveforensics.timebase import Instant, TimeBasis, duration_words
-from pveforensics.wording import name_guests
 
 LONGEST_QUOTE = 160  # A quotation is cut after this many characters. The finding still cites the complete line.
 UNKNOWN_TIME = "an unknown time"

@@ -10,10 +10,10 @@ from pveforensics.findings.index import FactMatch
 from pveforensics.findings.remedies import write_remedies
 from pveforensics.findings.sentences import SentenceWords
 from pveforensics.model import Cause, Finding, Remedy
-from pveforensics.reasons import FailureReason, find_reason_around, is_vague, shorten_command, unwrap_reason
+from pveforensics.model.wording import repeats_error
 from pveforensics.rulepack.clauses import ErrorSource, RemedyTemplate, Rule
 from pveforensics.rulepack.errors import KnownError, look_up_error
-from pveforensics.wording import repeats_error
+from pveforensics.rulepack.reasons import FailureReason, find_reason_around, is_vague, shorten_command, unwrap_reason
 
 _BETWEEN_NODES = ("migration", "replication")
 """In these operations, an error without a node's name may come from either end."""

@@ -2,8 +2,8 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, UNKNOWN_TIME, SentenceWords
-from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.rulepack.clauses import PLACEHOLDER
 
 _NOUNS = "guest|VM|CT|job|pool|storage|datastore|volume group|volume|snapshot|disk|drive|device|NIC|bond|bridge|port"

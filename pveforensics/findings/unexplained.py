@@ -12,6 +12,9 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.findings.checks import overlapping_classes, withhold_contradicted_passes
 from pveforensics.findings.error_parts import split_error
 from pveforensics.findings.error_series import (
@@ -21,8 +24,6 @@ from pveforensics.findings.error_series import (
     report_series,
 )
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.grouping import group_by_key
-from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import (
     Benign,
     Boot,
@@ -36,14 +37,13 @@ from pveforensics.model import (
     Verdicts,
     join_names,
 )
+from pveforensics.model.wording import sort_names
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.alarms import TROUBLE, AlarmWords
 from pveforensics.rulepack.error_structure import ErrorStructure
 from pveforensics.rulepack.routine import routine_messages
 from pveforensics.rulepack.signatures import Signature, SignatureIndex, match_line
-from pveforensics.span_index import Span, SpanIndex
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, merge_spans
-from pveforensics.wording import sort_names
 
 _BEFORE_S, _AFTER_S = 60, 120  # The errors that accompany a finding are logged this long before and after it.
 

@@ -6,8 +6,8 @@ import os
 import re
 from collections.abc import Sequence
 
+from pveforensics.common.user_text import decode_text, plain_spacing
 from pveforensics.errors import UsageError
-from pveforensics.user_text import decode_text, plain_spacing
 
 _COLUMNS = ("path", "customer", "ticket")
 _DELIMITERS = ",;\t"

@@ -5,8 +5,8 @@ from itertools import combinations, product
 
 import msgspec
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.identity import SURE_BY_CONFIGURATION, SURE_BY_MACHINE_IDS, ClusterIdentity, same_cluster
-from pveforensics.grouping import group_by_key
 from pveforensics.model import content_id
 
 UNIDENTIFIED = 0.0

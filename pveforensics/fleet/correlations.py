@@ -9,11 +9,11 @@ import msgspec
 import numpy as np
 from numpy.typing import NDArray
 
+from pveforensics.case.fleet_schema import CompanionVersion, VersionCorrelation
 from pveforensics.fleet.clusters import UNIDENTIFIED
 from pveforensics.fleet.occurrences import ClusterRecord
 from pveforensics.fleet.rows import CaseRows
 from pveforensics.fleet.significance import discovery_threshold, fisher_p_value
-from pveforensics.fleet_schema import CompanionVersion, VersionCorrelation
 
 _LEAST_CLUSTERS = 5
 _LEAST_RATIO = 3

@@ -17,21 +17,21 @@ from msgspec.structs import replace
 from pveforensics.bundle.limits import Limits
 from pveforensics.case.restore import restore_case
 from pveforensics.case.schema import Document
+from pveforensics.common.masking import mask_secrets
 from pveforensics.errors import NO_MEMORY, AcceptWarning, PveForensicsError, UsageError, is_out_of_memory
-from pveforensics.fleet.locations import storage_for
 from pveforensics.fleet.rows import rows_of_document
 from pveforensics.fleet.saved_reports import UnusableReportError, are_json_reports, read_saved_report
+from pveforensics.fleet.storage_choice import storage_for
 from pveforensics.fleet.store import OutputStore, name_document
 from pveforensics.fleet.tasks import BundleSource, CaseProblem, Examination, RunOptions
-from pveforensics.masking import mask_secrets
 from pveforensics.model import Case, NotRead
+from pveforensics.model.wording import count_words
 from pveforensics.pipeline import analyze, finish_case
 from pveforensics.report.html import report_html
 from pveforensics.report.safe_text import shorten, show_whole_name
 from pveforensics.rulepack import RulePack, load_pack
 from pveforensics.sources.read import NothingRecognizedError
 from pveforensics.version import __version__
-from pveforensics.wording import count_words
 
 CASE_ID_LENGTH = 20
 _LONGEST_REASON = 400

@@ -12,11 +12,11 @@ from contextlib import suppress
 
 import msgspec
 
+from pveforensics.case.fleet_schema import FLEET_SCHEMA
+from pveforensics.common.stored_formats import require_known_format
 from pveforensics.errors import UsageError
 from pveforensics.fleet.store import STATE, SUMMARY, OutputStore
 from pveforensics.fleet.tasks import BundleSource, Examination
-from pveforensics.fleet_schema import FLEET_SCHEMA
-from pveforensics.stored_formats import require_known_format
 
 LEDGER_SCHEMA = "pveforensics.fleet-ledger/1"
 """Every entry states it, because earlier releases skip an unknown key but not an unknown line."""

@@ -15,11 +15,11 @@ from contextlib import suppress
 from multiprocessing.connection import Pipe, wait
 from typing import Any
 
+from pveforensics.common.interrupts import holding_stops
 from pveforensics.errors import PveForensicsError, UsageError
 from pveforensics.fleet import worker
 from pveforensics.fleet.engine import Item, LostTask, Result
 from pveforensics.fleet.tasks import RunOptions
-from pveforensics.interrupts import holding_stops
 
 _POLL_S = 0.25
 """Time limits are checked this often."""

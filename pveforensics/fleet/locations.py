@@ -1,12 +1,9 @@
-"""Tells paths from URLs, and selects the storage that serves a location."""
+"""Tells paths from URLs, and brings both into the form that their storage lists."""
 
 import os
 import re
-from importlib.util import find_spec
 
 from pveforensics.errors import UsageError
-from pveforensics.fleet.storage import FleetStorage, LocalStorage
-from pveforensics.install_advice import install_advice
 
 CHAIN = "::"
 """In fsspec, it separates a path in an archive from the location of the archive: `zip://acme/a.tgz::/srv/all.zip`."""
@@ -55,15 +52,3 @@ def fsspec_url(location: str) -> str:
     protocol, _, rest = location.partition(f"://{CHAIN}")
     archive, is_in_archive, path = f"{rest}/".rpartition(f"{_ARCHIVE_END}/")
     return f"{protocol}://{path.rstrip('/')}{CHAIN}{fsspec_url(archive)}" if is_in_archive else location
-
-
-def storage_for(location: str) -> FleetStorage:
-    """Return the storage of a location. Raises UsageError if it needs a library that is not installed."""
-    if not is_remote(location):
-        return LocalStorage()
-    if not find_spec("fsspec"):
-        raise UsageError(f"URLs need additional packages. {install_advice('pveforensics[remote]')}")
-    from pveforensics.fleet import remote  # noqa: PLC0415 - fsspec is optional.
-
-    remote.require_drivers(location)
-    return remote.RemoteStorage()

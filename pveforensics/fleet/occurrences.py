@@ -4,8 +4,8 @@ from collections.abc import Iterator, Sequence
 
 import msgspec
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.fleet.rows import CaseRows, FileRow, FindingRow
-from pveforensics.grouping import group_by_key
 from pveforensics.model import FindingKind, content_id
 from pveforensics.timebase import MINUTE, rfc3339
 

@@ -10,6 +10,8 @@ import msgspec
 from msgspec.structs import replace
 
 from pveforensics.case.document import document_json
+from pveforensics.case.fleet_schema import FleetDocument, FleetGenerator
+from pveforensics.common.interrupts import cleaning_up
 from pveforensics.fleet.engine import LostTask
 from pveforensics.fleet.examine import ReportOrder, render_report
 from pveforensics.fleet.locations import is_remote
@@ -18,8 +20,6 @@ from pveforensics.fleet.results import write_results
 from pveforensics.fleet.rows import CaseRows, FileRow
 from pveforensics.fleet.store import LAKE, OVERVIEW, REPORTS, STATE, SUMMARY, OutputStore
 from pveforensics.fleet.update import Workplace, describe_lost_task
-from pveforensics.fleet_schema import FleetDocument, FleetGenerator
-from pveforensics.interrupts import cleaning_up
 from pveforensics.report.fleet.html import overview_html
 from pveforensics.version import __version__
 

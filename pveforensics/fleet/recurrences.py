@@ -3,11 +3,11 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
+from pveforensics.case.fleet_schema import FleetRecurrence, RecurringRule
+from pveforensics.common.grouping import group_by_key
 from pveforensics.fleet.occurrences import ClusterRecord, FaultOccurrence, format_time
-from pveforensics.fleet_schema import FleetRecurrence, RecurringRule
-from pveforensics.grouping import group_by_key
 from pveforensics.model import LIKELY, Criticality
-from pveforensics.wording import sort_names
+from pveforensics.model.wording import sort_names
 
 
 def find_recurrences(cluster: ClusterRecord) -> Iterator[FleetRecurrence]:

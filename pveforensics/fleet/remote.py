@@ -20,12 +20,12 @@ from dateutil import parser
 
 from pveforensics.bundle.limits import MIB, size_words
 from pveforensics.bundle.names import shorten_for_message
+from pveforensics.common.install_advice import install_advice
+from pveforensics.common.interrupts import cleaning_up
+from pveforensics.common.masking import mask_secrets
 from pveforensics.errors import UsageError
 from pveforensics.fleet.locations import CHAIN, fsspec_url
 from pveforensics.fleet.storage import StoredFile
-from pveforensics.install_advice import install_advice
-from pveforensics.interrupts import cleaning_up
-from pveforensics.masking import mask_secrets
 
 _OBJECT_STORES = frozenset({"s3", "s3a", "gs", "gcs", "abfs", "az", "memory"})
 """An object appears only when its upload is complete, and renaming it would copy it."""

@@ -7,14 +7,14 @@ from pathlib import Path
 import msgspec
 from msgspec.structs import replace
 
+from pveforensics.case.fleet_schema import FleetDocument, FleetGenerator
+from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.identity import ClusterIdentity
 from pveforensics.fleet.clusters import assign_clusters
 from pveforensics.fleet.occurrences import ClusterCase, record_cluster
 from pveforensics.fleet.rows import FileRow, RowReader, with_valid_text
 from pveforensics.fleet.summary import FleetSummary
 from pveforensics.fleet.tables import replace_tables
-from pveforensics.fleet_schema import FleetDocument, FleetGenerator
-from pveforensics.grouping import group_by_key
 from pveforensics.timebase import parse_moment, rfc3339
 
 

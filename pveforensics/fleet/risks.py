@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable, Iterator
 
+from pveforensics.case.fleet_schema import FleetRisk
+from pveforensics.common.grouping import group_by_key
 from pveforensics.fleet.occurrences import ClusterRecord, format_time
-from pveforensics.fleet_schema import FleetRisk
-from pveforensics.grouping import group_by_key
 from pveforensics.model import Criticality, FindingKind
+from pveforensics.model.wording import sort_names
 from pveforensics.timebase import DAY
-from pveforensics.wording import sort_names
 
 STALE_DAYS = 90
 

@@ -9,8 +9,8 @@ import msgspec
 
 from pveforensics.case import schema
 from pveforensics.case.incident_lookup import UNRANKED
+from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.identity import ClusterIdentity
-from pveforensics.grouping import group_by_key
 from pveforensics.model import POSSIBLE, BootManner, Criticality, FindingKind, Outcome
 from pveforensics.timebase import HOUR, Instant, merge_spans, parse_moment
 

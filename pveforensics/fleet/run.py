@@ -6,6 +6,7 @@ from contextlib import AbstractContextManager, nullcontext
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.case.fleet_schema import FleetDocument
 from pveforensics.errors import InputError
 from pveforensics.fleet.engine import Engine
 from pveforensics.fleet.file_rows import make_file_rows
@@ -18,7 +19,6 @@ from pveforensics.fleet.sources import CaseUnit, SearchRoot, find_sources
 from pveforensics.fleet.store import STATE, OutputStore, open_store
 from pveforensics.fleet.tasks import RunOptions
 from pveforensics.fleet.update import RETRIED_PROBLEMS, CaseUpdate, Workplace
-from pveforensics.fleet_schema import FleetDocument
 
 
 class RunRequest(Struct, frozen=True):

@@ -3,10 +3,10 @@
 from collections.abc import Callable
 from importlib.util import find_spec
 
+from pveforensics.common.install_advice import install_advice
 from pveforensics.errors import UsageError
 from pveforensics.fleet.engine import Engine
 from pveforensics.fleet.locations import refuse_credentials
-from pveforensics.install_advice import install_advice
 
 
 def make_dask_engine(address: str, warn: Callable[[str], None]) -> Engine:

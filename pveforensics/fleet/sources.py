@@ -6,13 +6,14 @@ from typing import Literal
 
 from msgspec import Struct
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import InputError, UsageError
 from pveforensics.fleet.bundle_list import read_list
 from pveforensics.fleet.ledger import output_directory_of
-from pveforensics.fleet.locations import normalize_location, storage_for
+from pveforensics.fleet.locations import normalize_location
 from pveforensics.fleet.storage import StoredFile
+from pveforensics.fleet.storage_choice import storage_for
 from pveforensics.fleet.tasks import BundleSource
-from pveforensics.grouping import group_by_key
 
 CaseUnit = Literal["file", "folder"]
 

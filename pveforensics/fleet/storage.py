@@ -13,7 +13,7 @@ from typing import Protocol
 
 from msgspec import Struct
 
-from pveforensics.interrupts import cleaning_up
+from pveforensics.common.interrupts import cleaning_up
 
 
 class StoredFile(Struct, frozen=True):
@@ -29,7 +29,7 @@ class StoredFile(Struct, frozen=True):
 
 
 class FleetStorage(Protocol):
-    """A file system. `locations.storage_for` returns the one that serves a location."""
+    """A file system. `storage_choice.storage_for` returns the one that serves a location."""
 
     def list_files(self, location: str, skip: str | None = None) -> Iterator[StoredFile]:
         """Yield the file at `location`, or all files below it except those in the directory `skip`, in any order.

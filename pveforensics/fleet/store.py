@@ -19,9 +19,10 @@ from pveforensics.bundle.limits import size_words
 from pveforensics.case.document import document_json, load_document, unpack_report
 from pveforensics.case.schema import SCHEMA, Document
 from pveforensics.errors import UsageError
-from pveforensics.fleet.locations import is_remote, storage_for
+from pveforensics.fleet.locations import is_remote
 from pveforensics.fleet.rows import CaseRows, rows_of_document
 from pveforensics.fleet.storage import make_private_directory
+from pveforensics.fleet.storage_choice import storage_for
 from pveforensics.fleet.tasks import Examination
 
 CASES = "cases"

@@ -5,14 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.case.schema import Span
-from pveforensics.compare.identity import SURE_BY_MACHINE_IDS
-from pveforensics.fleet.correlations import VersionExposure, find_correlations
-from pveforensics.fleet.occurrences import ClusterRecord, format_time
-from pveforensics.fleet.recurrences import find_recurrences, sort_recurrences, sum_by_rule
-from pveforensics.fleet.risks import STALE_DAYS, age_in_days, find_risks, is_stale, sort_risks
-from pveforensics.fleet.rows import FileRow, FindingRow
-from pveforensics.fleet_schema import (
+from pveforensics.case.fleet_schema import (
     MOST_NAMED_CLUSTERS,
     FleetCluster,
     FleetDocument,
@@ -24,10 +17,17 @@ from pveforensics.fleet_schema import (
     FleetRule,
     FleetTotals,
 )
-from pveforensics.grouping import group_by_key
+from pveforensics.case.schema import Span
+from pveforensics.common.grouping import group_by_key
+from pveforensics.compare.identity import SURE_BY_MACHINE_IDS
+from pveforensics.fleet.correlations import VersionExposure, find_correlations
+from pveforensics.fleet.occurrences import ClusterRecord, format_time
+from pveforensics.fleet.recurrences import find_recurrences, sort_recurrences, sum_by_rule
+from pveforensics.fleet.risks import STALE_DAYS, age_in_days, find_risks, is_stale, sort_risks
+from pveforensics.fleet.rows import FileRow, FindingRow
 from pveforensics.model import Criticality
+from pveforensics.model.wording import sort_names
 from pveforensics.timebase import DAY, Instant, merge_spans, rfc3339
-from pveforensics.wording import sort_names
 
 RECENT_DAYS = 30
 

@@ -5,7 +5,7 @@ import os
 from msgspec import Struct
 
 from pveforensics.errors import PveForensicsError
-from pveforensics.fleet.locations import storage_for
+from pveforensics.fleet.storage_choice import storage_for
 from pveforensics.fleet.tasks import RunOptions
 from pveforensics.rulepack import load_pack
 from pveforensics.version import __version__

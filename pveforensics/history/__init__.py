@@ -13,7 +13,8 @@ from pveforensics.history.sampled_storages import cite_storage_usage
 from pveforensics.history.standalone import is_standalone
 from pveforensics.history.timeline_index import TimelineIndex, index_timeline
 from pveforensics.history.tracker_runs import attempt
-from pveforensics.history.trackers import boot_records, node_life, partitions
+from pveforensics.history.trackers.cluster import partitions
+from pveforensics.history.trackers.node import boot_records, node_life
 from pveforensics.history.trackers.registry import TRACKERS
 from pveforensics.model import Belief, Cluster, History, Interval, Partition, Timeline
 from pveforensics.sources.readings import NodeNames

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Mapping
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
 from pveforensics.history.configuration import Storage
 from pveforensics.history.timeline_index import TimelineIndex

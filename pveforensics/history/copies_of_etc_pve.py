@@ -4,7 +4,7 @@ import functools
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.evidence import whole_number
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Snapshot

@@ -33,12 +33,12 @@ from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
 from pveforensics.history.risks import cluster, guests, storage_growth
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
-from pveforensics.history.trackers.guest_changes import container_numbers
-from pveforensics.history.trackers.guest_listings import listed_names
-from pveforensics.history.trackers.tasks import names_in_backup_logs
+from pveforensics.history.trackers.guest.guest_changes import container_numbers
+from pveforensics.history.trackers.guest.guest_listings import listed_names
+from pveforensics.history.trackers.guest.tasks import names_in_backup_logs
 from pveforensics.model import Change, GoodBackup, History, Interval, Placement, join_names
+from pveforensics.model.wording import sort_names
 from pveforensics.timebase import Instant
-from pveforensics.wording import sort_names
 
 ABOUT = {
     PlacementRow.LOCAL_IMAGE: "image",

@@ -9,7 +9,7 @@ from itertools import chain
 
 from msgspec import Struct
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import LAPSED_AT, GuestAtEnd, GuestState, History, Interval, NodeAtEnd, NodeState
 from pveforensics.timebase import DAY, FOREVER_US, Instant
 

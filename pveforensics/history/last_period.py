@@ -8,9 +8,9 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.nodes import LOSS_NOTICED_US, WRITES_UNTIL_RESET_US
-from pveforensics.history.trackers.node_life import FINAL_EVENTS
+from pveforensics.history.trackers.node.node_life import FINAL_EVENTS
 from pveforensics.model import (
     Boot,
     BootManner,

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import what_error_means
 

@@ -5,7 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import index_intervals
 from pveforensics.history.corosync_runs import corosync_runs
 from pveforensics.history.last_period import LAST_PERIOD_EVENTS, add_last_periods
 from pveforensics.history.nodes import (
@@ -33,7 +34,6 @@ from pveforensics.model import (
     PeriodBasis,
     latest_line,
 )
-from pveforensics.span_index import index_intervals
 from pveforensics.timebase import Instant, merge_spans
 
 _MOST_EDGES = 2_000

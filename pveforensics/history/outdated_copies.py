@@ -2,11 +2,11 @@
 
 from pveforensics.history.by_node import remembered
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.boot_records import row_time
-from pveforensics.history.trackers.hangs import hung_pmxcfs
-from pveforensics.history.trackers.membership import unreachable_nodes
-from pveforensics.history.trackers.quorum import windows_without_quorum
-from pveforensics.history.trackers.services import blocked_pmxcfs
+from pveforensics.history.trackers.cluster.membership import unreachable_nodes
+from pveforensics.history.trackers.cluster.quorum import windows_without_quorum
+from pveforensics.history.trackers.node.boot_records import row_time
+from pveforensics.history.trackers.node.hangs import hung_pmxcfs
+from pveforensics.history.trackers.node.services import blocked_pmxcfs
 from pveforensics.model import LAPSED_AT, ClosedBy, Snapshot
 from pveforensics.timebase import MINUTE
 

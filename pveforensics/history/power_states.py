@@ -2,7 +2,7 @@
 
 from pveforensics.history.by_node import remembered
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.membership import unreachable_nodes
+from pveforensics.history.trackers.cluster.membership import unreachable_nodes
 from pveforensics.model import Interval
 from pveforensics.timebase import MINUTE
 

@@ -11,12 +11,12 @@ from typing import Any, TypeVar
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import index_intervals
 from pveforensics.history.evidence import whole_number
 from pveforensics.history.sorted_times import SortedTimes, TimeSequence
 from pveforensics.model import Boot, BootManner, Cluster, Coverage, Event, Snapshot, Timeline, is_id_name
 from pveforensics.sources.readings import NodeNames
-from pveforensics.span_index import index_intervals
 from pveforensics.timebase import SECOND, Instant, merge_spans
 
 # A fence is attributed to a node that left the membership only if it follows within this range.

@@ -6,7 +6,7 @@ A node no longer lists a VM whose configuration was moved away, and logs nothing
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence

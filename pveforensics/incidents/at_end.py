@@ -20,8 +20,8 @@ from pveforensics.model import (
     NodeAtEnd,
     NodeState,
 )
+from pveforensics.model.wording import sort_names
 from pveforensics.timebase import Instant, Meaning
-from pveforensics.wording import sort_names
 
 _NEED_A_RUNNING_NODE = frozenset({"replication_failure", "task_failure", "service_failure", "clock_jump"})
 

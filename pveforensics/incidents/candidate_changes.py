@@ -6,8 +6,8 @@ from typing import Literal, NamedTuple
 
 from msgspec import Struct, convert
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.linking.links import units_of
 from pveforensics.model import Change, Finding, History
 from pveforensics.resources import read_table

@@ -6,7 +6,8 @@ from functools import cached_property
 from itertools import accumulate
 from operator import itemgetter
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests import GuestRecord, guest_records
 from pveforensics.history.last_period import CURRENT_US
 from pveforensics.history.sorted_times import SortedTimes
@@ -30,7 +31,6 @@ from pveforensics.model import (
     Interval,
     working_things,
 )
-from pveforensics.span_index import SpanIndex, span_of_times
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _SAME_TIME_US = 3 * SECOND // 2

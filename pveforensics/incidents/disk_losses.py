@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests import GuestRecord
 from pveforensics.model import LAPSED_AT, ClosedBy, Course, Finding, Interval
 from pveforensics.timebase import SECOND, Instant

@@ -7,8 +7,8 @@ from msgspec.structs import replace
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import uptime_between
 from pveforensics.model import Finding, GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
+from pveforensics.model.wording import list_nodes
 from pveforensics.timebase import Instant, Meaning
-from pveforensics.wording import list_nodes
 
 _END_BOUNDS = {"handed_to_lrm": "earliest", "seen_running": "latest"}
 

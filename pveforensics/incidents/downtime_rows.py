@@ -5,16 +5,16 @@ from typing import NamedTuple
 
 from msgspec.structs import asdict, replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import row_of_outages
 from pveforensics.incidents.exposed_guests import NodeOutage, find_node_outages
 from pveforensics.incidents.guests_at_end import find_state_of_guest
 from pveforensics.incidents.impact_rows import complete_row
 from pveforensics.model import Case, DowntimeRow, Evidence, Finding, GuestOutage, GuestState, ImpactRow
-from pveforensics.span_index import SpanIndex, open_span
+from pveforensics.model.wording import sort_names
 from pveforensics.timebase import FOREVER_US, Instant
-from pveforensics.wording import sort_names
 
 _UNAVAILABLE = ("down", "hung", "unreachable")
 """The effects that count as downtime. Where two overlap, the time belongs to the first."""

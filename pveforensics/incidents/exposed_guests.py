@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator
 
 from msgspec import Struct
 
+from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests import GuestRecord, overlaps
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import NODE_ENDING_CLASSES, Evidence, Finding, ImpactRow, Interval
-from pveforensics.span_index import SpanIndex, span_of_times
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _SHOW_LOSS_OF_PEERS = ("network_failure", "quorum_loss")

@@ -5,12 +5,12 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Case, Finding, Interval
+from pveforensics.model.wording import list_nodes
 from pveforensics.resources import read_table
 from pveforensics.timebase import SECOND
-from pveforensics.wording import list_nodes
 
 _MECHANISMS: dict[str, dict[str, str]] = read_table(__file__, "fences.toml")
 WITHOUT_QUORUM = ("no_quorum", "stalled_then_no_quorum")

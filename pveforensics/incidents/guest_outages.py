@@ -5,7 +5,8 @@ from functools import cached_property
 
 from msgspec.structs import asdict, replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.guest_surroundings import (
@@ -28,7 +29,6 @@ from pveforensics.model import (
     Incident,
     Interval,
 )
-from pveforensics.span_index import SpanIndex, open_span
 from pveforensics.timebase import MINUTE, SECOND
 
 _OWN_ENDS = ("killed", "crashed", "ended", "stopped")

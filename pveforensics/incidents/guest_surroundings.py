@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.history.guests import GuestRecord, overlaps
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.exposed_guests import find_node_outages
@@ -10,7 +11,6 @@ from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.guests_at_end import is_failed_start
 from pveforensics.incidents.linking.links import reach_all
 from pveforensics.model import Course, Criticality, Finding, Interval
-from pveforensics.span_index import SpanIndex, open_span
 from pveforensics.timebase import Instant
 
 _IMPAIR_GUESTS = ("ha_failure", "ha_replication_mismatch", "resource_exhaustion", "storage_failure")

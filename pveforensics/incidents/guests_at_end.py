@@ -7,7 +7,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disk_losses import DiskLoss
 from pveforensics.incidents.failures import is_failure
 from pveforensics.model import Finding, GuestAtEnd, GuestState, NodeAtEnd
-from pveforensics.wording import sort_names
+from pveforensics.model.wording import sort_names
 
 _STATES_OF_EFFECTS = {"down": GuestState.DOWN, "hung": GuestState.HUNG}
 _RECENT_S = 3600.0

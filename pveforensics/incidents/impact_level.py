@@ -8,8 +8,8 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bounded_duration, duration_of, joint_duration
 from pveforensics.incidents.failures import is_failure, is_risk
 from pveforensics.model import Criticality, Finding, ImpactLevel, ImpactRow, NodeState, Status
+from pveforensics.model.wording import count_words
 from pveforensics.resources import read_table
-from pveforensics.wording import count_words
 
 LONG_OUTAGE_S = 15 * 60
 _MANY_GUESTS = 5

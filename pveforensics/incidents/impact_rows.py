@@ -4,7 +4,8 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import open_span
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disk_losses import DiskLoss
 from pveforensics.incidents.downtime import (
@@ -30,9 +31,8 @@ from pveforensics.model import (
     ImpactRow,
     Interval,
 )
-from pveforensics.span_index import open_span
+from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
-from pveforensics.wording import name_guests, sort_names
 
 _EFFECTS = ("down", "data_lost", "hung", "unreachable", "unknown")
 """The effects on a guest, the worst first."""

@@ -3,8 +3,8 @@
 from collections.abc import Collection, Iterable, Sequence
 from functools import cached_property
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_problem
 from pveforensics.incidents.linking.links import reach

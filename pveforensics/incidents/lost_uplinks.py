@@ -3,12 +3,12 @@
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import is_loss_inferred, network_loss_before
 from pveforensics.model import Evidence, GuestImpact, join_names
+from pveforensics.model.wording import sort_names
 from pveforensics.timebase import Instant
-from pveforensics.wording import sort_names
 
 
 class LostUplink(NamedTuple):

@@ -5,12 +5,12 @@ from collections.abc import Iterable, Iterator
 
 from msgspec import Struct
 
+from pveforensics.common.span_index import open_span
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import network_loss_before
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import NODE_ENDING_CLASSES, ClosedBy, Course, Event, Evidence, Finding, Interval
-from pveforensics.span_index import open_span
 from pveforensics.timebase import MINUTE, Instant
 
 _FENCE_WINDOW_US = 5 * MINUTE

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
 from pveforensics.model import Criticality, Finding

@@ -8,14 +8,14 @@ from operator import attrgetter
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.time_order import start_us
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.impact_level import interrupts_backups
 from pveforensics.incidents.record import AssessedIncident, Priority, Standing
 from pveforensics.model import Course, Criticality, Finding, ImpactLevel, IncidentCategory, Status
-from pveforensics.span_index import SpanIndex, span_of_times
 from pveforensics.timebase import DAY, MINUTE, Meaning
 
 _WEEK_US = 7 * DAY

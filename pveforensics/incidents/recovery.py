@@ -3,8 +3,8 @@
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
-from pveforensics.grouping import group_by_key
 from pveforensics.history.by_node import sort_times_by_name
 from pveforensics.model import NODE_ENDING_CLASSES, AtEnd, Boot, ClosedBy, Course, Ending, Finding, Interval, NodeState
 from pveforensics.timebase import FOREVER_US, SECOND, Instant

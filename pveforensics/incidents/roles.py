@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failures import is_failure, is_risk
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import Criticality, Finding, FindingRole

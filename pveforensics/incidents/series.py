@@ -6,9 +6,9 @@ Each lookup is built when it is first needed, and returns its results in the ord
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, open_span, span_of_times
 from pveforensics.model import Boot, Event, Evidence, Interval
-from pveforensics.span_index import SpanIndex, open_span, span_of_times
 from pveforensics.timebase import Instant
 
 Fields = frozenset[tuple[str, str]]

@@ -18,8 +18,8 @@ from typing import BinaryIO, Literal, NamedTuple
 
 from msgspec import Struct
 
+from pveforensics.common.interrupts import cleaning_up, holding_stops
 from pveforensics.errors import InputError, UsageError
-from pveforensics.interrupts import cleaning_up, holding_stops
 from pveforensics.inventory.received_archive import ArchiveReceiver, MissingNode, read_missing_nodes
 from pveforensics.inventory.wanted import collect_script
 

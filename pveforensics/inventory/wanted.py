@@ -7,7 +7,7 @@ from pathlib import Path
 import msgspec
 from msgspec import Struct
 
-from pveforensics.masking import forms_for_grep
+from pveforensics.common.masking import forms_for_grep
 from pveforensics.resources import read_table
 from pveforensics.version import __version__
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.metrics.samples import MetricSubject, Quantity
 
 HEARTBEAT_S = 120

@@ -6,7 +6,7 @@ import urllib.parse
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 
-from pveforensics.masking import MASK, mask_secrets
+from pveforensics.common.masking import MASK, mask_secrets
 from pveforensics.metrics.columns import find_subject
 from pveforensics.redaction import addresses, words
 from pveforensics.resources import read_table

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 
 from pveforensics.case import schema
-from pveforensics.masking import mask_secrets
+from pveforensics.common.masking import mask_secrets
 from pveforensics.model import Cluster, is_id_name
 from pveforensics.redaction.collect import FORMS, Collector
 from pveforensics.redaction.values import collect_names

@@ -6,7 +6,7 @@ import urllib.parse
 from collections.abc import Iterable, Iterator
 
 from pveforensics.errors import LeakError
-from pveforensics.known_secrets import KnownSecrets
+from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.redaction import words
 from pveforensics.redaction.name_map import NameMap
 from pveforensics.redaction.replace import Context, Replacer

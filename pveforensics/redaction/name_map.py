@@ -8,9 +8,9 @@ from pathlib import Path
 
 import msgspec
 
+from pveforensics.common.stored_formats import require_known_format
+from pveforensics.common.user_text import parse_json
 from pveforensics.errors import UsageError
-from pveforensics.stored_formats import require_known_format
-from pveforensics.user_text import parse_json
 
 SCHEMA = "pveforensics.redact-map/1"
 

@@ -6,7 +6,7 @@ Any program can have written such a line, so a name in it could remain unnoticed
 import re
 from collections.abc import Iterable
 
-from pveforensics.masking import MASK
+from pveforensics.common.masking import MASK
 from pveforensics.redaction import words
 
 _TERM = re.compile(r"[^\s/=:,;()\[\]<>\"']+")

@@ -15,10 +15,10 @@ from pveforensics.case import schema
 from pveforensics.case.document import make_document
 from pveforensics.case.restore import restore_case, restore_excerpts
 from pveforensics.case.secrets import remove_secrets
+from pveforensics.common.masking import collect_secrets, mask_texts
 from pveforensics.errors import PveForensicsError
-from pveforensics.known_secrets import KnownSecrets
-from pveforensics.masking import collect_secrets, mask_texts
 from pveforensics.model import Case, Event, Evidence
+from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.redaction.assign import assign_pseudonyms
 from pveforensics.redaction.collect import Collector
 from pveforensics.redaction.excerpts import keep_known_lines

@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from pveforensics.masking import MASK
+from pveforensics.common.masking import MASK
 from pveforensics.redaction import words
 from pveforensics.redaction.assign import KINDS
 from pveforensics.redaction.collect import FORMS

@@ -5,8 +5,8 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
+from pveforensics.common.typed_input import KNOWN_PROGRAMS
 from pveforensics.resources import read_table, rules_folder, templates_folder
-from pveforensics.typed_input import KNOWN_PROGRAMS
 
 _TABLE = read_table(__file__, "words.toml")
 EVERYBODY = frozenset(_TABLE["everybody"].lower().split())

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Purpose
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.what_to_do import Action, ActionGroup

@@ -9,10 +9,10 @@ from pveforensics.incidents.certainty import is_claimed
 from pveforensics.incidents.failures import confidence_word
 from pveforensics.incidents.root_cause import cause_name
 from pveforensics.model import CONFIRMED, join_names
+from pveforensics.model.wording import sort_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.labels import CLASSES, ROLES, label_of
 from pveforensics.report.phrases import time_us
-from pveforensics.wording import sort_names
 
 _MOST_EQUALS = 12
 _MOST_LINES = 12

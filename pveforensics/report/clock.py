@@ -6,9 +6,9 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
 from pveforensics.model import WallClock
+from pveforensics.model.wording import MONTHS, WEEKDAYS, date_words, local_time, time_words, zone_words
 from pveforensics.report.phrases import known_times, stamp_words, time_us
 from pveforensics.timebase import DAY, Instant
-from pveforensics.wording import MONTHS, WEEKDAYS, date_words, local_time, time_words, zone_words
 
 
 class ReportClock:

@@ -7,10 +7,11 @@ from typing import Any, NamedTuple
 from pveforensics.case import schema
 from pveforensics.case.document import parse_document
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure
 from pveforensics.model import FindingRole, IncidentCategory, NarrativeRole, Phrase, Purpose, Status, join_names
+from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
@@ -19,7 +20,6 @@ from pveforensics.report.repairs import DisplayedRepair, display_repairs, select
 from pveforensics.report.what_to_do import Action, ActionGroup, action_of, describe_relevant_scenario, group_actions
 from pveforensics.summary.migration import complete_document
 from pveforensics.timebase import SECOND, Instant
-from pveforensics.wording import count_words, sort_names
 
 AnyDocument = Mapping[str, Any] | schema.Document
 

@@ -4,11 +4,12 @@ from collections.abc import Container, Iterable, Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.fence_timing import is_on_time
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.root_cause import cause_name
 from pveforensics.model import REMARK, Acceptance, NotRead, join_names
+from pveforensics.model.wording import count_words, guest_label, sort_names, with_actor
 from pveforensics.report.clock import timestamp
 from pveforensics.report.clock_bases import describe_clock_offset, describe_time_zone, describe_year
 from pveforensics.report.content import ReportContent, describe_occurrences
@@ -16,7 +17,6 @@ from pveforensics.report.impact_table import impact_sentence, start_of_finding
 from pveforensics.report.labels import BOOT_ENDS, CLASSES, PLACEMENTS, label_of
 from pveforensics.report.phrases import as_sentence, capitalize, size_in_decimal, time_us
 from pveforensics.timebase import duration_words
-from pveforensics.wording import count_words, guest_label, sort_names, with_actor
 
 MOST_ROWS = 200
 _NOT_CHANGES = frozenset({"login", "routine"})

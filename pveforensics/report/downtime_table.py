@@ -7,13 +7,13 @@ from msgspec import Struct
 from msgspec.structs import astuple
 
 from pveforensics.case import schema
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.durations import bound_of_duration
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.model.wording import name_guests
 from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import model_row
 from pveforensics.report.safe_text import show_whole_name
 from pveforensics.summary.migration import complete_downtimes
-from pveforensics.wording import name_guests
 
 _UNKNOWN = "unknown"
 _PLANNED = {True: "yes", False: "no", None: _UNKNOWN}

@@ -6,10 +6,10 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.incidents.durations import bound_of, duration_of
 from pveforensics.model import ImpactRow
+from pveforensics.model.wording import guest_label
 from pveforensics.report.clock import timestamp
 from pveforensics.report.phrases import as_sentence, known_times
 from pveforensics.timebase import Meaning, upper_bound_words
-from pveforensics.wording import guest_label
 
 UNKNOWN = "Unknown"
 ONGOING = "Ongoing"

@@ -6,8 +6,9 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.case.incident_lookup import MOST_IN_FULL, listed_incidents
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import FindingRole, IncidentCategory, join_names
+from pveforensics.model.wording import sort_names
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent, paragraphs_of
 from pveforensics.report.impact_table import impact_cells
@@ -15,7 +16,6 @@ from pveforensics.report.labels import status_of_incident
 from pveforensics.report.phrases import time_us
 from pveforensics.report.timeline_command import option_time
 from pveforensics.timebase import MINUTE, SECOND, rfc3339
-from pveforensics.wording import sort_names
 
 MOST_LISTED = 300
 _MOST_CARDS = 20

@@ -12,12 +12,12 @@ from pveforensics.inventory.wanted import (
     collect_command,
 )
 from pveforensics.model import REMARK, NotRead, SourceInfo, WallClock, join_names
+from pveforensics.model.wording import count_words, date_words
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.clock_bases import name_zone_basis
 from pveforensics.report.inventory_contents import BundleFiles, list_subjects, name_log
 from pveforensics.report.safe_text import as_one_line, wrap_lines
 from pveforensics.timebase import MINUTE, Instant, duration_words
-from pveforensics.wording import count_words, date_words
 
 WIDTH = 80
 # Further gaps of a node and further skipped files are only counted. The JSON output lists all of them.

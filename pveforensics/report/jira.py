@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
 from pveforensics.report.markup import ZERO_WIDTH_SPACE, TextMarkup, break_links
 from pveforensics.report.ticket import write_ticket

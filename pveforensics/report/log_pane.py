@@ -4,15 +4,15 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.grouping import group_by_key
 from pveforensics.model import join_names
+from pveforensics.model.wording import sort_names
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.safe_text import shorten
 from pveforensics.report.timeline_command import timeline_command
-from pveforensics.wording import sort_names
 
 MOST_PRINTED = 25
 _ROWS_IN_VIEW = 15

@@ -3,10 +3,10 @@
 import re
 from collections.abc import Iterator, Sequence
 
+from pveforensics.model.wording import count_words
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
 from pveforensics.report.markup import TextMarkup, break_links
 from pveforensics.report.ticket import write_ticket
-from pveforensics.wording import count_words
 
 _SPECIAL = re.compile(r"([\\`*_\[\]<>|#~!&@$])")
 

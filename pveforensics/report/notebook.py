@@ -4,12 +4,12 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.model import Criticality, join_names
+from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent
 from pveforensics.report.html import template_environment
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, shorten
-from pveforensics.wording import count_words, sort_names
 
 MOST_BYTES = 20_000  # A notebook stores the fragment in its own file.
 _MOST_ROWS = 50

@@ -4,12 +4,12 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
+from pveforensics.model.wording import count_words
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.summary.clauses import in_mid_sentence
-from pveforensics.wording import count_words
 
 MOST_DATES = 4
 

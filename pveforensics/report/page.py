@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from typing import Literal, NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Criticality, Status
 from pveforensics.report import details
 from pveforensics.report.cards import Card

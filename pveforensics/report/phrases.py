@@ -2,8 +2,8 @@
 
 import functools
 
+from pveforensics.model.wording import count_words
 from pveforensics.timebase import parse_moment, rfc3339
-from pveforensics.wording import count_words
 
 
 @functools.lru_cache(maxsize=65536)

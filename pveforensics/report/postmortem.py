@@ -8,6 +8,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.certainty import doubt_about
 from pveforensics.incidents.root_cause import cause_name
 from pveforensics.model import GuestState, IncidentCategory, Purpose
+from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.action_items import ActionItem, plan_action_items
 from pveforensics.report.cards import Card
 from pveforensics.report.clock import timestamp
@@ -30,7 +31,6 @@ from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.report.what_to_do import Action
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
 from pveforensics.summary.accepted_findings import ACCEPTED_RISK
-from pveforensics.wording import count_words, list_nodes
 
 _OUTCOMES = {
     "recovered": "The logs show a recovery.",

@@ -3,14 +3,14 @@
 from collections.abc import Sequence
 
 from pveforensics.case import schema
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import IncidentCategory, Purpose
+from pveforensics.model.wording import guest_label
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.repairs import DisplayedRepair
 from pveforensics.report.what_to_do import Action, ActionGroup, group_actions
-from pveforensics.wording import guest_label
 
 _LINES_PER_FINDING = 3
 _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)

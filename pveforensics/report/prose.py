@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from pveforensics.model.wording import name_guests
 from pveforensics.report.clock import ReportClock
-from pveforensics.wording import name_guests
 
 _SPECIAL = re.compile(
     r"`(?P<code>[^`]+)`"

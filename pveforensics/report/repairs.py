@@ -5,9 +5,9 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.model import RepairStage
+from pveforensics.model.wording import count_words, name_guests
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.safe_text import show_command
-from pveforensics.wording import count_words, name_guests
 
 _MOST_GOALS = 6
 

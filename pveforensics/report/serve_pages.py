@@ -11,9 +11,9 @@ from urllib.parse import urlsplit
 from markupsafe import Markup, escape
 from msgspec import Struct
 
+from pveforensics.model.wording import count_words
 from pveforensics.report.html import inline_asset, policy_hash, template_environment
 from pveforensics.report.phrases import capitalize, size_in_decimal
-from pveforensics.wording import count_words
 
 JsonObject = Mapping[str, Any]
 

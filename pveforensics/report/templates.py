@@ -11,11 +11,11 @@ from typing import Any
 import jinja2
 
 from pveforensics import resources
+from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.line_breaks import keep_together
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.safe_text import show_hidden_characters
-from pveforensics.wording import count_words
 
 
 def make_environment() -> jinja2.Environment:

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from pveforensics.model import Purpose, Status, join_names
+from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.impact_table import impact_sentence, worst_first
@@ -15,7 +16,6 @@ from pveforensics.report.repair_text import PlainRepairs, whole_command
 from pveforensics.report.repairs import RepairSelection
 from pveforensics.report.safe_text import VERBATIM, as_one_line, shorten, wrap_lines
 from pveforensics.report.what_to_do import Action, ActionGroup
-from pveforensics.wording import count_words
 
 WIDTH = 80
 ANSWER_LINES = 39  # The path of the report follows.

@@ -4,12 +4,12 @@ import re
 import sys
 from collections.abc import Iterable, Sequence
 
+from pveforensics.model.wording import count_words
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repair_text import PlainRepairs
 from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_lines
 from pveforensics.report.terminal import PLAIN
-from pveforensics.wording import count_words
 
 _NARROWEST, _WIDEST_PROSE = 40, 100
 _SHELL_WORD = re.compile(r"""(?:'[^']*'|"[^"]*"|\\.|\S)+""")

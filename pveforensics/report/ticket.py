@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
+from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent, describe_occurrences, location_of
 from pveforensics.report.impact_table import impact_sentence, worst_first
@@ -15,7 +16,6 @@ from pveforensics.report.repair_text import MarkupRepairs
 from pveforensics.report.repairs import RepairSelection, select_repairs
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.what_to_do import Action, ActionGroup
-from pveforensics.wording import count_words
 
 LIMIT = 4_000
 _LONGEST_SENTENCE = 600

@@ -5,10 +5,10 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import NODE_ENDING_CLASSES, Purpose
+from pveforensics.model.wording import name_guests
 from pveforensics.report.phrases import as_sentence
-from pveforensics.wording import name_guests
 
 _TITLES = {Purpose.NOW: "Now", Purpose.DIAGNOSE: "Find the cause", Purpose.PREVENT: "Prevent it"}
 _CLUSTER_FAILURES = frozenset(

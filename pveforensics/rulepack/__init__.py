@@ -11,9 +11,17 @@ from msgspec.structs import replace
 from pveforensics.errors import UsageError
 from pveforensics.resources import hash_rule_files, rules_folder
 from pveforensics.rulepack.alarms import AlarmWords
-from pveforensics.rulepack.clauses import BenignRule, CausalPath, ErrorMeaning, EventClause, Question, Rule, all_clauses
+from pveforensics.rulepack.clauses import (
+    ERRORS_FILE,
+    BenignRule,
+    CausalPath,
+    ErrorMeaning,
+    EventClause,
+    Question,
+    Rule,
+    all_clauses,
+)
 from pveforensics.rulepack.error_structure import ErrorStructure
-from pveforensics.rulepack.errors import ERRORS_FILE
 from pveforensics.rulepack.older_fields import accept_split_values
 from pveforensics.rulepack.parsed_form import ParsedForm, PathChange, change_entry_paths
 from pveforensics.rulepack.procedures import Procedure

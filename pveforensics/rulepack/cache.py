@@ -6,7 +6,7 @@ import os
 import stat
 from pathlib import Path
 
-from pveforensics.interrupts import cleaning_up
+from pveforensics.common.interrupts import cleaning_up
 
 _DIGEST = hashlib.sha256().digest_size
 

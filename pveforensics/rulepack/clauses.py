@@ -262,6 +262,9 @@ class RemedyTemplate(Remedy, frozen=True):
     """If set, the step is given only if the finding's error has (True) or lacks (False) a remedy of its own."""
 
 
+ERRORS_FILE = "errors.yaml"
+
+
 class ErrorMeaning(Struct, frozen=True):
     """An entry of `errors.yaml`: what an error text means, how a headline words it, and what fixes it."""
 

@@ -12,8 +12,6 @@ from pveforensics.resources import hash_rule_files, rules_folder
 from pveforensics.rulepack.clauses import ErrorMeaning
 from pveforensics.rulepack.parsed_form import ParsedForm, change_entry_paths
 
-ERRORS_FILE = "errors.yaml"
-
 _LONGEST_TEXT = 2048
 _NEGLIGIBLE_REST = 12  # characters
 

@@ -22,6 +22,7 @@ from pveforensics.rulepack.clause_reader import (
     split_clause_from_rest,
 )
 from pveforensics.rulepack.clauses import (
+    ERRORS_FILE,
     BenignRule,
     ErrorMeaning,
     ErrorSource,
@@ -37,7 +38,6 @@ from pveforensics.rulepack.clauses import (
     Where,
     placeholders,
 )
-from pveforensics.rulepack.errors import ERRORS_FILE
 from pveforensics.rulepack.fields import Parser, Required, Table, YamlPlace
 from pveforensics.rulepack.required_literals import NoLiteralError, required_literals
 from pveforensics.rulepack.short_forms import find_short_forms

@@ -60,8 +60,9 @@ def change_entry_paths(entries: Iterable[Any], change: PathChange) -> tuple[Any,
 
 @functools.cache
 def _hash_loader() -> str:
-    """Return a hash of the code that parses rules, which is this package and the top-level modules that it imports."""
-    return resources.hash_code(Path(__file__).parent, Path(__file__).parents[1])
+    """Return a hash of the code that parses rules, which is this package and the shared modules that it imports."""
+    root = Path(__file__).parents[1]
+    return resources.hash_code(Path(__file__).parent, root, root / "common", root / "model")
 
 
 @functools.lru_cache(maxsize=4)  # A program that analyzes many bundles loads the same pack for each.

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import NO_FIELDS, RepairStage, StepRole
 from pveforensics.rulepack.clauses import Example
 

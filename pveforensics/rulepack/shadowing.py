@@ -10,7 +10,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Event
 from pveforensics.rulepack.signatures import Signature
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.rulepack.required_literals import NoLiteralError, required_literals
 from pveforensics.rulepack.signatures import ShortForm, Signature
 

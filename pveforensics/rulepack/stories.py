@@ -4,7 +4,7 @@ import enum
 
 from msgspec import Struct
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import NarrativeRole
 from pveforensics.rulepack.clauses import Example
 from pveforensics.rulepack.procedures import ConditionalText

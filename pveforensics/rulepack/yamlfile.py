@@ -11,9 +11,9 @@ from typing import Any
 
 import yaml
 
+from pveforensics.common.stored_formats import require_known_format, stated_schema
+from pveforensics.common.user_text import decode_text, plain_spacing
 from pveforensics.errors import RulePackError, UsageError
-from pveforensics.stored_formats import require_known_format, stated_schema
-from pveforensics.user_text import decode_text, plain_spacing
 
 RULES_SCHEMA = "pveforensics.rules/1"
 

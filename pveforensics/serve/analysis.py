@@ -6,9 +6,10 @@ from pathlib import Path
 
 from pveforensics.case.document import document_pieces, load_document, make_document
 from pveforensics.case.schema import Document
+from pveforensics.common.masking import mask_secrets
 from pveforensics.errors import InputError, PveForensicsError
-from pveforensics.masking import mask_secrets
 from pveforensics.model import Options, Summary
+from pveforensics.model.wording import count_words, local_time
 from pveforensics.pipeline import analyze, finish_case, predict_failures
 from pveforensics.report.content import ReportContent
 from pveforensics.report.downtime_table import downtime_csv
@@ -37,7 +38,6 @@ from pveforensics.serve.record import (
     CaseOptions,
     utc_now,
 )
-from pveforensics.wording import count_words, local_time
 
 
 def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> AnalysisResult:

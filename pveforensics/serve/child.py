@@ -10,8 +10,8 @@ from contextlib import suppress
 
 import msgspec
 
+from pveforensics.common.interrupts import ignore_stops
 from pveforensics.errors import is_out_of_memory
-from pveforensics.interrupts import ignore_stops
 from pveforensics.serve.disk import is_disk_full
 from pveforensics.serve.messages import ChildMessage, ChildOrder, failure, out_of_memory, out_of_space
 from pveforensics.serve.record import AnalysisResult

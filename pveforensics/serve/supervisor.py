@@ -11,6 +11,7 @@ from pathlib import Path
 import msgspec
 
 from pveforensics.bundle.limits import size_words
+from pveforensics.model.wording import count_words
 from pveforensics.serve import disk
 from pveforensics.serve.messages import ChildMessage, ChildOrder, ChildTask, failure, out_of_space
 from pveforensics.serve.record import (
@@ -25,7 +26,6 @@ from pveforensics.serve.record import (
 )
 from pveforensics.serve.settings import ServerSettings
 from pveforensics.serve.store import CaseStore
-from pveforensics.wording import count_words
 
 CHILD_COMMAND = (sys.executable, "-P", "-m", "pveforensics.serve.child")
 _OUTPUTS = {

@@ -15,6 +15,7 @@ from msgspec.structs import replace
 
 from pveforensics.bundle.member import HEAD, ReadJob
 from pveforensics.bundle.unpack import read_deferred_file
+from pveforensics.common.text_encodings import is_binary
 from pveforensics.errors import NO_MEMORY, UsageError, is_out_of_memory
 from pveforensics.model import LIMIT, REMARK, NotRead
 from pveforensics.rulepack.short_forms import add_short_forms
@@ -48,7 +49,6 @@ from pveforensics.sources.saved_text.member import RestoredMember, convert_log_f
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.sources.saved_text.unreadable import is_unread_log, reason_not_read
 from pveforensics.sources.zfs_senders import mark_senders
-from pveforensics.text_encodings import is_binary
 from pveforensics.timebase import MINUTE
 
 LONGEST_EXCERPT = 256 << 10

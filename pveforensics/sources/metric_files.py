@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.bundle.limits import size_words
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.metrics.columns import find_subject
 from pveforensics.metrics.rrd_files import RRD_MAGIC, RrdError, read_rrd
 from pveforensics.metrics.samples import MetricSubject

@@ -2,7 +2,7 @@
 
 from msgspec.structs import replace
 
-from pveforensics.reasons import is_relayed
+from pveforensics.rulepack.reasons import is_relayed
 from pveforensics.sources.readings import ScannedLog
 
 _OF_OPERATION = ("replication.", "migration.", "task.", "backup.")

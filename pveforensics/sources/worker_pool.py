@@ -16,7 +16,7 @@ from multiprocessing.connection import Connection, Pipe, wait
 from typing import Generic, NoReturn, TypeVar, cast
 
 from pveforensics.bundle.progress import FilePosition, InputProgress
-from pveforensics.interrupts import holding_stops, ignore_stops
+from pveforensics.common.interrupts import holding_stops, ignore_stops
 
 Result = TypeVar("Result")
 

@@ -9,8 +9,8 @@ from collections.abc import Callable, Generator, Iterator, Sequence
 from typing import TypeAlias, TypeVar
 
 from pveforensics.bundle.progress import InputProgress
+from pveforensics.common.interrupts import cleaning_up
 from pveforensics.errors import PveForensicsWarning
-from pveforensics.interrupts import cleaning_up
 
 Job = TypeVar("Job")
 Result = TypeVar("Result")

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.rulepack.unknown_names import KINDS_WITH_SENDER
 from pveforensics.sources.readings import MatchedLine, ScannedLog
 

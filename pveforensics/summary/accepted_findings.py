@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from pveforensics.findings.accepted import findings_of_outages
 from pveforensics.incidents.failures import is_failure
 from pveforensics.model import Case, Finding, Incident, KeyFact
-from pveforensics.wording import count_words
+from pveforensics.model.wording import count_words
 
 ACCEPTED_RISK = "This risk was accepted as known."
 

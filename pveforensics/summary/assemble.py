@@ -24,6 +24,7 @@ from pveforensics.incidents.record import AssessedIncident, Standing
 from pveforensics.incidents.selection import find_requested
 from pveforensics.incidents.status import overall_status
 from pveforensics.model import Case, Criticality, Finding, IncidentSummary, KeyFact, Status, StoryRow, Summary
+from pveforensics.model.wording import name_guests
 from pveforensics.summary import key_facts
 from pveforensics.summary.accepted_findings import (
     accepted_failures,
@@ -52,7 +53,6 @@ from pveforensics.summary.without_failure import (
     open_without_failure,
 )
 from pveforensics.timebase import Instant
-from pveforensics.wording import name_guests
 
 ChooseOpening = Callable[[CaseIndex, TimePhrases, Sequence[AssessedIncident]], Opening]
 

@@ -10,10 +10,10 @@ from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.root_cause import cause_name
 from pveforensics.model import CONFIRMED, NODE_ENDING_CLASSES, CauseBasis, Finding, IncidentCause, KeyFact
+from pveforensics.model.wording import repeats_error, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.recent_changes import name_candidate_cause
-from pveforensics.wording import repeats_error, without_parentheses
 
 _UNDETERMINED_REASON = "The underlying reason was not determined."
 _QUOTED_WORDS = 30

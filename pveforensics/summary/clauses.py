@@ -6,7 +6,7 @@ from typing import Literal
 
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.model import Finding
-from pveforensics.wording import list_guests, list_nodes, name_guests, start_with_nodes
+from pveforensics.model.wording import list_guests, list_nodes, name_guests, start_with_nodes
 
 Tense = Literal["past", "perfect", "present", "recovered"]
 

@@ -18,7 +18,7 @@ from pveforensics.model import (
     NarrativeSentence,
     join_names,
 )
-from pveforensics.wording import (
+from pveforensics.model.wording import (
     count_words,
     list_nodes,
     sort_names,

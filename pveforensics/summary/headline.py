@@ -27,13 +27,13 @@ from pveforensics.model import (
     Phrase,
     join_names,
 )
-from pveforensics.reasons import is_shortened_command
+from pveforensics.model.wording import list_guests, list_nodes, name_guests
+from pveforensics.rulepack.reasons import is_shortened_command
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.impact import describe_impact, rows_of_worst_effect
 from pveforensics.summary.stated import StatedFacts, stated_by_failures
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
-from pveforensics.wording import list_guests, list_nodes, name_guests
 
 MOST_WORDS = 30
 _FEWEST_QUOTED_WORDS = 3

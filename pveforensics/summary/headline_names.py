@@ -6,9 +6,9 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model.wording import guest_label, local_time, zone_words
 from pveforensics.summary.headline import MOST_WORDS, count_headline_words
 from pveforensics.summary.times import Sentence
-from pveforensics.wording import guest_label, local_time, zone_words
 
 # Code, quotations and parentheses come first, so that a guest inside them stays as it is.
 _GUEST = re.compile(r"`[^`]*`|“[^”]*”|\([^()]*\)|\b(?P<type>VM|CT) (?P<vmid>\d+)(?![\w'-])(?P<remark> \()?")

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import bounded_duration, joint_duration
 from pveforensics.model import ImpactRow
-from pveforensics.wording import list_guests, list_nodes
+from pveforensics.model.wording import list_guests, list_nodes
 
 _MOST_NAMES = 3
 

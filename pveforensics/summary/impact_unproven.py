@@ -2,11 +2,11 @@
 
 from collections.abc import Collection, Iterator, Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact_rows import are_operations
 from pveforensics.model import Finding, ImpactRow
-from pveforensics.wording import list_guests, list_nodes
+from pveforensics.model.wording import list_guests, list_nodes
 
 _SENTENCES = {
     "not_started": ("{} could not be started.", "{} could not be started."),

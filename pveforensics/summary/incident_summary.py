@@ -14,6 +14,7 @@ from pveforensics.model import (
     NarrativeSentence,
     Status,
 )
+from pveforensics.model.wording import sort_names
 from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.clauses import describe, title_of, write_clause
 from pveforensics.summary.headline import plain_text, write_headline
@@ -21,7 +22,6 @@ from pveforensics.summary.headline_names import add_guest_names
 from pveforensics.summary.impact import describe_backup_coverage, describe_impact
 from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_without_guests
 from pveforensics.summary.times import TimePhrases
-from pveforensics.wording import sort_names
 
 _LABELS = {
     "fencing": "Fenced",

@@ -6,9 +6,9 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import confidence_word, is_risk
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import CONFIRMED, Course, Criticality, Finding, KeyFact, Outcome
+from pveforensics.model.wording import count_words
 from pveforensics.summary.clauses import as_sentence, describe, title_of, write_clause
 from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps
-from pveforensics.wording import count_words
 
 _LONGEST_EXCERPT = 10
 _MOST_BENIGN = 2

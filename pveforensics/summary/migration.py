@@ -9,10 +9,10 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.case.document import replace_downtimes, replace_periods, replace_summary
 from pveforensics.case.restore import restore_case, restore_summary
+from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import UsageError
 from pveforensics.findings.course import ending_of_state
 from pveforensics.findings.older_rules import derive_missing_keys
-from pveforensics.grouping import group_by_key
 from pveforensics.history.last_period import add_last_periods
 from pveforensics.history.node_periods import join_periods
 from pveforensics.incidents.at_end import add_state_at_end

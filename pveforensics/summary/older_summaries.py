@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from pveforensics.advice.purposes import assign_purposes
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.assess import assess_incident
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact_level import rate_impact

@@ -3,12 +3,12 @@
 from collections.abc import Mapping, Sequence
 from operator import attrgetter
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import distance_us
 from pveforensics.model import IncidentSummary, OtherProblem
+from pveforensics.model.wording import count_words
 from pveforensics.timebase import SECOND, duration_words, parse_moment
-from pveforensics.wording import count_words
 
 _MOST_OF_ONE_KIND = 2
 

@@ -6,8 +6,8 @@ from operator import attrgetter
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import doubt_about
 from pveforensics.incidents.durations import duration_of
@@ -15,6 +15,7 @@ from pveforensics.incidents.impact_level import outage_rows
 from pveforensics.incidents.outages import OutageLength
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import ImpactLevel, Overview, OverviewRow, Phrase, Status, Summary
+from pveforensics.model.wording import count_words, date_words, time_words
 from pveforensics.summary.cause import word_cause
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.headline import MOST_WORDS, count_headline_words, write_headline
@@ -22,7 +23,6 @@ from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.patterns import describe_pattern
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import DAY, HOUR, MINUTE
-from pveforensics.wording import count_words, date_words, time_words
 
 
 def add_overview(

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Finding
+from pveforensics.model.wording import WEEKDAYS, local_time, time_words
 from pveforensics.timebase import MINUTE, Instant
-from pveforensics.wording import WEEKDAYS, local_time, time_words
 
 _LEAST_REPEATS = 3
 """Two failures share a weekday by chance in one case of seven."""

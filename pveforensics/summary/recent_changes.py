@@ -2,14 +2,14 @@
 
 from collections.abc import Sequence
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import KeyFact
+from pveforensics.model.wording import list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
-from pveforensics.wording import list_nodes
 
 _MOST_SHOWN = 3
 

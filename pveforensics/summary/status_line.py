@@ -5,8 +5,8 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import is_presumably_down
 from pveforensics.incidents.guests_at_end import find_lasting_disk_loss
@@ -25,6 +25,7 @@ from pveforensics.model import (
     NodeState,
     Status,
 )
+from pveforensics.model.wording import count_words, list_guests, list_nodes, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.last_messages import (
     describe_repetition,
@@ -34,7 +35,6 @@ from pveforensics.summary.last_messages import (
 from pveforensics.summary.stated import StatedFacts
 from pveforensics.summary.status_totals import count_running_guests, has_regained_quorum, list_failed_units
 from pveforensics.timebase import duration_words
-from pveforensics.wording import count_words, list_guests, list_nodes, start_with_nodes
 
 _MOST_FAILURES = 2
 _MOST_NAMED_NODES = 2

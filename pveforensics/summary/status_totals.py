@@ -2,11 +2,11 @@
 
 from collections.abc import Collection, Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.guests_at_end import find_state_of_guest
 from pveforensics.model import AtEnd, Finding, GuestState, NodeState, join_names
-from pveforensics.wording import list_nodes, sort_names
+from pveforensics.model.wording import list_nodes, sort_names
 
 _RULES_OF_FAILED_UNITS = ("base-service-failed", "daemon-crashed", "daemon-start-limit")
 _UNIT_BEHIND_RULE = {"lrm-dead": "pve-ha-lrm"}

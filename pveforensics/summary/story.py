@@ -13,11 +13,18 @@ from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_sam
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, Evidence, Finding, StoryRow
+from pveforensics.model.wording import (
+    date_words,
+    list_guests,
+    list_nodes,
+    start_with_nodes,
+    time_words,
+    without_parentheses,
+)
 from pveforensics.summary.clauses import describe, write_clause
 from pveforensics.summary.last_messages import is_logged_again
 from pveforensics.summary.times import timeline_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
-from pveforensics.wording import date_words, list_guests, list_nodes, start_with_nodes, time_words, without_parentheses
 
 KEY_ROWS = 10
 _FEWEST_LABELS, _MOST_LABELS = 3, 5

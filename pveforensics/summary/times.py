@@ -1,6 +1,7 @@
 """The time zone of the report, and the words for times and durations. A time's `meaning` decides its wording."""
 
 from pveforensics.model import Phrase, WallClock
+from pveforensics.model.wording import date_words, is_same_day, time_words
 from pveforensics.timebase import (
     DAY,
     MINUTE,
@@ -8,7 +9,6 @@ from pveforensics.timebase import (
     Instant,
     Meaning,
 )
-from pveforensics.wording import date_words, is_same_day, time_words
 
 Sentence = tuple[Phrase, ...]
 

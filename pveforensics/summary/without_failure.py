@@ -6,15 +6,16 @@ from itertools import pairwise
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import start_us
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.notable import is_same_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Course, Event, Finding, IncidentCategory, Phrase, Status, StoryRow
+from pveforensics.model.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.headline import (
     MOST_WORDS,
@@ -25,7 +26,6 @@ from pveforensics.summary.headline import (
 )
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import DAY, Instant, duration_words, parse_moment
-from pveforensics.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
 
 _SHORTEST_QUOTE = 5
 """A quotation of fewer words is left out."""

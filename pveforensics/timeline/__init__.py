@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from pveforensics.table_libraries import require_libraries
+from pveforensics.sources.table_libraries import require_libraries
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -5,7 +5,7 @@ from contextlib import AbstractContextManager
 from typing import TYPE_CHECKING, Any, BinaryIO, NamedTuple
 
 from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
-from pveforensics.table_libraries import can_use
+from pveforensics.sources.table_libraries import can_use
 
 if TYPE_CHECKING:
     from pveforensics.timeline.dated_bundle import TimelineStream

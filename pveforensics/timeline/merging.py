@@ -9,8 +9,8 @@ import numpy.typing as npt
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from pveforensics.known_secrets import KnownSecrets
 from pveforensics.model import Event
+from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_times import BASES, DATING_COLUMNS, LineCalendar
 from pveforensics.timeline.rows import kinds_by_line

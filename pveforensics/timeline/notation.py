@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from pathlib import PurePath
 
 from pveforensics.errors import UsageError
+from pveforensics.model.wording import MONTHS, zone_words
 from pveforensics.report.safe_text import LONGEST, as_one_line, show_hidden_characters
 from pveforensics.timebase import MINUTE, Instant
-from pveforensics.wording import MONTHS, zone_words
 
 NOT_A_TIME = "1970-01-01T00:00:00.000000+00:00"
 """The date that plaso writes for an undated event, labeled `Not a time`. Timesketch rejects rows without a date."""

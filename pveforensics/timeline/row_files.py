@@ -7,7 +7,7 @@ from typing import BinaryIO
 import msgspec
 
 from pveforensics.report.safe_text import as_one_line
-from pveforensics.table_libraries import require_libraries
+from pveforensics.sources.table_libraries import require_libraries
 from pveforensics.timebase import MINUTE, SECOND, Instant
 from pveforensics.timeline.notation import (
     FORMULA,

@@ -7,10 +7,10 @@ from typing import Any
 
 import numpy as np
 
+from pveforensics.common.masking import secrets_in
 from pveforensics.errors import UsageError
-from pveforensics.known_secrets import KnownSecrets
-from pveforensics.masking import secrets_in
 from pveforensics.model import Event
+from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_parts import NumberedFile, WrittenLine, decode_lines

@@ -6,9 +6,9 @@ from typing import Any, TypeAlias
 
 import msgspec
 
-from pveforensics.known_secrets import KnownSecrets, secrets_near
-from pveforensics.masking import KEY_EDGE, MAY_HOLD_SECRET, mask_fields, mask_lines, mask_secrets
+from pveforensics.common.masking import KEY_EDGE, MAY_HOLD_SECRET, mask_fields, mask_lines, mask_secrets
 from pveforensics.model import Event
+from pveforensics.model.known_secrets import KnownSecrets, secrets_near
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_parts import message_of
 

@@ -7,10 +7,10 @@ import numpy as np
 import pyarrow as pa
 import pyarrow.compute as pc
 
+from pveforensics.common.masking import KEY_EDGE, MAY_HOLD_SECRET, mask_lines, secrets_in
 from pveforensics.errors import UsageError
-from pveforensics.known_secrets import KnownSecrets, secrets_near
-from pveforensics.masking import KEY_EDGE, MAY_HOLD_SECRET, mask_lines, secrets_in
 from pveforensics.model import Event
+from pveforensics.model.known_secrets import KnownSecrets, secrets_near
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_parts import message_of
 from pveforensics.timeline.rows import BATCH_ROWS, KEY_LINES, fields_as_json

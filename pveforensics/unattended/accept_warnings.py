@@ -5,8 +5,8 @@ import warnings
 from collections.abc import Iterator, Sequence
 
 from pveforensics.errors import AcceptWarning
+from pveforensics.model.wording import count_words
 from pveforensics.unattended.journal import log_warning
-from pveforensics.wording import count_words
 
 _MOST_WARNINGS = 2
 

@@ -10,10 +10,10 @@ from pveforensics.errors import UsageError
 from pveforensics.findings.accept_file import load_entries
 from pveforensics.incidents.selection import find_node_ends
 from pveforensics.model import NodeEndQuery, Options
-from pveforensics.outputs import write_outputs
 from pveforensics.pipeline import analyze, finish_case
 from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
+from pveforensics.report.output_files import write_outputs
 from pveforensics.rulepack import RulePack, load_pack
 from pveforensics.unattended.accept_warnings import collect_accept_warnings, describe_accept_warnings
 from pveforensics.unattended.boot_state import RebootAnalysis

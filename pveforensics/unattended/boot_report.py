@@ -9,6 +9,7 @@ from pathlib import Path
 from pveforensics.errors import PveForensicsError
 from pveforensics.inventory.collection import CollectionRequest, collect_archive
 from pveforensics.model import NodeEndQuery
+from pveforensics.model.wording import full_time_words
 from pveforensics.timebase import SECOND
 from pveforensics.unattended.boot_state import BootMail, RebootAnalysis, UnexpectedReboot
 from pveforensics.unattended.journal import log_error, log_info, log_warning
@@ -17,7 +18,6 @@ from pveforensics.unattended.mail_text import Mail, MailPart, join_paragraphs, p
 from pveforensics.unattended.peers import configured_nodes
 from pveforensics.unattended.settings import UnattendedSettings
 from pveforensics.unattended.store import ARCHIVE, HTML_REPORT, ResultStore
-from pveforensics.wording import full_time_words
 
 RebootsByNode = Mapping[str, Sequence[UnexpectedReboot]]
 

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.case.incident_lookup import incidents_by_finding
 from pveforensics.model import IncidentCategory, RepairStage, join_names
+from pveforensics.model.wording import count_words, guest_label, list_nodes, sort_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
@@ -14,7 +15,6 @@ from pveforensics.report.safe_text import as_one_line, wrap_lines
 from pveforensics.report.terminal import answer_sections, terminal_summary
 from pveforensics.unattended.advice_text import advice_part
 from pveforensics.unattended.mail_text import MailPart
-from pveforensics.wording import count_words, guest_label, list_nodes, sort_names
 
 _WIDTH = 78
 _MOST_GUESTS_IN_SUBJECT = 3

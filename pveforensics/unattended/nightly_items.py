@@ -4,9 +4,9 @@ from collections.abc import Iterable, Sequence
 from typing import Literal, NamedTuple
 
 from pveforensics.case.schema import Finding
+from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.phrases import SEVERITY_RANKS
 from pveforensics.compare.reports import ComparedReport
-from pveforensics.grouping import group_by_key
 from pveforensics.model import IncidentCategory
 
 NewsKind = Literal["new", "worse", "resolved"]

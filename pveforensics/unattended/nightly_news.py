@@ -14,12 +14,12 @@ from pveforensics.compare.reports import ComparedReport, moment_of
 from pveforensics.compare.rows import MISSING_LOG_RULE, judge_pair
 from pveforensics.compare.schema import Row
 from pveforensics.model import Ending, join_names
+from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.timebase import DAY
 from pveforensics.unattended.boot_state import MailedFinding
 from pveforensics.unattended.mailed_findings import SAME_MOMENT_US, was_mailed
 from pveforensics.unattended.nightly_items import NewsItem, highest_rank, join_by_incident, needs_action
 from pveforensics.unattended.nightly_memory import CheckMemory, KnownProblem, excerpt_report
-from pveforensics.wording import name_guests, sort_names
 
 _FIRST_RUN_US = DAY
 """The first run reports the past events of this period."""

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.case.schema import Document, Finding
 from pveforensics.compare.reports import ComparedReport
+from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import OTHER_PROBLEMS
 from pveforensics.report.phrases import as_sentence, time_us
@@ -22,7 +23,6 @@ from pveforensics.unattended.mail_text import Mail, MailPart, join_paragraphs, p
 from pveforensics.unattended.nightly_items import NewsItem, NewsKind
 from pveforensics.unattended.nightly_memory import CheckMemory
 from pveforensics.unattended.nightly_news import CheckNews
-from pveforensics.wording import count_words, list_nodes
 
 _WIDTH = 78
 _BULLET, _INDENT = "-  ", "   "

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import msgspec
 
+from pveforensics.common.user_text import decode_text, plain_spacing
 from pveforensics.errors import UsageError
 from pveforensics.unattended.journal import log_warning
-from pveforensics.user_text import decode_text, plain_spacing
 
 SETTINGS_FILE = Path("/etc/default/pveforensics")
 MIB = 2**20

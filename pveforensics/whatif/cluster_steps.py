@@ -3,11 +3,12 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.case.cited_lines import CitedLines
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.quorum_votes import options_that_stop_corosync
 from pveforensics.history.totem_timeouts import totem_timeouts
 from pveforensics.model import Evidence, join_names
+from pveforensics.model.wording import count_words, list_nodes, start_with_nodes
 from pveforensics.whatif.connectivity import ClusterPartition, StorageLoss, StorageLossCause
 from pveforensics.whatif.engine.timing import WATCHDOG_S
 from pveforensics.whatif.failures import Failure, FailureKind
@@ -15,7 +16,6 @@ from pveforensics.whatif.outcome import ScenarioOutcome, UncertaintyKind
 from pveforensics.whatif.phrases import describe_failure, inflect, label_guests
 from pveforensics.whatif.schema import ScenarioStep, ScenarioVotes
 from pveforensics.whatif.severity import lacks_quorum
-from pveforensics.wording import count_words, list_nodes, start_with_nodes
 
 _GIB = 1 << 30
 

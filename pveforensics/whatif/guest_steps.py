@@ -7,6 +7,7 @@ from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.placement.checks import PlacementRow
 from pveforensics.history.placement.selection import ChoiceReason, NodeChoice
 from pveforensics.model import Evidence, join_names
+from pveforensics.model.wording import list_guests
 from pveforensics.whatif.engine.timing import DELAY_S, WATCHDOG_S
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.outcome import (
@@ -20,7 +21,6 @@ from pveforensics.whatif.outcome import (
 )
 from pveforensics.whatif.phrases import final_start, name_target, name_wrong_part
 from pveforensics.whatif.schema import ScenarioStep
-from pveforensics.wording import list_guests
 
 _MOVES = {
     MoveReason.RECOVERY: "HA recovers {guest} on {target}",

@@ -6,11 +6,11 @@ from msgspec.structs import replace
 
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import LIKELY, AdvisedStep, Case, Finding, join_names
+from pveforensics.model.wording import sort_names
 from pveforensics.whatif.failures import Failure, FailureKind, link_numbers
 from pveforensics.whatif.fixes.cluster_changes import LinkAddition, QDeviceSetup, VoterReturn
 from pveforensics.whatif.fixes.draft import ConfigurationChange, apply_changes
 from pveforensics.whatif.play import play
-from pveforensics.wording import sort_names
 
 _STOP_A_NODE = frozenset({"unclean_boot", "kernel_crash", "planned_shutdown"})
 

@@ -5,7 +5,7 @@ from enum import Enum, auto
 
 from msgspec import Struct
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterNode, ClusterState, NetworkAddress, Subnet
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.model import Evidence

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Sequence
 
 from msgspec import Struct
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.quorum_votes import (

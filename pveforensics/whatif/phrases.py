@@ -2,10 +2,11 @@
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
 from pveforensics.model import join_names
+from pveforensics.model.wording import count_words, guest_label, list_guests, list_nodes, sort_names
 from pveforensics.timebase import duration_words
 from pveforensics.whatif.failures import Failure, FailureKind
 from pveforensics.whatif.outcome import (
@@ -18,7 +19,6 @@ from pveforensics.whatif.outcome import (
     harms_to_guest,
 )
 from pveforensics.whatif.severity import is_uncertain, lacks_quorum
-from pveforensics.wording import count_words, guest_label, list_guests, list_nodes, sort_names
 
 _MOST_CONSEQUENCES = 2
 _MOST_NAMED_GUESTS = 2

@@ -3,9 +3,10 @@
 from collections.abc import Sequence
 
 from pveforensics.case.cited_lines import CitedLines
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import join_names
+from pveforensics.model.wording import guest_label, sort_names
 from pveforensics.whatif.cluster_steps import ClusterStepWriter, count_votes
 from pveforensics.whatif.guest_steps import GuestStepWriter
 from pveforensics.whatif.not_known import list_not_known
@@ -13,7 +14,6 @@ from pveforensics.whatif.outcome import GuestOutcome, ScenarioOutcome, StartAtte
 from pveforensics.whatif.phrases import describe_cell, describe_scenario, has_wrong_device, name_of_guest
 from pveforensics.whatif.schema import PredictedGuest, PredictedStart, Scenario, ScenarioStep
 from pveforensics.whatif.severity import SEVERITIES, is_uncertain, rate_guest, rate_outcome
-from pveforensics.wording import guest_label, sort_names
 
 _MOST_NAMED_GUESTS = 4
 

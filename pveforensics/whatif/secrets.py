@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from msgspec.structs import replace
 
 from pveforensics.case.secrets import remove_from_lines
-from pveforensics.known_secrets import KnownSecrets
+from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.whatif.schema import WhatIfDocument
 
 

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import NodeState, join_names
+from pveforensics.model.wording import list_nodes, sort_names
 from pveforensics.whatif.phrases import inflect, label_guests
-from pveforensics.wording import list_nodes, sort_names
 
 
 def describe_starting_state(state: ClusterState) -> list[str]:

@@ -6,7 +6,7 @@ from executed_lines import count_lines, find_superlinear
 from growing_bundles import AXES
 
 from pveforensics.case.document import document_json, make_document
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.pipeline import analyze
 from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html

@@ -7,8 +7,8 @@ import pytest
 from msgspec.structs import replace
 
 from pveforensics.case.document import document_json, load_document, make_document
-from pveforensics.known_secrets import KnownSecrets
-from pveforensics.masking import MASK, secrets_in
+from pveforensics.common.masking import MASK, secrets_in
+from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 from pveforensics.timeline.tables import event_table

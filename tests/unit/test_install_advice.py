@@ -5,7 +5,7 @@ import sysconfig
 
 import pytest
 
-from pveforensics.install_advice import install_advice
+from pveforensics.common.install_advice import install_advice
 
 
 @pytest.fixture(autouse=True)

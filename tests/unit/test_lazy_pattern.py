@@ -6,8 +6,8 @@ import sys
 
 import pytest
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.meanings import MEANINGS
-from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats.shapes import STRICT, WEAK
 
 

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from pveforensics.masking import (
+from pveforensics.common.masking import (
     MASK,
     MAY_HOLD_SECRET,
     change_texts,

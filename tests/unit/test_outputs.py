@@ -10,7 +10,7 @@ import pytest
 
 import pveforensics
 from pveforensics.errors import UsageError
-from pveforensics.outputs import write_outputs
+from pveforensics.report.output_files import write_outputs
 
 LOG = "".join(f"2026-03-14T02:10:0{n}+00:00 alpha pmxcfs[9]: [status] notice: node lost quorum\n" for n in range(9))
 
@@ -61,7 +61,7 @@ def test_an_inspection_sees_every_output_and_can_stop_all_of_them(tmp_path, capf
 PROGRAM = """
 import os, pathlib, resource, signal, time
 from pveforensics import interrupts
-from pveforensics.outputs import write_outputs
+from pveforensics.report.output_files import write_outputs
 for number in interrupts.STOPS:
     signal.signal(number, signal.SIG_DFL)
 interrupts.end_process_on_stop()

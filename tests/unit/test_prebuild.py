@@ -11,7 +11,7 @@ import pytest
 from package_sources import PACKAGE
 
 from pveforensics import resources
-from pveforensics.prebuild import write_prebuilt_files
+from pveforensics.report.prebuild import write_prebuilt_files
 from pveforensics.report.templates import TemplateLoader, make_environment
 from pveforensics.resources import hash_rule_files, read_table, rules_folder
 from pveforensics.rulepack import BARE_PACK, cache, parsed_form

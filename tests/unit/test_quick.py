@@ -11,10 +11,10 @@ from pveforensics.rulepack import load_pack
 @pytest.mark.parametrize(
     ("changed", "expected"),
     [
-        (["pveforensics/history/trackers/units.toml"], ["tests/unit/history"]),
+        (["pveforensics/history/trackers/node/units.toml"], ["tests/unit/history"]),
         (["pveforensics/sources/logs/scan/matcher.py"], ["tests/unit/sources/logs"]),
         (["pveforensics/sources/read.py", "tests/unit/sources/test_read.py"], ["tests/unit/sources"]),
-        (["pveforensics/masking.toml"], ["tests/unit/test_masking.py"]),
+        (["pveforensics/common/masking.toml"], ["tests/unit/test_masking.py"]),
         (["pveforensics/pipeline.py"], [quick.SCENARIOS]),
         (["reports/templates/report.css", "README.md"], ["tests/unit/report", "tests/unit/test_docs.py"]),
         (["tests/fixtures/aged_journals.py"], ["tests/scenario/test_aged_journals.py"]),

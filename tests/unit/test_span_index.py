@@ -2,7 +2,7 @@
 
 import random
 
-from pveforensics.span_index import SpanIndex, open_span, span_of_times
+from pveforensics.common.span_index import SpanIndex, open_span, span_of_times
 from pveforensics.timebase import FOREVER_US, Instant
 
 

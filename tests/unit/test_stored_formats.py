@@ -5,6 +5,7 @@ import re
 import pytest
 
 from pveforensics.case.document import load_document
+from pveforensics.common.stored_formats import require_known_format
 from pveforensics.errors import NewerFormatError, RulePackError, UsageError
 from pveforensics.findings.accept_file import load_entries
 from pveforensics.inventory.wanted import collect_script
@@ -14,7 +15,6 @@ from pveforensics.redaction.name_map import read_map
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.yamlfile import load_yaml
 from pveforensics.sources.documents.dumps.collect_manifest import MANIFEST_SCHEMA
-from pveforensics.stored_formats import require_known_format
 
 UPGRADE = "which is newer than .* Upgrade pveforensics"
 

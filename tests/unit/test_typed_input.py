@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from pveforensics.masking import MASK, MAY_HOLD_SECRET, mask_secrets, secrets_in
+from pveforensics.common.masking import MASK, MAY_HOLD_SECRET, mask_secrets, secrets_in
 
 SUDO = "ops : TTY=pts/0 ; PWD=/root ; USER=root ; "
 LINES = [

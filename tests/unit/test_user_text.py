@@ -7,10 +7,10 @@ import pytest
 
 from pveforensics.case.document import load_document
 from pveforensics.case.recognize import is_json_report
+from pveforensics.common.user_text import decode_text, parse_json
 from pveforensics.errors import RulePackError, UsageError
 from pveforensics.redaction.name_map import read_map
 from pveforensics.rulepack.yamlfile import load_yaml
-from pveforensics.user_text import decode_text, parse_json
 
 UNICODE = ["utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"]
 

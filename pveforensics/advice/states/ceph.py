@@ -6,7 +6,7 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.history.ceph_daemons import daemon_of_unit, find_down_daemons
 from pveforensics.model import Finding, Interval, RepairStage
-from pveforensics.wording import sort_names
+from pveforensics.model.wording import sort_names
 
 _LACKS_DAEMONS = frozenset({"silent", "inactive", "files", "osd", "manager", "monitor"})
 

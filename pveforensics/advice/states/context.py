@@ -15,7 +15,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Ending, Finding, NodeState, RepairStage, Status
-from pveforensics.wording import guest_label, sort_names
+from pveforensics.model.wording import guest_label, sort_names
 
 
 class Need(Struct, frozen=True, eq=False):

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Finding, Interval
 
 _RULES = ("recovered-without-fence", "recovered-without-majority", "running-on-two-nodes")

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.storage_facts import guest_records, last_rows, name_on_node, open_faults
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.configuration.full_backup_storages import NEARLY_FULL
 from pveforensics.history.configuration.thin_pools import name_thin_pool, parse_mib
 from pveforensics.model import Finding, Interval

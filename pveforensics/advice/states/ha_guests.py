@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.pve_versions import VERSIONS_WITH_HA_GROUPS
-from pveforensics.grouping import group_by_key
 from pveforensics.history.cluster_state.ha_manager import find_ha_manager
 from pveforensics.history.configuration import ALWAYS_SHARED, Disk, HaResource
 from pveforensics.history.placement.checks import PlacementRow, check_guest
-from pveforensics.history.trackers.guest_changes import GuestChangeKind, guest_changes
+from pveforensics.history.trackers.guest.guest_changes import GuestChangeKind, guest_changes
 from pveforensics.model import Finding, GuestState
 
 _RECOVERY_RULE = "started-without-its-disk"

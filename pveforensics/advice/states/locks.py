@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.configuration import Guest
 from pveforensics.model import Finding, Interval
 

@@ -6,11 +6,11 @@ from pveforensics.advice.pacemaker import is_pacemaker_cluster
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.replicas import find_replica_needs, power_on_facts
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.failures import is_failure
 from pveforensics.model import NODE_ENDING_CLASSES, Cluster, Finding, GuestState, NodeAtEnd, NodeState
-from pveforensics.wording import sort_names
+from pveforensics.model.wording import sort_names
 
 _LOSES_A_NODE = NODE_ENDING_CLASSES | {"hardware_error", "network_failure", "planned_shutdown"}
 _QUORUM_RULES = ("lost-quorum", "start-without-quorum", "etc-pve-read-only")

@@ -9,11 +9,11 @@ from typing import NamedTuple
 
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.configuration.diverged_replicas import DATA_ONLY_ON_TARGET
 from pveforensics.history.configuration.replica_names import name_aside, replaceable_datasets
 from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestState, Interval, NodeState
-from pveforensics.reasons import ssh_target
+from pveforensics.rulepack.reasons import ssh_target
 
 _OWN_DATA_RULES = (
     "came-back-with-old-data",

@@ -5,8 +5,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.pmxcfs import pmxcfs_facts
-from pveforensics.grouping import group_by_key
-from pveforensics.history.trackers.services import OWN, unit_of
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.trackers.node.services import OWN, unit_of
 from pveforensics.model import Finding, GuestState, NodeState, Remedy, RepairStage
 
 _PMXCFS = "pve-cluster"

@@ -4,10 +4,10 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.grouping import group_by_key
 from pveforensics.model import ClosedBy, Finding, GuestState, Interval
-from pveforensics.wording import sort_names
+from pveforensics.model.wording import sort_names
 
 
 def open_faults(context: StateContext, state: str, *rules: str) -> Iterator[tuple[Interval, tuple[Finding, ...]]]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 
 
 def find_duplicate_volume_groups(context: StateContext) -> Iterator[Need]:

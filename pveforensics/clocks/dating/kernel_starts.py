@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from pveforensics.clocks.dating.file_clock import FileClock, KernelStart
 from pveforensics.clocks.dating.zones import ZonesByNode
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.boot_list import start_of_journal
 from pveforensics.sources.identity import name_said
 from pveforensics.sources.readings import Document, NodeNames, ScannedLog

@@ -9,7 +9,7 @@ from itertools import chain
 from msgspec.structs import replace
 
 from pveforensics.clocks.dating.event_drafts import EventDraft
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.sources.readings import ScannedLog
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND
 

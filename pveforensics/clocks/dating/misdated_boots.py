@@ -8,7 +8,7 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from pveforensics.clocks.dating.boot_clocks import LONGEST_WRONG_CLOCK_US, WrongBootClock, clock_us
 from pveforensics.clocks.dating.file_stamps import local_us_in_year
 from pveforensics.clocks.dating.zones import NodeZone
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import MisdatedBoot
 from pveforensics.sources.readings import CoveredStretch, MatchedLine, ScannedLog, WrittenStamp
 from pveforensics.timebase import DAY, SECOND, Instant

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.clocks.dating.file_clock import FileClock
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.sources.logfiles import is_full_system_log, rotation_of, rotations_between
 from pveforensics.sources.logs.coverage import BACK_US, HOLE_US
 from pveforensics.sources.readings import ScannedLog

@@ -7,11 +7,11 @@ from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import UsageError
-from pveforensics.lazy_pattern import LazyPattern
 from pveforensics.model import Coverage, NodeClock, Options, WallClock
+from pveforensics.model.wording import full_time_words
 from pveforensics.timebase import DAY, Instant, find_main_zone, load_zone
-from pveforensics.wording import full_time_words
 
 _BACK = LazyPattern(r"-?\s*(?P<count>\d+(?:\.\d+)?|an?|one)\s*(?P<unit>[a-z]+?)s?(?:\s+ago)?", re.IGNORECASE)
 _SECONDS = {

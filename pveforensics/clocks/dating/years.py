@@ -22,7 +22,7 @@ from pveforensics.clocks.dating.file_stamps import (
     local_us_with_year,
     stamps_in_order,
 )
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import YearSource
 from pveforensics.sources.readings import ScannedLog, TimeHint, WrittenStamp
 from pveforensics.timebase import DAY, FOREVER_US, SECOND, local_us

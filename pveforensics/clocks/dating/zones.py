@@ -22,7 +22,7 @@ from pveforensics.clocks.dating.same_messages import (
 )
 from pveforensics.clocks.dating.years import StampYears, nearest_year
 from pveforensics.clocks.manual import load_requested_zone
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Options
 from pveforensics.sources.readings import Document, NodeNames, ScannedLog, TimeHint
 from pveforensics.timebase import (

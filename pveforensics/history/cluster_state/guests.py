@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.bundle_time import end_of_logs
 from pveforensics.history.cluster_state import ClusterNode, GuestRuntime, HaManager
 from pveforensics.history.cluster_state.ha_manager import newest_ha_status, time_of_ha_status_us

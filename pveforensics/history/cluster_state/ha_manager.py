@@ -21,7 +21,7 @@ from pveforensics.history.configuration import Configuration
 from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import evidence_of_row
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestChange, GuestChangeKind, guest_changes
+from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind, guest_changes
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.timebase import MINUTE
 

@@ -9,7 +9,7 @@ from functools import cached_property
 
 from msgspec import Struct, field
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.options import is_set
 from pveforensics.model import NO_FIELDS, Evidence, join_names
 from pveforensics.timebase import Instant

@@ -3,13 +3,13 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
 from pveforensics.history.configuration import Configuration, Guest, bridge_of
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.network_cards import bridges_behind
+from pveforensics.history.trackers.network.network_cards import bridges_behind
 from pveforensics.model import Event, Interval
 from pveforensics.timebase import Instant
 

@@ -15,13 +15,13 @@ from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.boot_records import row_time
-from pveforensics.history.trackers.guest_changes import name_guest
-from pveforensics.history.trackers.tasks import CHANGES, NodeTask, tasks_of_node
+from pveforensics.history.trackers.guest.guest_changes import name_guest
+from pveforensics.history.trackers.guest.tasks import CHANGES, NodeTask, tasks_of_node
+from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import Change, Event, Evidence, Interval, Snapshot
+from pveforensics.model.wording import count_words, guest_label
 from pveforensics.rulepack.package_versions import compare, is_version
 from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant, parse_local
-from pveforensics.wording import count_words, guest_label
 
 MOST = 2_000
 

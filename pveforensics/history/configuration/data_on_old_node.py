@@ -8,9 +8,9 @@ from pveforensics.history.by_node import remembered
 from pveforensics.history.configuration import Configuration, Disk, NodeDatasets, ReplicationJob, copied_runs
 from pveforensics.history.configuration.successful_runs import runs_copied_to
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestChangeKind, changes_by_guest
-from pveforensics.history.trackers.logged_runs import logged_runs
-from pveforensics.history.trackers.replication import FAILED, QUIET_US, REFUSED
+from pveforensics.history.trackers.guest.guest_changes import GuestChangeKind, changes_by_guest
+from pveforensics.history.trackers.storage.logged_runs import logged_runs
+from pveforensics.history.trackers.storage.replication import FAILED, QUIET_US, REFUSED
 from pveforensics.timebase import SECOND, Instant
 
 _DISKS_WITH_DATA = ("disk", "rootfs", "mount")

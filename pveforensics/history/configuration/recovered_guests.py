@@ -3,7 +3,7 @@
 import math
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
 from pveforensics.history.configuration import Configuration, Disk, ReplicationJob, Storage, replication_snapshot_time
 from pveforensics.history.configuration.data_on_old_node import (
@@ -18,11 +18,11 @@ from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.nodes import ends_by_time, misses_of_node
 from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_listings import listed_names
-from pveforensics.history.trackers.logged_runs import instants_of_epochs, logged_runs
-from pveforensics.history.trackers.replication import FAILED, REFUSED, RUN
+from pveforensics.history.trackers.guest.guest_listings import listed_names
+from pveforensics.history.trackers.storage.logged_runs import instants_of_epochs, logged_runs
+from pveforensics.history.trackers.storage.replication import FAILED, REFUSED, RUN
 from pveforensics.model import ClosedBy, Event, Interval, join_names
-from pveforensics.reasons import ssh_target
+from pveforensics.rulepack.reasons import ssh_target
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, Meaning, duration_words, upper_bound_words
 
 _NEVER_SHARED_TYPES = ("zfspool", "lvmthin", "btrfs")  # These are local even if storage.cfg marks them as shared.

@@ -16,10 +16,10 @@ from pveforensics.history.copies_of_etc_pve import CopiesOfEtcPve
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, whole_number
 from pveforensics.history.meanings import replication_cause
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.boot_records import row_time
-from pveforensics.history.trackers.replication import TARGET_MAY_BE_DOWN
+from pveforensics.history.trackers.node.boot_records import row_time
+from pveforensics.history.trackers.storage.replication import TARGET_MAY_BE_DOWN
 from pveforensics.model import ClosedBy, Interval, NodeClock, Snapshot
-from pveforensics.reasons import shorten_command
+from pveforensics.rulepack.reasons import shorten_command
 from pveforensics.timebase import SECOND, Instant, duration_words, load_zone
 
 DAY_S = 86_400.0

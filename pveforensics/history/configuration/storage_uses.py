@@ -3,16 +3,16 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.block_devices import mount_points_of, storages_on_device
 from pveforensics.history.by_node import remembered
 from pveforensics.history.configuration import Configuration, Guest, Storage, name_guests, split_words
 from pveforensics.history.guests import GuestRecord, location_records
 from pveforensics.history.options import is_set
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.disks import count_failed_writes
 from pveforensics.history.trackers.episodes import boot_end_after
-from pveforensics.history.trackers.storage import SURE_SOURCES
+from pveforensics.history.trackers.storage.disks import count_failed_writes
+from pveforensics.history.trackers.storage.storages import SURE_SOURCES
 from pveforensics.model import Interval, join_names
 from pveforensics.timebase import HOUR, MINUTE
 

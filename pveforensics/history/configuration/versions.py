@@ -6,7 +6,7 @@ message of corosync is no source: it says 3.1.7 where the package is 3.1.7-pve3.
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import ComponentVersion, Event, Snapshot

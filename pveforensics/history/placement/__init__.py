@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.configuration import AffinityRule, Configuration, Guest, HaResource, ReplicationJob
 from pveforensics.history.configuration.affinity import affinity_of, are_all_targets_known, nodes_taken_by_others
 from pveforensics.history.evidence import distinct_lines
@@ -21,10 +21,10 @@ from pveforensics.history.placement.checks import (
 )
 from pveforensics.history.placement.selection import HaTarget, ha_targets
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest_changes import GuestChangeKind, guest_changes
+from pveforensics.history.trackers.guest.guest_changes import GuestChangeKind, guest_changes
 from pveforensics.model import Evidence
+from pveforensics.model.wording import name_guests
 from pveforensics.timebase import Instant, duration_words
-from pveforensics.wording import name_guests
 
 _DISK_IS_MISSING = frozenset(
     {

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.configuration import Configuration, Guest, name_guests, split_words
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
 from pveforensics.history.options import is_set

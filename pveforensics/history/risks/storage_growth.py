@@ -4,7 +4,7 @@ import math
 from collections.abc import Iterator, Sequence
 from itertools import count, pairwise, takewhile
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.bundle_time import newest_time
 from pveforensics.history.configuration import Configuration
 from pveforensics.history.risks import make_risk

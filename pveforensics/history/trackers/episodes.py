@@ -5,12 +5,12 @@ from collections.abc import Callable, Iterator, Mapping
 
 from msgspec import Struct, field
 
+from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.history.by_node import remembered
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.boot_ends import REQUEST_US
-from pveforensics.history.trackers.boot_records import row_time
+from pveforensics.history.trackers.node.boot_ends import REQUEST_US
+from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import LAPSED_AT, BootManner, ClosedBy, Event, Evidence, Interval
-from pveforensics.span_index import Span, SpanIndex
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, longest_pause_us
 
 _SECONDS_OF = {"min": 60, "h": 3600, "day": 86_400, "week": 7 * 86_400, "month": 30 * 86_400, "year": 365 * 86_400}

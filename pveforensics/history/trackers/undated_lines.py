@@ -5,13 +5,13 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Mapping, Sequence
 from itertools import pairwise
 
+from pveforensics.common.span_index import open_span
 from pveforensics.history.by_node import remembered
 from pveforensics.history.sorted_times import line_time_on_common_clock
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Coverage, Event, Evidence, Interval
 from pveforensics.sources.logs.coverage import comparable_time, time_between
 from pveforensics.sources.logs.formats.line_reader import LineReader
-from pveforensics.span_index import open_span
 from pveforensics.timebase import DAY, SECOND, Instant, parse_moment
 
 _reader = LineReader()

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable, Sequence
 
+from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.linking.links import is_active_between, time_of_findings
 from pveforensics.model import NODE_ENDING_CLASSES, Finding
-from pveforensics.span_index import SpanIndex, span_of_times
 from pveforensics.timebase import MINUTE
 
 _MARGIN_US = MINUTE  # An informational finding can belong to an incident that is at most this far from it.

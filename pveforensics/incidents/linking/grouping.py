@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cache, partial
 from itertools import product
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK, reach
 from pveforensics.model import Course, Criticality, Ending, Finding, Link
 from pveforensics.timebase import DAY, SECOND

@@ -4,12 +4,12 @@ import math
 from bisect import bisect_left
 from collections.abc import Mapping, Sequence
 
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import index_intervals
 from pveforensics.findings.time_order import end_us, start_us
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.recovery import is_quorum_gain
 from pveforensics.model import Course, Ending, Finding, Interval
 from pveforensics.rulepack.clauses import CausalPath
-from pveforensics.span_index import index_intervals
 from pveforensics.timebase import MINUTE, SECOND
 
 GRACE_S = 5.0  # An effect that ends with its cause may be logged this long after the last line of the cause.

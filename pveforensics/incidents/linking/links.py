@@ -9,14 +9,14 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.findings.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.time_order import end_us, start_us
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
 from pveforensics.model import POSSIBLE, Course, Criticality, Ending, Evidence, Finding, Interval, Link
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
-from pveforensics.span_index import SpanIndex, index_intervals
 from pveforensics.timebase import SECOND, Instant
 
 CLASSES: dict[str, dict[str, Any]] = read_table(__file__, "classes.toml")

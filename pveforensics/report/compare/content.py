@@ -5,16 +5,16 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.phrases import SEVERITY_RANKS, length_words
 from pveforensics.compare.schema import Comparison, Difference, LostSight, Observation, Period, Row
 from pveforensics.compare.summary import is_problem, is_recovery_leading
-from pveforensics.grouping import group_by_key
+from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.phrases import as_sentence, known_times, time_us
 from pveforensics.report.repairs import DisplayedRepair, display_repairs
 from pveforensics.report.what_to_do import Action, action_of
-from pveforensics.wording import count_words, list_nodes
 
 _STATUS_WORDS = {
     "new": "new",

@@ -6,16 +6,16 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.grouping import group_by_key
 from pveforensics.model import NODE_ENDING_CLASSES
+from pveforensics.model.wording import count_words, guest_label, sort_names, without_parentheses
 from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import duration_text, model_row
 from pveforensics.report.labels import CLASSES, label_of
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.timebase import SECOND
-from pveforensics.wording import count_words, guest_label, sort_names, without_parentheses
 
 _NODE_CLASSES = NODE_ENDING_CLASSES | {"quorum_loss", "planned_shutdown", "evidence_gap", "misconfiguration"}
 _MOST_NODES = 5

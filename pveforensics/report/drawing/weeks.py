@@ -5,13 +5,13 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex
 from pveforensics.model import ImpactLevel
+from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.canvas import NARROW, WIDE, Canvas, text_width
 from pveforensics.report.phrases import time_us
-from pveforensics.span_index import SpanIndex
-from pveforensics.wording import count_words, sort_names
 
 _LEAST_INCIDENTS = 5
 _MOST_LANES = 6

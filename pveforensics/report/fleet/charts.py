@@ -4,12 +4,12 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from pveforensics.fleet_schema import FleetRecurrence, RecurringRule
+from pveforensics.case.fleet_schema import FleetRecurrence, RecurringRule
+from pveforensics.model.wording import MONTHS
 from pveforensics.report.drawing.canvas import WIDE, Canvas
 from pveforensics.report.fleet.content import FleetContent
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.timebase import DAY
-from pveforensics.wording import MONTHS
 
 _MOST_LANES = 12
 _ENOUGH_LANES = 3

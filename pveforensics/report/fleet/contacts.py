@@ -5,9 +5,9 @@ from collections.abc import Iterator
 
 from msgspec import Struct
 
-from pveforensics.fleet_schema import FleetCluster, FleetFault, FleetRecurrence, FleetRisk, VersionCorrelation
+from pveforensics.case.fleet_schema import FleetCluster, FleetFault, FleetRecurrence, FleetRisk, VersionCorrelation
+from pveforensics.model.wording import count_words
 from pveforensics.report.fleet.content import FleetContent, is_within, mark_possible, severity_rank, version_name
-from pveforensics.wording import count_words
 
 _MOST_CONTACTS = 4
 

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable
 
-from pveforensics.fleet_schema import (
+from pveforensics.case.fleet_schema import (
     MOST_NAMED_CLUSTERS,
     CompanionVersion,
     FleetCluster,
@@ -11,15 +11,15 @@ from pveforensics.fleet_schema import (
     FleetFault,
     VersionCorrelation,
 )
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import LIKELY, Criticality, WallClock
+from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.timebase import DAY
-from pveforensics.wording import count_words, list_nodes
 
 _LONGEST_NAME = 32
 _LONGEST_SENTENCE = 160

@@ -4,8 +4,8 @@ from collections import Counter
 
 from msgspec import Struct
 
+from pveforensics.model.wording import count_words
 from pveforensics.report.fleet.content import FleetContent, severity_rank, version_name
-from pveforensics.wording import count_words
 
 ENOUGH_CLUSTERS = 30  # With fewer clusters, the test for correlations rarely finds a version.
 

@@ -2,8 +2,8 @@
 
 from msgspec import Struct
 
-from pveforensics.fleet_schema import FleetDocument
-from pveforensics.grouping import group_by_key
+from pveforensics.case.fleet_schema import FleetDocument
+from pveforensics.common.grouping import group_by_key
 from pveforensics.report.fleet import first_screen, sections
 from pveforensics.report.fleet.charts import MonthAxis, draw_recurrences
 from pveforensics.report.fleet.contacts import contact_for, describe_recurrence, first_contacts

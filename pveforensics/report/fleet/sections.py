@@ -4,14 +4,14 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from pveforensics.fleet_schema import FleetCluster, FleetFile, FleetRisk, VersionCorrelation
-from pveforensics.grouping import group_by_key
+from pveforensics.case.fleet_schema import FleetCluster, FleetFile, FleetRisk, VersionCorrelation
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import join_names
+from pveforensics.model.wording import count_words
 from pveforensics.report.fleet.content import FleetContent, severity_rank, version_name
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, capitalize, known_times
 from pveforensics.timebase import SECOND, duration_words
-from pveforensics.wording import count_words
 
 _SMALL_GROUP = 20  # In a smaller group, a single cluster changes the share by more than five points.
 

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 
-from pveforensics.fleet_schema import FleetDocument
+from pveforensics.case.fleet_schema import FleetDocument
+from pveforensics.model.wording import count_words
 from pveforensics.report.fleet.contacts import describe_correlation, first_contacts
 from pveforensics.report.fleet.content import FleetContent, clip, version_name
 from pveforensics.report.fleet.first_screen import describe_scope, headline, key_facts
 from pveforensics.report.fleet.sections import explain_correlation
 from pveforensics.report.safe_text import wrap_lines
 from pveforensics.report.terminal import BOLD, PLAIN, RED, WIDTH
-from pveforensics.wording import count_words
 
 _NARROWEST, _WIDEST = 40, 100
 _MOST_VERSIONS = 3

@@ -6,14 +6,14 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from pveforensics.case.schema import Evidence
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import WallClock, join_names
+from pveforensics.model.wording import count_words, date_words, guest_label, list_guests, list_nodes
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.whatif.matrix import Tone, tone_of
 from pveforensics.timebase import Instant, duration_words
 from pveforensics.whatif.schema import PredictedGuest, RankedFix, Scenario, ScenarioStep, WhatIfDocument
-from pveforensics.wording import count_words, date_words, guest_label, list_guests, list_nodes
 
 _MOST_FAILURES_PER_FIX = 4
 _MOST_EXCLUSIONS = 3

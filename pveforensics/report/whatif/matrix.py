@@ -6,10 +6,10 @@ from typing import Literal
 
 from msgspec import Struct
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Criticality
+from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.whatif.schema import BAD_SEVERITIES, PredictedGuest, Scenario, WhatIfDocument
-from pveforensics.wording import count_words, guest_label, sort_names
 
 Tone = Literal["bad", "unknown", "down", "fine", "untouched"]
 """How much attention a cell needs. It only supports the text of the cell."""

@@ -4,6 +4,7 @@ import itertools
 from collections.abc import Iterator, Sequence
 
 from pveforensics.model import join_names
+from pveforensics.model.wording import count_words
 from pveforensics.report.content import location_of
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_lines
@@ -20,7 +21,6 @@ from pveforensics.report.whatif.content import (
 )
 from pveforensics.report.whatif.matrix import FailureMatrix, MatrixBuilder, MatrixCell, count_results
 from pveforensics.whatif.schema import Scenario, WhatIfDocument
-from pveforensics.wording import count_words
 
 _MOST_COLUMNS = 8
 _FEWEST_COLUMNS = 2

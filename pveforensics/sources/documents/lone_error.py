@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
-from pveforensics.lazy_pattern import LazyPattern
-from pveforensics.reasons import find_reason, is_refusal, is_specific
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.rulepack.reasons import find_reason, is_refusal, is_specific
 from pveforensics.sources.documents.dumps.shell_commands import KIND
 from pveforensics.sources.readings import Document, UndatedSnapshot
 

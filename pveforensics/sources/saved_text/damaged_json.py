@@ -4,7 +4,7 @@ import json
 import re
 from typing import Any
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange
 from pveforensics.sources.saved_text.whole_lines import TERMINALS
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 import msgspec
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange
 
 _RULE = LazyPattern(r"\s*[┌├╞└╒╘+][─═┬┼╪┴┐┤╡┘╤╧╕╛=+-]{2,}\s*$")

@@ -2,8 +2,8 @@
 
 import re
 
+from pveforensics.common.text_encodings import CODE_PAGE, encoding_of
 from pveforensics.sources.logs.formats.months import month_number
-from pveforensics.text_encodings import CODE_PAGE, encoding_of
 
 _CODE_PAGES = ("cp1252", "cp1251", "koi8-r", "cp1250", "cp866", "cp850", "cp1254")
 _FIRST_WORD = re.compile(r"^([^\W\d_]{2,10})\.? +\d{1,2}\.? \d\d:\d\d:\d\d", re.MULTILINE)

@@ -3,7 +3,7 @@
 import functools
 import re
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each
 
 _ESCAPE = LazyPattern(r"\\([\\`*_{}\[\]()<>#+.!|~=&-])")

@@ -4,7 +4,7 @@ import functools
 import itertools
 from collections.abc import Iterable, Iterator
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange
 from pveforensics.sources.saved_text.whole_lines import STAMP, TAG
 from pveforensics.sources.saved_text.wrapped_lines import has_no_room

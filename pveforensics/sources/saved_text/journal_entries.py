@@ -7,7 +7,7 @@ from typing import Any, Self
 
 import msgspec
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats.journal_line import JournalLineWriter, author_of_entry
 from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE
 from pveforensics.sources.saved_text.damaged_json import mend_json

@@ -7,7 +7,7 @@ from typing import Any
 
 import msgspec
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.damaged_json import find_objects
 from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange
 from pveforensics.sources.saved_text.log_records import RecordReader

@@ -5,7 +5,7 @@ import itertools
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.character_references import resolve_references
 from pveforensics.sources.saved_text.line_changes import LineChange
 from pveforensics.sources.saved_text.log_records import RecordReader

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping, Sequence
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 from pveforensics.sources.saved_text.moments import read_moment
 from pveforensics.sources.saved_text.whole_lines import STAMP, WHOLE_LINE, are_of_one_moment

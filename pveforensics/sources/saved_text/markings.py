@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator
 from operator import methodcaller
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each, share_of_lines
 from pveforensics.sources.saved_text.line_order import stamp_of
 from pveforensics.sources.saved_text.wrapped_lines import has_no_room, join_parts

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.bundle.member import HEAD
+from pveforensics.common.text_encodings import decode_pieces
 from pveforensics.sources.logs.formats.recognize import is_binary_journal
 from pveforensics.sources.members import TextInPieces, TextMember
 from pveforensics.sources.saved_text import (
@@ -44,7 +45,6 @@ from pveforensics.sources.saved_text.line_changes import (
 )
 from pveforensics.sources.saved_text.numeric_dates import NumericDates
 from pveforensics.sources.saved_text.whole_lines import WHOLE_LINE
-from pveforensics.text_encodings import decode_pieces
 
 _MAX_REPEATS: dict[FindChange, int] = {markings.find_change: 4, wrapped_lines.find_change: 2}
 """These changes can be nested: a quoted text may have line numbers, and a mail may wrap an already wrapped page."""

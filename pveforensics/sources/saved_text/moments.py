@@ -3,7 +3,7 @@
 import re
 from datetime import UTC, datetime, timedelta
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats.months import month_number
 from pveforensics.timebase import DAY, SECOND
 

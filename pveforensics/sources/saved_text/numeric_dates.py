@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Self
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import REMARK
 from pveforensics.sources.saved_text.line_changes import LARGEST_DOCUMENT, RecordChange, share_of_lines
 from pveforensics.timebase import DAY, SECOND

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Iterable, Iterator
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.character_references import resolve_references
 from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange
 from pveforensics.sources.saved_text.rich_text import lines_of_rich_text

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange
 
 _KEY = r"(?:'[^'\n]{1,60}'\s*(?::|=>)|\"[^\"\n]{1,60}\"\s*=>|:?[A-Za-z_@][\w.@-]{0,60}(?:: |\s*=>))"

@@ -5,8 +5,8 @@ import re
 from collections.abc import Mapping
 from urllib.parse import unquote
 
+from pveforensics.common.text_encodings import PLAIN_SPACING
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each
-from pveforensics.text_encodings import PLAIN_SPACING
 
 _COLOR = re.compile(
     r"(?:\x1b|\u241b|\^\[)(?:\[[0-9;:?<=>]*[ -/]*[@-~]|\][^\x07\x1b]{0,200}(?:\x07|\x1b\\)|[()][A-Z0-9]|[=>78M])|\[(?:(?:\d{1,3};)+\d{1,3}|[01]|[349]\d)m(?!\]|in\b)"

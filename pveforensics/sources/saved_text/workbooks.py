@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Mapping
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.character_references import resolve_references
 
 # The search for the end of an element stops at the next one of its name, so unclosed elements take linear time.

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator
 from quopri import decodestring
 from typing import NamedTuple
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.encodings import encode_text
 from pveforensics.sources.saved_text.line_changes import LineChange
 from pveforensics.sources.saved_text.line_order import stamp_of

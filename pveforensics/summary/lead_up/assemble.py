@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import NamedTuple
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.metrics.samples import RATES, MetricSample, MetricSubject, Quantity
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
@@ -19,6 +19,7 @@ from pveforensics.model import (
     MetricPoint,
     MetricSeries,
 )
+from pveforensics.model.wording import guest_label
 from pveforensics.summary.lead_up.backups import BACKUP_KINDS, backup_periods
 from pveforensics.summary.lead_up.gauges import (
     MEMORY,
@@ -33,7 +34,6 @@ from pveforensics.summary.lead_up.gauges import (
 )
 from pveforensics.summary.lead_up.sentence import describe_courses
 from pveforensics.timebase import Instant, Meaning
-from pveforensics.wording import guest_label
 
 _MOST_INCIDENTS = 8
 _MOST_CHARTS = 4

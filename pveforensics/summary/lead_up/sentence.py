@@ -4,9 +4,9 @@ from collections.abc import Sequence
 
 from pveforensics.metrics.samples import Quantity
 from pveforensics.model import Evidence, cite_sample, join_names
+from pveforensics.model.wording import count_words
 from pveforensics.summary.lead_up.gauges import CPU, IO_WAIT, MEMORY, STORAGE, Behavior, GaugeCourse, GaugeValue
 from pveforensics.timebase import Instant
-from pveforensics.wording import count_words
 
 _COARSE_S = 300
 _STALE_S = 45

@@ -17,12 +17,12 @@ from pveforensics.incidents.guest_surroundings import has_failed_to_start
 from pveforensics.incidents.guests_at_end import SPARE_RUNNING_GUESTS
 from pveforensics.incidents.root_cause import Explanation
 from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Phrase
+from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.clauses import Tense, as_sentence, title_of, write_clause
 from pveforensics.summary.headline import state_failure
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN
 from pveforensics.summary.one_guest.mentions import number_of
 from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.wording import count_words, guest_label
 
 _LOGGED_REASONS = {
     "killed": " because the OOM killer terminated it",

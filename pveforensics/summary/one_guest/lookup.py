@@ -6,8 +6,8 @@ from difflib import get_close_matches
 
 from pveforensics.errors import UsageError
 from pveforensics.model import Case, join_names
+from pveforensics.model.wording import sort_names
 from pveforensics.summary.one_guest.mentions import number_of, numbers_in_event
-from pveforensics.wording import sort_names
 
 _ID = re.compile(r"(?:(vm|ct)[: ]?)?([0-9]+)")
 _GUEST = re.compile(r"(?:vm|ct):[0-9]+")

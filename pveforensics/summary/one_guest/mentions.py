@@ -2,7 +2,7 @@
 
 import re
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Event
 
 _NUMBER = r"([1-9]\d{0,8})"

@@ -21,13 +21,13 @@ from pveforensics.model import (
     Status,
     StoryRow,
 )
+from pveforensics.model.wording import guest_label
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.one_guest.headline import GuestHeadline, name_requester
 from pveforensics.summary.one_guest.mentions import number_of, numbers_in_event
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import Opening
 from pveforensics.timebase import Meaning, parse_moment
-from pveforensics.wording import guest_label
 
 
 class GuestOpener:

@@ -33,13 +33,13 @@ from pveforensics.model import (
     NodeState,
     Status,
 )
+from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import describe_incidents, write_first_screen
 from pveforensics.summary.impact import describe_impact, describe_planned_downtime
 from pveforensics.summary.one_guest.lookup import find_guest
 from pveforensics.summary.one_guest.opening import GuestOpener
 from pveforensics.summary.stories.teller import Storyteller
-from pveforensics.wording import count_words, guest_label
 
 
 def restrict_to_guest(

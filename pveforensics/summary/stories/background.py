@@ -19,6 +19,7 @@ from pveforensics.model import (
     Finding,
     NarrativeRole,
 )
+from pveforensics.model.wording import without_parentheses
 from pveforensics.summary.accepted_findings import mark_if_accepted
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of, write_clause
 from pveforensics.summary.gaps import describe_deciding_evidence
@@ -28,7 +29,6 @@ from pveforensics.summary.stories.plot import with_equals
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import duration_words
-from pveforensics.wording import without_parentheses
 
 
 def tell_contributing(logs: LogContext, incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Event, Evidence, Finding, Interval
 from pveforensics.summary.stories.context import StoryContext, StoryFact
 

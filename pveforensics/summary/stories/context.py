@@ -12,10 +12,10 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import Evidence, Finding
+from pveforensics.model.wording import list_nodes
 from pveforensics.summary.stories.guests import label_guests
 from pveforensics.summary.stories.statements import lines_of
 from pveforensics.timebase import Instant
-from pveforensics.wording import list_nodes
 
 FactValue: TypeAlias = str | bool | Sequence[str]
 

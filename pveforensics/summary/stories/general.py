@@ -24,12 +24,12 @@ from pveforensics.model import (
     Finding,
     NarrativeRole,
 )
+from pveforensics.model.wording import name_guests, repeats_error
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant
-from pveforensics.wording import name_guests, repeats_error
 
 QUOTED_WORDS = 30
 _LEAD_UP_US = 5 * MINUTE

@@ -4,18 +4,18 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from msgspec import Struct
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import bounded_duration, joint_duration
 from pveforensics.incidents.failures import failure_time
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import NODE_ENDING_CLASSES, Evidence, Finding, ImpactRow, NarrativeRole, join_names
+from pveforensics.model.wording import guest_label, list_guests, list_nodes, sort_names
 from pveforensics.summary.impact import describe_impact, group_by_outcome
 from pveforensics.summary.stories.general import stated_reason
 from pveforensics.summary.stories.recovery import time_of_last
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import SECOND, Instant, Meaning
-from pveforensics.wording import guest_label, list_guests, list_nodes, sort_names
 
 _MOST_NAMES = 3
 _MOST_WAVES = 3

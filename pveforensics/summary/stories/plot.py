@@ -3,8 +3,8 @@
 from collections.abc import Collection, Sequence
 from itertools import chain
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
-from pveforensics.grouping import group_by_key
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import (
     IncidentView,

@@ -10,11 +10,11 @@ from pveforensics.model import (
     Finding,
     NarrativeRole,
 )
+from pveforensics.model.wording import list_nodes, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, write_clause
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import SECOND, Instant, Meaning
-from pveforensics.wording import list_nodes, start_with_nodes
 
 
 def time_of_last(times: Sequence[Instant]) -> Instant:

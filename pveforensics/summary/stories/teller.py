@@ -5,7 +5,7 @@ from functools import cached_property
 
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.incidents.case_index import CaseIndex

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.whatif.engine.fates import fails_only_for_local_files
 from pveforensics.whatif.engine.memory import arrivals_by_node
 from pveforensics.whatif.engine.run import ScenarioRun

@@ -6,8 +6,9 @@ from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
+from pveforensics.model.wording import sort_names
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep
 from pveforensics.whatif.fixes.guest_changes import DiskMove, NodeBinding, StorageExtension
 from pveforensics.whatif.fixes.proof import Failures, ScenarioHarm
@@ -15,7 +16,6 @@ from pveforensics.whatif.fixes.search import FixCandidate, FixSearch, RejectedCa
 from pveforensics.whatif.fixes.texts import FixText, node_to_run_on, sentence_key, write_fix
 from pveforensics.whatif.fixes.unproven import required_step
 from pveforensics.whatif.outcome import Harm, HarmKind, ScenarioOutcome
-from pveforensics.wording import sort_names
 
 
 class FoundFix(Struct, frozen=True):

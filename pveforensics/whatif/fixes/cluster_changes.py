@@ -13,10 +13,10 @@ from pveforensics.history.quorum_votes import (
 )
 from pveforensics.history.totem_timeouts import NEW_COEFFICIENT_MS, totem_timeouts
 from pveforensics.model import join_names
+from pveforensics.model.wording import sort_names
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep, StateDraft
 from pveforensics.whatif.outcome import HarmKind, ScenarioOutcome
-from pveforensics.wording import sort_names
 
 GIB = 2**30
 _LINK_NUMBERS = range(8)  # These are all that kronosnet has.

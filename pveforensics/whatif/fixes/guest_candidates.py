@@ -6,7 +6,7 @@ from itertools import count
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.configuration import AffinityRule, Guest, Storage, bridge_of, split_words
 from pveforensics.history.configuration.affinity import affinity_of

@@ -6,10 +6,10 @@ from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.configuration import AffinityRule, Disk, Guest, NodeDatasets, ReplicationJob, ReplicationState
 from pveforensics.history.configuration.replica_names import name_aside
 from pveforensics.model import join_names
+from pveforensics.model.wording import sort_names
 from pveforensics.timebase import SECOND, Instant
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep, StateDraft
 from pveforensics.whatif.outcome import OLD_REPLICA_S
-from pveforensics.wording import sort_names
 
 DEFAULT_SCHEDULE = "*/15"
 _MOST_NAMED_NODES = 6

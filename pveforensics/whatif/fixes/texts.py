@@ -9,13 +9,13 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.configuration import Configuration
 from pveforensics.model import join_names
+from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack.yamlfile import load_yaml
 from pveforensics.whatif.fixes.draft import FixStep
-from pveforensics.wording import count_words, guest_label, sort_names
 
 ANY_NODE = "any node"
 _MOST_NAMED_GUESTS = 3

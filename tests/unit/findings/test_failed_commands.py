@@ -3,7 +3,7 @@
 import pytest
 from pve import case
 
-from pveforensics.reasons import unwrap_reason
+from pveforensics.rulepack.reasons import unwrap_reason
 
 AT = "2026-03-14 02:13:07"
 

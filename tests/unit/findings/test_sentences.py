@@ -4,8 +4,8 @@ import pytest
 
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.sentences import SEVERAL_GUESTS, SentenceWords
+from pveforensics.model.wording import repeats_error
 from pveforensics.timebase import Instant, Meaning
-from pveforensics.wording import repeats_error
 
 
 @pytest.mark.parametrize(

@@ -5,8 +5,8 @@ from pve import case
 
 from pveforensics.authoring.remedy_lint import remedy_problems, why_dangerous
 from pveforensics.model import Evidence
-from pveforensics.reasons import find_reason, find_reason_around
 from pveforensics.rulepack.errors import error_meanings, look_up_error
+from pveforensics.rulepack.reasons import find_reason, find_reason_around
 from pveforensics.sources.documents.lone_error import read_lone_error
 
 AT = "2026-03-14 02:13:07"

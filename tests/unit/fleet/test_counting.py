@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pyarrow import parquet
 
 from pveforensics.case import schema
+from pveforensics.case.fleet_schema import FleetGenerator
 from pveforensics.compare.identity import ClusterIdentity, NodeIdentity, same_cluster
 from pveforensics.fleet import clusters, summary, tables
 from pveforensics.fleet.clusters import assign_clusters
@@ -24,7 +25,6 @@ from pveforensics.fleet.rows import (
     rows_of_document,
 )
 from pveforensics.fleet.significance import discovery_threshold, fisher_p_value
-from pveforensics.fleet_schema import FleetGenerator
 from pveforensics.timebase import DAY, HOUR, SECOND, rfc3339
 
 DAY_ZERO = 20_000 * DAY

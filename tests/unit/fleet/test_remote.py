@@ -13,7 +13,8 @@ from fsspec.implementations.memory import MemoryFileSystem
 
 from pveforensics.errors import UsageError
 from pveforensics.fleet import remote
-from pveforensics.fleet.locations import normalize_location, storage_for
+from pveforensics.fleet.locations import normalize_location
+from pveforensics.fleet.storage_choice import storage_for
 from pveforensics.fleet.store import open_store
 
 

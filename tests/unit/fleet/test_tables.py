@@ -14,10 +14,10 @@ from pyarrow import parquet
 from pveforensics import pipeline
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
+from pveforensics.case.fleet_schema import FleetDocument, FleetGenerator
 from pveforensics.fleet.results import write_results
 from pveforensics.fleet.rows import FileRow, rows_of_document
 from pveforensics.fleet.table_schemas import TABLE_SCHEMAS
-from pveforensics.fleet_schema import FleetDocument, FleetGenerator
 from pveforensics.rulepack import load_pack
 
 PAGE = (Path(__file__).parents[3] / "docs/reference/fleet-tables.md").read_text(encoding="utf-8")

@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from pveforensics.history import reconstruct
 from pveforensics.history.timeline_index import index_timeline
-from pveforensics.history.trackers import guests
+from pveforensics.history.trackers.guest import guests
 from pveforensics.model import Boot, Event, Evidence, Snapshot, Timeline
 from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import SECOND, Instant

@@ -3,7 +3,8 @@ from hypothesis import strategies as st
 from lives import WORDS, at, spans, story, with_boots
 from pve import case
 
-from pveforensics.history.trackers import crm, guests, ha_daemons
+from pveforensics.history.trackers.cluster import crm, ha_daemons
+from pveforensics.history.trackers.guest import guests
 
 ACTIVE = [(30, "lrm:startup>wait_for_agent_lock"), (31, "armed"), (31, "lrm:wait_for_agent_lock>active")]
 

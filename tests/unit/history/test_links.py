@@ -1,6 +1,6 @@
 from factory import boot, isolation, quiet_start, spans, view
 
-from pveforensics.history.trackers import links
+from pveforensics.history.trackers.network import links
 
 
 def test_link_is_down_from_down_to_up():

@@ -7,7 +7,7 @@ import sqlite3
 import pytest
 from pve import EPOCH, case, case_of_paste, fired, pack, tree, vm
 
-from pveforensics.history.trackers.tasks import SETTERS
+from pveforensics.history.trackers.guest.tasks import SETTERS
 
 NAS = "nas:100/a.qcow2"
 TASKS = "alpha/var/log/pve/tasks/active"

@@ -4,7 +4,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.rings import orderly_leaves, ring_memberships
 from pveforensics.history.timeline_index import index_timeline
-from pveforensics.history.trackers import membership
+from pveforensics.history.trackers.cluster import membership
 from pveforensics.model import Event
 
 

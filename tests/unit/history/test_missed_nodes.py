@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers import membership
+from pveforensics.history.trackers.cluster import membership
 from pveforensics.model import Cluster, Member, Snapshot, Timeline
 from pveforensics.sources.readings import NodeNames
 

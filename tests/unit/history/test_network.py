@@ -3,7 +3,7 @@ from factory import NAMES, boot, isolation, quiet_start, spans, view
 from nodelog import dump, log
 from pve import findings_of
 
-from pveforensics.history.trackers import network
+from pveforensics.history.trackers.network import network_episodes as network
 
 KEYS = ("shape", "explained_by", "redundancy", "quorum")
 

@@ -8,8 +8,8 @@ from msgspec.structs import replace
 from pve import case
 
 from pveforensics.history.timeline_index import index_timeline
-from pveforensics.history.trackers import boot_marks, node_life
-from pveforensics.history.trackers.boot_records import wtmp_records
+from pveforensics.history.trackers.node import boot_marks, node_life
+from pveforensics.history.trackers.node.boot_records import wtmp_records
 from pveforensics.model import NO_FIELDS, Event, Evidence, Snapshot
 from pveforensics.timebase import Instant, parse_local
 

@@ -1,6 +1,6 @@
 from factory import NAMES, isolation, quiet_start, seconds, view
 
-from pveforensics.history.trackers import partitions, quorum
+from pveforensics.history.trackers.cluster import partitions, quorum
 
 
 def parts(logs, **more):

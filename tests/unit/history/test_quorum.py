@@ -1,7 +1,7 @@
 from factory import boot, dump, isolation, quiet_start, spans, view
 from pve import corosync, fired
 
-from pveforensics.history.trackers import quorum
+from pveforensics.history.trackers.cluster import quorum
 
 
 def windows(logs, node="alpha", **more):

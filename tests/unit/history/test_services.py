@@ -1,6 +1,6 @@
 from nodelog import boot, log, told
 
-from pveforensics.history.trackers import services
+from pveforensics.history.trackers.node import services
 
 SEGV = "systemd: pvestatd.service: Main process exited, code=killed, status=11/SEGV"
 FAILED = "systemd: pvestatd.service: Failed with result 'signal'."

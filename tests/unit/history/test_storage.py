@@ -1,7 +1,7 @@
 from msgspec.structs import replace
 from nodelog import at, boot, dump, log, told
 
-from pveforensics.history.trackers import storage
+from pveforensics.history.trackers.storage import storages as storage
 
 DOWN = "kernel: nfs: server 192.0.2.9 not responding, still trying"
 UP = "kernel: nfs: server 192.0.2.9 OK"

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from pve import case, findings_of
 
 from pveforensics.history.timeline_index import index_timeline
-from pveforensics.history.trackers import undated_losses
+from pveforensics.history.trackers.cluster import undated_losses
 from pveforensics.model import Ending
 
 

@@ -1,7 +1,7 @@
 import pytest
 from lives import spans, story, with_boots
 
-from pveforensics.history.trackers import ha_daemons
+from pveforensics.history.trackers.cluster import ha_daemons
 
 
 def closes(*log):

@@ -6,7 +6,7 @@ import re
 import pytest
 from msgspec.structs import replace
 
-from pveforensics.fleet_schema import FleetFile, VersionCorrelation
+from pveforensics.case.fleet_schema import FleetFile, VersionCorrelation
 from pveforensics.report.fleet.content import FleetContent, named_clusters
 from pveforensics.report.fleet.html import overview_html
 from pveforensics.report.fleet.markdown import fleet_markdown

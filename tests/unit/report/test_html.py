@@ -11,10 +11,10 @@ import pytest
 
 from pveforensics.case import document
 from pveforensics.model import WallClock
+from pveforensics.model.wording import name_guests
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.html import prose_html, report_html
 from pveforensics.report.safe_text import LONGEST, show_hidden_characters, split_at_match
-from pveforensics.wording import name_guests
 
 VOID = {"meta", "br", "rect", "line", "path"}
 EVERY = {**cases.ALL, **golden_cases.GOLDEN}

@@ -10,8 +10,8 @@ from pveforensics import pipeline
 from pveforensics.case.document import document_json, make_document
 from pveforensics.cli import app
 from pveforensics.errors import UsageError
-from pveforensics.outputs import check_outputs, check_postmortem_output, write_file, write_outputs
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.output_files import check_outputs, check_postmortem_output, write_file, write_outputs
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 

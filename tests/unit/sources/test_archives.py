@@ -12,8 +12,8 @@ import pytest
 from pveforensics.bundle import unpack
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
+from pveforensics.common.masking import collect_secrets
 from pveforensics.errors import PveForensicsWarning
-from pveforensics.masking import collect_secrets
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources import long_members, read
 from pveforensics.sources.member_reader import MemberReader

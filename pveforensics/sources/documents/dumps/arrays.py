@@ -6,7 +6,7 @@ They cover `multipath -ll`, `/proc/mdstat`, `mdadm --detail`, `lvscan`, `lvdispl
 import re
 from collections.abc import Callable
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading

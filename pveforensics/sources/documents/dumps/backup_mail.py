@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import score_by_lines
 from pveforensics.sources.documents.dumps.task_files import LOG, read_task_log
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader

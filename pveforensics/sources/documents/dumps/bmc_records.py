@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from itertools import islice
 from typing import Any
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.cut_lists import limit_rows
 from pveforensics.sources.documents.dumps.command_output import CommandOutput
 from pveforensics.sources.documents.dumps.dates import find_date, iso_date, to_24_hours

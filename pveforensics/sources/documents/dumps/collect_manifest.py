@@ -7,13 +7,13 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.bundle.names import printable
+from pveforensics.common.stored_formats import require_known_format, stated_schema
 from pveforensics.model import NOT_COLLECTED, join_names
 from pveforensics.sources.documents.cut_lists import mark_cut
 from pveforensics.sources.documents.dumps.command_output import prompt_command
 from pveforensics.sources.documents.dumps.dates import WrittenDate, find_date
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import Document, DocumentReading, TimeHint, UndatedSnapshot
-from pveforensics.stored_formats import require_known_format, stated_schema
 
 KIND = "collect_manifest"
 MANIFEST_SCHEMA = "pveforensics.collect/1"

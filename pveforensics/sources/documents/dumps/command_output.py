@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Mapping
 
 from msgspec import Struct, field
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.dates import time_in_file_name
 from pveforensics.sources.documents.page import LOG_LINE, DocumentPage
 from pveforensics.sources.readings import DOUBTFUL, DocumentReading, UndatedSnapshot

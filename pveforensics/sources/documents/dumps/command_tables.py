@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from msgspec import Struct
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import join_names
 from pveforensics.resources import read_table
 from pveforensics.sources.documents.cut_lists import limit_rows

@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.timebase import parse_local, parse_offset
 
 _MONTH_NAMES = (

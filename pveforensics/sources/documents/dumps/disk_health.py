@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, plain_lines
 from pveforensics.sources.documents.dumps.json_state import as_texts

@@ -2,7 +2,7 @@
 
 import re
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, plain_lines, score_by_lines
 from pveforensics.sources.documents.dumps.load_records import score_series
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader

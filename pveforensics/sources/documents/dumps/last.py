@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.cut_lists import limit_rows
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines, score_by_most_lines
 from pveforensics.sources.documents.dumps.dates import WrittenDate, find_date

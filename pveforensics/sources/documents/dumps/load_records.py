@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.metrics.rrd_files import RrdFile
 from pveforensics.sources.documents.cut_lists import limit_rows
 from pveforensics.sources.documents.derived_texts import mark_all_derived

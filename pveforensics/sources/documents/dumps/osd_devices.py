@@ -1,6 +1,6 @@
 """Reader of `ceph-volume lvm list`: the devices that hold the data, database and log of each OSD of a node."""
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 

@@ -1,6 +1,6 @@
 """Recognizes command output that is not analyzed, so that an attached file is identified instead of rejected."""
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.collect_manifest import OTHER_COMMAND
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, plain_lines, prompt_command
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from msgspec import field
 from msgspec.structs import replace
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import (
     CommandOutput,
     DumpDraft,

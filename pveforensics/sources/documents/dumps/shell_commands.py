@@ -6,8 +6,14 @@ A session shows no exit status, so the output must indicate the failure.
 import itertools
 from collections.abc import Iterator, Sequence
 
-from pveforensics.lazy_pattern import LazyPattern
-from pveforensics.reasons import FailureReason, ends_unexpectedly, find_reason, innermost_parameter_error, is_refusal
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.rulepack.reasons import (
+    FailureReason,
+    ends_unexpectedly,
+    find_reason,
+    innermost_parameter_error,
+    is_refusal,
+)
 from pveforensics.sources.documents.dumps.command_output import prompt_command
 from pveforensics.sources.documents.dumps.task_files import is_guest_command
 from pveforensics.sources.documents.page import LOG_LINE, DocumentPage, DocumentReader

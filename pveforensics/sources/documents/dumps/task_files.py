@@ -5,8 +5,8 @@ import itertools
 import re
 from collections.abc import Sequence
 
-from pveforensics.lazy_pattern import LazyPattern
-from pveforensics.reasons import ends_unexpectedly, innermost_parameter_error, is_refusal, shorten_command
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.rulepack.reasons import ends_unexpectedly, innermost_parameter_error, is_refusal, shorten_command
 from pveforensics.sources.documents.dumps.command_output import (
     CommandOutput,
     DumpDraft,

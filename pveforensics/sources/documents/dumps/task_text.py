@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct
 
-from pveforensics.lazy_pattern import LazyPattern
-from pveforensics.reasons import FailureReason, find_reason, is_trouble, is_vague, ssh_target, unwrap_reason
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
+from pveforensics.rulepack.reasons import FailureReason, find_reason, is_trouble, is_vague, ssh_target, unwrap_reason
 from pveforensics.sources.task_types import GUEST_TASKS
 from pveforensics.timebase import parse_local
 

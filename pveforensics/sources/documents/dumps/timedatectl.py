@@ -2,7 +2,7 @@
 
 import re
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.dumps.dates import find_date, time_in_file_name
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader

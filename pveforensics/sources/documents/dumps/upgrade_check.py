@@ -2,10 +2,10 @@
 
 import re
 
+from pveforensics.model.wording import count_words
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
-from pveforensics.wording import count_words
 
 KIND = "upgrade_check"
 

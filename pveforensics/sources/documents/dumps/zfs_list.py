@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, plain_lines, prompt_command
 from pveforensics.sources.documents.dumps.dates import find_date
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader

@@ -2,7 +2,7 @@
 
 import re
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, score_by_lines
 from pveforensics.sources.documents.long_histories import last_lines

@@ -2,7 +2,7 @@
 
 import re
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 
 _STAMP_AHEAD = LazyPattern(
     r"(?<!\w)(?:(?:[A-Z][a-z]{2} \d{4}-\d\d-\d\d|[A-Z][a-z]{2} (?: ?\d|\d\d)|[^\W\d_]{2,10}\.? {1,2}\d{1,2}\.?|\d{1,2} ?月 {1,2}\d{1,2}(?: ?日)?) \d\d:\d\d:\d\d"

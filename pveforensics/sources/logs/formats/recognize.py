@@ -4,8 +4,8 @@ import re
 from collections import Counter
 from typing import NamedTuple
 
+from pveforensics.common.text_encodings import is_binary
 from pveforensics.sources.logs.formats.line_reader import LineReader
-from pveforensics.text_encodings import is_binary
 
 HEAD = 65_536
 """The number of bytes at the beginning of a file that are used to recognize it."""

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats import stamps
 from pveforensics.sources.logs.formats.line import LineFormat
 from pveforensics.sources.readings import WrittenStamp

@@ -5,8 +5,8 @@ import platform
 import sys
 from pathlib import Path
 
+from pveforensics.common.install_advice import install_advice
 from pveforensics.errors import UsageError
-from pveforensics.install_advice import install_advice
 
 _X86 = frozenset({"x86_64", "amd64", "i386", "i686", "x86"})
 _ARM = frozenset({"aarch64", "arm64"})

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.typed_input import omit_from_fields
 from pveforensics.model import NO_FIELDS
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.logs.coverage import comparable_time
@@ -17,7 +18,6 @@ from pveforensics.sources.logs.formats.line import ParsedLine
 from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
 from pveforensics.sources.readings import MatchedLine, WrittenStamp
 from pveforensics.timebase import MINUTE, SECOND
-from pveforensics.typed_input import omit_from_fields
 
 if TYPE_CHECKING:
     from pveforensics.sources.logs.routine.gathered import RoutineCollector

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from pveforensics.lazy_pattern import LazyPattern
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.rulepack.signatures import LONGEST_MESSAGE, Signature, SignatureIndex
 from pveforensics.sources.logs.alarming_lines import AlarmingLines
 from pveforensics.sources.logs.coverage import CoverageBuilder, HostRuns

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import GoodBackup
 from pveforensics.summary.stories.cited import cited_fields
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts

@@ -5,12 +5,12 @@ from collections.abc import Sequence
 from pveforensics.incidents.certainty import claimed_causes, doubt_about
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.milestones import Milestone
+from pveforensics.model.wording import sort_names
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.summary.stories.general import QUOTED_WORDS, describe_reason
 from pveforensics.summary.stories.recovery import describe_end, time_of_last
-from pveforensics.wording import sort_names
 
 FACTS = {
     "failure": "The clause of the rule, with the time of the failure.",

@@ -8,9 +8,9 @@ from pveforensics.bundle.limits import MIB, size_words
 from pveforensics.history.configuration.thin_pools import name_thin_pool, parse_mib
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.model import Snapshot
+from pveforensics.model.wording import count_words
 from pveforensics.summary.stories.cited import cited_events, cited_fields, first_event, only_node
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
-from pveforensics.wording import count_words
 
 FACTS = {
     "pool": "The name of the pool, such as `pve/data`.",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from pveforensics.reasons import unwrap_reason
+from pveforensics.rulepack.reasons import unwrap_reason
 from pveforensics.sources.documents import read_document
 
 MIGRATION = """2026-03-09 21:14:02 starting migration of VM 310 to node 'beta' (192.0.2.12)

@@ -1,0 +1,333 @@
+"""Replaces passwords, tokens, private keys, cookies and mount credentials in texts with ********.
+
+Names and addresses are kept, and so is the meaning of a line, such as who logged in, which corosync token timed out or
+which fingerprint a certificate has.
+
+`mask_secrets` and the related functions use the patterns in masking.toml. To get the secrets themselves, call
+`secrets_in(value)` on an unmasked text or structure, or wrap the code that masks: `with collect_secrets() as found:
+make_document(case)`. Blocks may be nested, and each receives all secrets found inside it.
+`known_secrets.KnownSecrets(found)` then removes those secrets where nothing marks them, in every encoding.
+"""
+
+import contextlib
+import contextvars
+import functools
+import operator
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from msgspec import Struct, msgpack
+from msgspec.structs import replace
+
+from pveforensics.common import typed_input
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.resources import read_table
+
+MASK = typed_input.MASK
+
+_PLAIN = re.compile(r"(?:[a-z]{1,3}-)?[0-9a-f:.TZ+-]{0,35}|[0-9a-f]{64}")
+"""Times, numbers, ids and file hashes contain no secrets, and make up a third of all strings in a case."""
+
+_TABLE = read_table(__file__, "masking.toml")
+_WORDS, _NO_SECRETS = _TABLE["words"].split(), frozenset(_TABLE["no_secrets"].split())
+_HINTS = (("", _TABLE["with_words"]), *_TABLE["without_words"])
+MAY_HOLD_SECRET = "(?i)" + "|".join([*(hint for _, hint in _HINTS), *map(re.escape, typed_input.TYPED_INPUT_HINTS)])
+"""A text without a match has no secret. Python, RE2 and other engines interpret this expression alike."""
+
+_LONGEST_CACHED = 500  # Longer texts would fill the memory.
+_DIGITS_TO_ZERO = bytes.maketrans(b"123456789", b"0" * 9)
+
+
+@functools.cache
+def _searches() -> tuple[tuple[str, Callable[[str], object]], ...]:
+    """Return each hint as a substring that a text must contain and a search function, compiled on first use."""
+    return tuple((needed, re.compile(hint).search) for needed, hint in _HINTS)
+
+
+@functools.lru_cache(maxsize=2**12)  # Several events and intervals often cite the same line.
+def _may_hold_secret(text: str) -> bool:
+    """Return whether a text may hold a secret. This cheap test spares most texts the full set of patterns."""
+    if _PLAIN.fullmatch(text) is not None:
+        return False
+    if len(text) > _LONGEST_CACHED:
+        return _has_hint(text.lower())
+    return _shape_has_hint(text.lower().encode("utf-8", "surrogatepass").translate(_DIGITS_TO_ZERO))
+
+
+def _has_hint(lower: str) -> bool:
+    return typed_input.may_hold_typed_input(lower) or _has_hint_of_form(lower)
+
+
+def _has_hint_of_form(lower: str) -> bool:
+    # The first hint can match only a text with one of `_WORDS`, so it is skipped for all others.
+    searches = _searches() if _has_word(lower) else _searches()[1:]
+    return any(search(lower) for needed, search in searches if needed in lower)
+
+
+def _has_word(lower: str) -> bool:
+    return any(map(lower.__contains__, _WORDS))
+
+
+@functools.lru_cache(maxsize=2**12)
+def _shape_has_hint(shape: bytes) -> bool:
+    """Return the verdict for all texts that differ only in digits, as most lines and sentences of a report do."""
+    return _has_hint(shape.decode("utf-8", "surrogatepass"))
+
+
+# --- the secrets that were found -------------------------------------------------------------------
+
+_COLLECTORS: contextvars.ContextVar[tuple[set[str], ...]] = contextvars.ContextVar("collectors", default=())
+
+
+@contextlib.contextmanager
+def collect_secrets() -> Iterator[set[str]]:
+    """Provide a set that receives every secret that is masked inside the block."""
+    found: set[str] = set()
+    outer = _COLLECTORS.set((*_COLLECTORS.get(), found))
+    try:
+        yield found
+    finally:
+        _COLLECTORS.reset(outer)
+
+
+def secrets_in(value: Any) -> set[str]:
+    """Return the secrets that masking would remove from a text, or from all texts in a structure."""
+    with collect_secrets() as found:
+        mask_texts(value)
+    return found
+
+
+def _hide(secret: str) -> str:
+    """Return the mask, and pass the secret to the active collectors."""
+    for found in _COLLECTORS.get():
+        found.update(filter(None, secret.split(MASK)))
+    return MASK
+
+
+# --- names, and what follows them ------------------------------------------------------------------
+
+_NUMBER = re.compile(r"\d{1,8}(?:[./]\d{1,8})*(?:ms|s|%)?")
+_PLACEHOLDER = re.compile(r"<[^<>]+>|\{[\w.]+\}?|\$\{?[A-Z_]+\}?|\(masked\)|\*+|\.\.\.")
+_PROSE = re.compile(r"[a-z]{2,}")
+_NEXT_WORD = re.compile(r" [a-z]{2,}\b(?![:=])")
+
+
+def _is_plain(name: str, value: str) -> bool:
+    """Return whether the value after a name such as `token` is a state, timeout, path or placeholder, and no secret."""
+    bare = value.strip("\\\"'`")
+    if (
+        not bare
+        or bare.startswith(MASK)
+        or bare.endswith(MASK)
+        or bare.lower().rstrip(".:!)") in _NO_SECRETS
+        or _PLACEHOLDER.fullmatch(bare)
+    ):
+        return True
+    name = name.lower()
+    if name.endswith(("token", "ticket", "id")):  # `token: 3000` is a corosync timeout.
+        return bool(_NUMBER.fullmatch(bare))
+    return bare.startswith("/") and name.endswith(("pwd", "key", "credentials", "credential", "secret"))
+
+
+def _mask_value(found: re.Match[str]) -> str:
+    """Return the match with its value masked. The rest of the match and the quotes are kept."""
+    value, name = found["value"], found.groupdict().get("name") or ""
+    if _is_plain(name, value):
+        return found[0]
+    begin = found.start("value") - found.start()
+    quote = found.groupdict().get("quote") or ""
+    return f"{found[0][:begin]}{quote}{_hide(value.removeprefix(quote))}{found[0][begin + len(value) :]}"
+
+
+def _mask_rest(found: re.Match[str]) -> str:
+    """Return the match with everything from the start of its group `rest` masked."""
+    begin = found.start("rest") - found.start()
+    return found[0][:begin] + _hide(found[0][begin:])
+
+
+def _mask_hex(found: re.Match[str]) -> str:
+    """Mask a command line that the audit log wrote in hexadecimal, if the decoded command contains a secret."""
+    command = bytes.fromhex(found["value"]).decode(errors="replace").replace("\0", " ")
+    return found[0] if mask_secrets(command) == command else _mask_value(found)
+
+
+def _mask_named(found: re.Match[str]) -> str:
+    """Mask the value after a name, unless it begins a sentence, as in `password: changed by its owner`."""
+    rest = found.string[found.end() : found.end() + 40]
+    if (
+        found["sign"].endswith(" ")
+        and ":" in found["sign"]
+        and _PROSE.fullmatch(found["value"])
+        and _NEXT_WORD.match(rest)
+    ):
+        return found[0]
+    return _mask_value(found)
+
+
+def _mask_spoken(found: re.Match[str]) -> str:
+    """Mask the value in a sentence such as `the password is X9x`, unless it is an ordinary word."""
+    return found[0] if _PROSE.fullmatch(found["value"].rstrip(".,:")) else _mask_value(found)
+
+
+_CHANGES: Mapping[str, Callable[[re.Match[str]], str]] = {
+    "all": lambda found: _hide(found[0]),
+    "rest": _mask_rest,
+    "hex": _mask_hex,
+    "value": _mask_value,
+    "named": _mask_named,
+    "spoken": _mask_spoken,
+}
+
+
+def _with_parts(expression: str) -> str:
+    """Return an expression with each `{name}` replaced by the part of that name in masking.toml."""
+    for name, part in _TABLE["parts"].items():
+        expression = expression.replace(f"{{{name}}}", part)
+    return expression
+
+
+_FORMS = tuple((_with_parts(expression), masked) for expression, masked in _TABLE["forms"]["secrets"])
+
+
+class _SecretForm(NamedTuple):
+    """A pattern and the function that masks its matches. `has_name` means that it needs a name such as `password`."""
+
+    pattern: LazyPattern
+    change: Callable[[re.Match[str]], str]
+    has_name: bool
+
+
+def _secret_form(expression: str, masked: str) -> _SecretForm:
+    pattern = LazyPattern(_with_parts(expression).replace(r"\K", "(?P<rest>)"))
+    return _SecretForm(pattern, _CHANGES[masked], has_name="{name}" in expression or "{key}" in expression)
+
+
+_SECRETS = tuple(_secret_form(expression, masked) for expression, masked in _TABLE["forms"]["secrets"])
+
+
+def forms_for_grep() -> list[str]:
+    r"""Return the patterns for secrets, rewritten so that `grep -oP` in the collector script prints only the secret.
+
+    `\K` drops the text before the secret from the match. In Python, `_is_plain`, `_mask_named` and `_mask_spoken`
+    spare harmless values, such as placeholders, token timeouts, key paths and ordinary words. grep cannot call them, so
+    the same exceptions are built here as negative lookaheads.
+    """
+    quotes, end = r"[\\\"'`]*", r"(?=[\s,;&\"'`\\}\]]|$)"
+    signs = (":", "=", " ", ": ", " = ", '":', '": ', " is ", " was ", " to ")  # A lookbehind needs a fixed length.
+    after_timeout = (
+        "(?i:" + "|".join(f"(?<={name}{sign})" for name in ("token", "ticket", "id") for sign in signs) + ")"
+    )
+    after_key = r"(?i:(?<=pwd=)|(?<=key[= ])|(?<=key: )|(?<=secret[= ])|(?<=credentials[= ]))"
+    harmless = "|".join(sorted(_NO_SECRETS))
+    plain = (
+        rf"(?!{quotes}(?:(?i:{harmless})[.:!)]*|(?-i:{_PLACEHOLDER.pattern})){end})"
+        rf"(?!{after_timeout}{_NUMBER.pattern}{end})(?!{after_key}{quotes}/)"
+    )
+    sentence = rf"(?!(?<=: )(?-i:{_PROSE.pattern}{_NEXT_WORD.pattern}))"
+    exceptions = {"named": plain + sentence, "spoken": rf"{plain}(?!(?-i:{_PROSE.pattern})[.,:]*{end})"}
+    return [
+        expression.replace("(?P<value>", rf"{exceptions.get(masked, plain)}\K(?P<value>")
+        for expression, masked in _FORMS
+    ]
+
+
+KEY_EDGE = re.compile(r"-----(?:BEGIN|END) [\w ]*(?:PRIVATE|Static) ")
+"""The first and last line of a private key."""
+_KEY_LINE = re.compile(r"(^|: |\s)[A-Za-z0-9+/]{4,}={0,2}(?=\s*$)")
+
+
+def mask_secrets(text: str) -> str:
+    """Return a text as any output may show it: without secrets, command arguments and the names of failed logins.
+
+    A text without those, or one that is already masked, is unchanged.
+    """
+    if len(text) < 6 or not _may_hold_secret(text):
+        return text
+    masked, secrets = _apply_patterns(text)
+    for found in _COLLECTORS.get():
+        found.update(secrets)
+    return masked
+
+
+@functools.lru_cache(maxsize=2**11)  # A report repeats its texts, and each pattern passes over the whole text.
+def _apply_patterns(text: str) -> tuple[str, frozenset[str]]:
+    """Return the masked text and the secrets that were removed from it."""
+    # The forms with a name are the slowest, and each name contains one of the words.
+    has_word = _has_word(text.casefold())
+    forms = _SECRETS if _has_hint_of_form(text.lower()) else ()
+    with collect_secrets() as secrets:
+        for form in forms:
+            if has_word or not form.has_name:
+                text = form.pattern.sub(form.change, text)
+    # The forms come first, so that a password among the arguments is also removed from other lines.
+    return typed_input.omit_typed_input(text), frozenset(secrets)
+
+
+def mask_lines(lines: Sequence[str]) -> tuple[str, ...]:
+    """Mask consecutive lines. This also covers the body of a private key, whose last line cannot be recognized alone."""
+    masked = tuple(map(mask_secrets, lines))
+    if not any(map(KEY_EDGE.search, lines)):
+        return masked
+    return tuple(line if KEY_EDGE.search(line) else _KEY_LINE.sub(rf"\1{MASK}", line) for line in masked)
+
+
+def mask_fields(fields: Mapping[str, str]) -> Mapping[str, str]:
+    """Return the fields of an event or interval with the secrets in their values masked."""
+    if not any(_may_hold_secret(value) for value in fields.values()):
+        return fields
+    return {name: mask_secrets(value) for name, value in fields.items()}
+
+
+def mask_texts(value: Any) -> Any:
+    """Return a structure with all of its strings masked, or the same object if nothing changes."""
+    return change_texts(value, mask_secrets)
+
+
+def change_texts(
+    value: Any, change: Callable[[str], str], spared: frozenset[str] = frozenset(), needles: Sequence[str] = ()
+) -> Any:
+    """Return a value with all texts in it changed, except in the `spared` fields of its structs.
+
+    `needles` promises that only texts with one of these lowercase strings change, so that most items can be skipped.
+    """
+    return _TextChange(change, spared, [needle.encode("utf-8", "surrogatepass") for needle in needles]).apply(value)
+
+
+class _TextChange(NamedTuple):
+    """The arguments of `change_texts`, which apply to every part of the value."""
+
+    change: Callable[[str], str]
+    spared: frozenset[str]
+    needles: Sequence[bytes]
+
+    def apply(self, value: Any) -> Any:
+        """Return the changed value, or the same object if none of its texts changes."""
+        if isinstance(value, str):
+            return self.change(value)
+        if isinstance(value, list | tuple):
+            items = list(map(self._apply_to_item, value))
+            if all(map(operator.is_, items, value)):
+                return value
+            return value._make(items) if hasattr(value, "_make") else type(value)(items)
+        if isinstance(value, dict):
+            values = {key: self._apply_to_item(item) for key, item in value.items()}
+            return value if all(map(operator.is_, values.values(), value.values())) else values
+        return self._apply_to_fields(value) if isinstance(value, Struct) else value
+
+    def _apply_to_fields(self, value: Struct) -> Struct:
+        fields = ((name, getattr(value, name)) for name in value.__struct_fields__ if name not in self.spared)
+        changes = {name: new for name, old in fields if (new := self.apply(old)) is not old}
+        return replace(value, **changes) if changes else value
+
+    def _apply_to_item(self, item: Any) -> Any:
+        can_skip = self.needles and isinstance(item, Struct) and not self._may_hold_needle(item)
+        return item if can_skip else self.apply(item)
+
+    def _may_hold_needle(self, item: Struct) -> bool:
+        """Search all texts of a struct at once. MessagePack joins them without escapes, and much faster than a loop."""
+        try:
+            packed = msgpack.encode(item).lower()
+        except (UnicodeEncodeError, TypeError, OverflowError):
+            return True
+        return any(map(packed.__contains__, self.needles))

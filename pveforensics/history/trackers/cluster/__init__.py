@@ -1,0 +1,1 @@
+"""The trackers of corosync, quorum and the HA manager."""

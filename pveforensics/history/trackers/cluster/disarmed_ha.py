@@ -1,0 +1,39 @@
+"""Finds the periods in which HA was disarmed, from the messages of both HA daemons and from `ha-manager status`."""
+
+from collections.abc import Iterator
+
+from pveforensics.history.by_node import remembered
+from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.sorted_times import SortedTimes
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.node.boot_records import row_time
+from pveforensics.model import Evidence, Interval, Snapshot
+from pveforensics.timebase import Instant, Meaning
+
+
+@remembered
+def times_disarmed(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return `ha:cluster` disarmed, from the first sign of it until the master or a watchdog is armed again."""
+    armed = SortedTimes.build(at for at, _ in view.events_of_all("ha_rearmed", "ha_watchdog_armed"))
+    logged = [(at, event.evidence[:1]) for at, event in view.events_of_all("ha_disarmed", "ha_disarmed_node")]
+    listed = [sign for dump in view.dumps("ha_status") for sign in _signs_in_status(view, dump)]
+    found: dict[Instant | None, Interval] = {}
+    for at, lines in sorted((*logged, *listed), key=lambda sign: sign[0].us):
+        end = armed.after(at.us)
+        found.setdefault(end, Interval("ha:cluster", "disarmed", at, end, {}, lines))
+    return tuple(found.values())
+
+
+def still_disarmed(view: TimelineIndex) -> Interval | None:
+    """Return the period of disarmed HA that lasts to the end of the logs, if there is one."""
+    return next((period for period in times_disarmed(view) if period.end is None), None)
+
+
+def _signs_in_status(view: TimelineIndex, dump: Snapshot) -> Iterator[tuple[Instant, tuple[Evidence, ...]]]:
+    """Yield the timestamp of each daemon that a status lists as disarmed. That of a lost node precedes its loss."""
+    is_disarmed = dump.fields.get("fencing", "").startswith("disarmed")
+    for row in dump.rows:
+        is_disarmed_lrm = row["type"] == "lrm" and row["status"] == "disarm mode"
+        is_disarmed_master = row["type"] == "master" and (is_disarmed or row.get("detail", "").startswith("- disarmed"))
+        if (is_disarmed_lrm or is_disarmed_master) and (at := row_time(view, dump.node, row.get("at", ""))):
+            yield at.meant_as(Meaning.OUTPUT), lines_of_rows(dump, row)

@@ -1,0 +1,1 @@
+"""The trackers of links, NICs and the paths between nodes."""

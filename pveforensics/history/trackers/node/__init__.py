@@ -1,0 +1,1 @@
+"""The trackers of a node's boots, services, hardware and load."""

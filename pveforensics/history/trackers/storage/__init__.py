@@ -1,0 +1,1 @@
+"""The trackers of storages, disks, Ceph, replication and backups."""

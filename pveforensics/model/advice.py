@@ -1,0 +1,143 @@
+"""What to do: the remedies of findings, and repairs."""
+
+import enum
+
+from msgspec import Struct
+
+
+class Remedy(Struct, frozen=True, gc=False):
+    """A check (`look`), an action to avoid (`hold`), a fix (`press`) or a follow-up (`later`).
+
+    `node` is where to run the command, `expect` describes its output, and a dangerous command has a `caution`. `pve`
+    lists the major versions that have the command, or is empty for all. `acts` is what a step does in addition to its
+    command, and `forbids` is what no other step may do. Both hold the beginnings of commands.
+
+    `haste` is one of HASTES, or empty for the default of the finding's class. A step with `while_down` is obsolete once
+    the finding's guests are running again. `follows_check` marks a step that depends on the result of a `look`, and
+    `reaches` names a node that the command connects to.
+    """
+
+    text: str
+    step: str = "press"
+    command: str = ""
+    caution: str = ""
+    node: str = ""
+    expect: str = ""
+    pve: str = ""
+    acts: tuple[str, ...] = ()
+    forbids: tuple[str, ...] = ()
+    haste: str = ""
+    while_down: bool = False
+    follows_check: bool = False
+    reaches: str = ""
+    restores: str = ""
+    """`node` or `guest` for a step of a repair that brings one of them back."""
+    while_same_boot: bool = False
+    """The step is done or moot once the finding's nodes have booted again."""
+    while_offline: bool = False
+    """The step is moot once the finding's nodes are online again and no guest is down."""
+    lasting: bool = False
+    """The step is moot once the problem is over."""
+    goal: str = ""
+    """What the step achieves. Steps with the same goal are one action, however their rules word it."""
+    cause: str = ""
+    """The step applies only if one of these words is the finding's leading cause, or with `unknown`, if no cause is likely."""
+    requires: "Precondition | None" = None
+    """What must hold before the step is safe. After `give_advice`, the check that establishes it has this too."""
+    follows_return: bool = False
+    """The step needs a node that an earlier step of its repair brings back."""
+    standalone: str = ""
+    """The text that replaces `text` on a node that belongs to no cluster."""
+
+
+class Precondition(Struct, frozen=True):
+    """What must hold before a dangerous step is taken, and the check that establishes it.
+
+    `id` names the evidence that can establish it, and is empty if only the check can. Without such evidence, the report
+    has the check in place of the step. Its expected result then names the step, with the command only if
+    `quotes_command` is set. `otherwise` says what to do about any other result.
+    """
+
+    check: Remedy
+    id: str = ""
+    otherwise: str = ""
+    quotes_command: bool = False
+    withheld: str = ""
+    """The command or text of the step that this check replaces in a report."""
+
+
+class Purpose(enum.StrEnum):
+    """What a step is for."""
+
+    NOW = "now"  # It ends an outage or protects data, or it checks a state that the logs leave open.
+    DIAGNOSE = "diagnose"
+    PREVENT = "prevent"
+
+
+class AdvisedStep(Struct, frozen=True, gc=False):
+    """One thing to do after reading the report, how urgent it is, and the ids of all findings that ask for it."""
+
+    remedy: Remedy
+    haste: str
+    findings: tuple[str, ...]
+    immediate: bool = False
+    purpose: str = ""
+    """A `Purpose`. It is empty until the steps are ordered, and in older reports."""
+    repair: str = ""
+    """The id of the repair from which this step was copied, if any."""
+
+
+class RepairStage(enum.StrEnum):
+    """What a repair restores. Repairs are carried out in this order."""
+
+    DATA = "data"
+    QUORUM = "quorum"
+    STORAGE = "storage"
+    SERVICES = "services"
+    GUESTS = "guests"
+    REDUNDANCY = "redundancy"
+
+    @property
+    def rank(self) -> int:
+        """The position of the stage, from 0 for `data`."""
+        return list(RepairStage).index(self)
+
+
+class StepRole(enum.StrEnum):
+    """The part that a step plays in a repair."""
+
+    CHECK = "check"
+    PROTECT = "protect"
+    CHANGE = "change"
+    VERIFY = "verify"
+
+
+class RepairStep(Struct, frozen=True, gc=False):
+    """One command of a repair, or manual work if `command` is None."""
+
+    role: StepRole
+    text: str
+    node: str = ""
+    command: str | None = None
+    expect: str = ""
+    otherwise: str = ""
+    continues: bool = False
+    """True for a further command of the previous step. It has the same text, and gets no number of its own."""
+
+
+class Repair(Struct, frozen=True, kw_only=True):
+    """The procedure that ends one state, with the names of this cluster. The first screen has `immediate` ones whole."""
+
+    id: str
+    incident: str = ""
+    procedure: str = ""
+    stage: RepairStage = RepairStage.GUESTS
+    goal: str
+    cautions: tuple[str, ...] = ()
+    steps: tuple[RepairStep, ...] = ()
+    afterward: tuple[str, ...] = ()
+    table: tuple[tuple[str, ...], ...] = ()
+    """A header and a row for each subject, if there are so many that the steps name only the first."""
+    findings: tuple[str, ...] = ()
+    guests: tuple[str, ...] = ()
+    immediate: bool = False

@@ -1,0 +1,113 @@
+"""The options of an analysis, and its whole result."""
+
+from collections.abc import Mapping
+
+from msgspec import Struct, field
+
+from pveforensics.metrics.store import MetricStore
+from pveforensics.model.advice import Repair
+from pveforensics.model.evidence import BundleInfo, Event, NotRead, SourceInfo
+from pveforensics.model.findings import Finding, Verdicts
+from pveforensics.model.history import History, NodeInfo
+from pveforensics.model.incidents import AtEnd, GuestOutage, ImpactRow, Incident
+from pveforensics.model.summary import DowntimeRow, GuestStory, LeadUp, LogExcerpt, StoryRow, Summary
+
+
+class NodeEndQuery(Struct, frozen=True):
+    """Selects the crashes, resets and fencings of a node after a time."""
+
+    node: str
+    after_us: int
+
+
+class Options(Struct, frozen=True):
+    """The options of a run that change the content of its case."""
+
+    since: str | None = None
+    until: str | None = None
+    timezone: str | None = None
+    year: int | None = None
+    rules: tuple[str, ...] = ()
+    redact: bool = False
+    now: str | None = None
+    jobs: int = 1
+    accept: str | None = None
+    """The path of the file that lists the accepted findings."""
+    accept_text: str | None = None
+    """The content of that file, if it is not on the disk. `accept` is then only its name in messages."""
+    guest: str | None = None
+    """The guest that the report is about: `105`, `vm:105`, `ct:200` or a name."""
+    timezones: Mapping[str, str] = {}
+    """The time zone of single nodes, by node name. It overrides what the bundle indicates."""
+    clock_offsets: Mapping[str, float] = {}
+    """The seconds by which the clock of a node was ahead, by node name. They replace the measured offset."""
+    skips_absent_nodes: bool = False
+    """Whether `timezones` and `clock_offsets` may name nodes of other bundles, as they do for a fleet."""
+    logs: bool = True
+    """Whether the case gets log excerpts."""
+    at: str | None = None
+    """The time whose incident leads the report. Once the logs are dated, it is in RFC 3339 form."""
+    lead: tuple[NodeEndQuery, ...] = ()
+    """The incident of the first of these ends that the logs show leads the report, even if another one is worse."""
+
+    def manual_clocks(self) -> dict[str, dict[str, object]]:
+        """Return the time zones and clock offsets that were set for single nodes, as `generator.options` has them."""
+        settings: dict[str, Mapping[str, object]] = {"timezones": self.timezones, "clock_offsets": self.clock_offsets}
+        return {name: dict(by_node) for name, by_node in settings.items() if by_node}
+
+
+class NextFailure(Struct, frozen=True):
+    """The result of all single failures, as `whatif` predicts it.
+
+    Of `total` failures, `bad` are not tolerated and `unknown` may not be. `fail` is the worst of the former.
+    """
+
+    text: str
+    criticality: str = "info"
+    fail: tuple[str, ...] = ()
+    bad: int = 0
+    unknown: int = 0
+    total: int = 0
+    scenario: str = ""
+    offline: tuple[str, ...] = ()
+
+
+class Case(Verdicts, frozen=True, kw_only=True):
+    """The complete result of a run, from which all outputs are produced."""
+
+    version: str
+    rules_sha256: str
+    options: Options
+    bundles: tuple[BundleInfo, ...]
+    history: History
+    nodes: tuple[NodeInfo, ...]
+    sources: tuple[SourceInfo, ...] = ()
+    not_read: tuple[NotRead, ...] = ()
+    events: tuple[Event, ...] = ()
+    incidents: tuple[Incident, ...] = ()
+    guest_outages: tuple[GuestOutage, ...] = ()
+    repairs: tuple[Repair, ...] = ()
+    summary: Summary = Summary()
+    at_end: AtEnd = AtEnd()
+    impact: tuple[ImpactRow, ...] = ()
+    downtimes: tuple[DowntimeRow, ...] = ()
+    story: tuple[StoryRow, ...] = ()
+    log_excerpts: tuple[LogExcerpt, ...] = ()
+    metrics: tuple[LeadUp, ...] = ()
+    guest_story: GuestStory | None = None
+    next_failure: NextFailure | None = None
+    metric_store: MetricStore = field(default_factory=MetricStore)
+
+    @property
+    def counted_findings(self) -> tuple[Finding, ...]:
+        """The findings that count for the summary, the steps and `--fail-on`."""
+        counted = (finding for finding in self.findings if finding.accepted is None)
+        if self.guest_story is None:
+            return tuple(counted)
+        in_story = set(self.guest_story.findings)
+        return tuple(finding for finding in counted if finding.id in in_story)
+
+    @property
+    def complete(self) -> bool:
+        """False if a file in the bundle was damaged, was unsafe or exceeded a limit."""
+        return not any(skipped.damage for skipped in self.not_read)

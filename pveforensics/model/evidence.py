@@ -1,0 +1,258 @@
+"""What was read: files, their lines, and the events, intervals and snapshots that rest on them."""
+
+import enum
+from collections.abc import Iterable, Mapping
+
+from msgspec import Struct
+
+from pveforensics.common.masking import mask_fields, mask_secrets
+from pveforensics.metrics.samples import MetricSample, Quantity
+from pveforensics.model.basics import (
+    NO_FIELDS,
+    content_id,
+)
+from pveforensics.timebase import Instant
+
+
+class BundleInfo(Struct, frozen=True):
+    """One input with its base name, size in bytes and SHA-256. A directory's hash is that of its files' hashes."""
+
+    name: str
+    size: int = 0
+    sha256: str = ""
+
+
+class SourceInfo(Struct, frozen=True):
+    """One file of the bundle that was recognized and read."""
+
+    path: str
+    node: str
+    kind: str
+    size: int
+    sha256: str
+    lines: int = 0
+    first: Instant | None = None
+    last: Instant | None = None
+    format: str = ""
+    recognized: int = 0
+    converted: bool = False
+    """True if the file was in another format, such as JSON. Lines and their numbers are then those of the result."""
+    lines_of_nodes: tuple[tuple[str, int], ...] = ()
+    """The number of lines that each node wrote, if the file is a log of several nodes."""
+
+
+LIMIT = "limit: "
+"""Begins the reason of a `NotRead` entry that a limit caused."""
+
+REMARK = "note: "
+"""Begins the reason of a `NotRead` entry that is only a remark on a file."""
+
+NOT_COLLECTED = f"{REMARK}--max-size was reached, so "
+"""This begins the remark on a manifest of `collect` that lists shortened or omitted logs."""
+
+
+class NotRead(Struct, frozen=True):
+    """A file that was skipped or read only in part, and the reason. `damage` is False for a file of unknown type."""
+
+    path: str
+    reason: str
+    damage: bool = True
+
+
+class Evidence(Struct, frozen=True, eq=False, gc=False):
+    """One line, run of NUL bytes or table row of a file in the bundle, where a claim can be verified."""
+
+    path: str
+    line: int
+    node: str
+    text: str
+    written: str = ""
+    at: Instant | None = None
+    match: tuple[int, int] | None = None
+    before: tuple[str, ...] = ()
+    after: tuple[str, ...] = ()
+    derived: bool = False
+    """True if `text` was put together from values in the file, so that it is no quotation."""
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Evidence) and self._identity() == other._identity()
+
+    def __hash__(self) -> int:
+        return hash((self.path, self.line))
+
+    def _identity(self) -> tuple[str, int, str, str, str]:
+        """Return what identifies the line. Its computed time, its match and its context are not part of that."""
+        return self.path, self.line, self.node, self.text, self.written
+
+    @property
+    def id(self) -> str:
+        """A hash of the path, line number and masked text, so that no secret can be guessed from it."""
+        return content_id("e", self.path, self.line, mask_secrets(self.text))
+
+
+def cite_sample(sample: MetricSample, *quantities: Quantity) -> Evidence:
+    """Return a sample as evidence, with the given values and its resolution."""
+    # The time is part of the text, because nothing else distinguishes the rows of an RRD file.
+    text = f"{sample.at.utc_words()} {sample.describe(quantities)}"
+    return Evidence(sample.path, sample.line, sample.recorder, text, at=sample.at, derived=True)
+
+
+class Event(Struct, frozen=True, gc=False):
+    """Something that a log line reports at one time on one node.
+
+    `kind` is a name from `rules/events`, such as `corosync_quorum_lost`. `at` is in UTC, on the node's own clock until
+    the clocks are aligned. `seq` orders a node's lines that have equal or no timestamps. A storm of repeated lines has
+    their `count` and the time of the `last` one.
+    """
+
+    kind: str
+    node: str
+    at: Instant | None
+    fields: Mapping[str, str] = NO_FIELDS
+    evidence: tuple[Evidence, ...] = ()
+    count: int = 1
+    last: Instant | None = None
+    seq: int = 0
+    program: str = ""
+    signature: str = ""
+    boot: str = ""
+
+    @property
+    def id(self) -> str:
+        """`ev-` and a hash of kind, node, moment and fields without their secrets."""
+        return content_id(
+            "ev", self.kind, self.node, self.at.us if self.at else "", sorted(mask_fields(self.fields).items())
+        )
+
+
+LAPSED_AT = "lapsed_at"
+"""The field of an open interval whose messages stopped too early: the time of the last one, in microseconds."""
+
+
+class ClosedBy(enum.StrEnum):
+    """What ended a state. These are the values of the `closed_by` field of an interval."""
+
+    NOTHING = ""  # The state is open, or its tracker does not say.
+    ALIVE = "alive"  # The unit logged a line again.
+    BACK = "back"  # A line reports the storage, device or service as working again.
+    CHANGE = "change"  # The HA daemon logged its next state.
+    CLOSED = "closed"  # The watchdog was closed.
+    CORRECTED = "corrected"  # The clock was right again.
+    DUMP = "dump"  # Later command output no longer shows the state.
+    GAINED = "gained"  # The node gained quorum.
+    IDLE = "idle"  # The LRM became idle.
+    JOINED = "joined"  # The node was a member again.
+    SEEN = "seen"  # The guest was seen running.
+    STARTED = "started"  # The unit or guest started.
+    SUCCEEDED = "succeeded"  # A later run of the job succeeded.
+    SYNCED = "synced"  # pmxcfs finished a synchronization.
+    UP = "up"  # The link came up.
+    QUIET = "quiet"  # The messages stopped, and the log continues.
+    AGAIN = "again"  # The unit failed again.
+    BOOT_END = "boot_end"  # The boot ended.
+    END_OF_BOOT = "end_of_boot"  # The boot ended. Quorum windows use this spelling, which rules rely on.
+    KILL = "kill"  # The OOM killer ended a process.
+    RESTART = "restart"  # A new process of the HA daemon started.
+    RESTARTED = "restarted"  # Corosync was started again.
+    STOPPED = "stopped"  # The observing service stopped, or HA left the guest stopped.
+    LAST_MESSAGE = "last_message"  # Nothing is known after the last message.
+    LAST_WORD = "last_word"  # The state is known from a single output.
+    LINES_MISSING = "lines_missing"  # The line that ended the state is not in the log.
+    RESILVERED = "resilvered"  # A resilver finished, but no line shows the device online.
+    REQUEST_STOP = "request_stop"  # HA was asked to stop the guest.
+    FREEZE = "freeze"  # HA froze the service.
+    IGNORED = "ignored"  # HA stopped managing the guest.
+
+
+class Interval(Struct, frozen=True, gc=False):
+    """A period in which a subject was in a state. An edge that the logs do not show is None.
+
+    Subjects look like `node:pve1`, `link:pve1/pve2/0`, `ha:pve1`, `ha:master`, `guest:vm:100`, `service:corosync@pve1`
+    or `setting:<node>/<key>`. A setting is a state with open edges, so that rules deal only with points in time and
+    periods.
+    """
+
+    subject: str
+    state: str
+    start: Instant | None
+    end: Instant | None
+    fields: Mapping[str, str] = NO_FIELDS
+    evidence: tuple[Evidence, ...] = ()
+
+    @property
+    def node(self) -> str:
+        """The node the subject belongs to, or an empty string."""
+        kind, _, rest = self.subject.partition(":")
+        if kind in ("node", "ha", "crm", "qdevice", "clock"):
+            return "" if self.subject == "ha:master" else rest
+        if kind in ("link", "setting"):
+            return rest.partition("/")[0]
+        return rest.rpartition("@")[2] if "@" in rest else ""
+
+
+def working_things(intervals: Iterable[Interval]) -> dict[str, Interval]:
+    """Return the things that command output shows to be working, such as `pool:tank@pve1`, with that output."""
+    shown = (interval for interval in intervals if interval.subject.startswith("working:"))
+    return {interval.subject.removeprefix("working:"): interval for interval in shown}
+
+
+class Coverage(Struct, frozen=True):
+    """A period for which a node's log exists and would have shown an event.
+
+    `programs` are the daemons seen in the file. `whole` is True for a full system log with several programs and all
+    priorities. A log of one unit, or one filtered by priority, proves nothing about other messages. `log` is equal for
+    the files of a log that was rotated without a gap, and empty for a single file. `is_cut` means that many lines are
+    truncated.
+    """
+
+    node: str
+    start: Instant
+    end: Instant
+    path: str
+    programs: frozenset[str] = frozenset()
+    whole: bool = True
+    log: str = ""
+    is_cut: bool = False
+    last_line: Evidence | None = None
+    lines: int | None = None
+    is_kernel_only: bool = False
+    first_line: int | None = None
+    """The number of the period's first line, unless the lines of the file had to be reordered."""
+    lacks_records: bool = False
+    """True for an export with only part of a search result. The missing lines may be from any time."""
+
+
+def latest_line(spans: Iterable[Coverage]) -> Evidence | None:
+    """Return the latest of the spans' last lines. At equal times, a complete system log is preferred."""
+    candidates = [(line.at.us, span.whole, line) for span in spans if (line := span.last_line) and line.at]
+    return max(candidates, key=lambda candidate: candidate[:2])[2] if candidates else None
+
+
+class Snapshot(Struct, frozen=True):
+    """The output of a command such as `pvecm status`, with its table in `rows`.
+
+    `at` is the time that the output states, if any, and `saved` is the time of its file.
+    """
+
+    kind: str
+    node: str
+    at: Instant | None
+    fields: Mapping[str, str] = NO_FIELDS
+    rows: tuple[Mapping[str, str], ...] = ()
+    evidence: tuple[Evidence, ...] = ()
+    saved: Instant | None = None
+    derived_texts: frozenset[str] = frozenset()
+    """The texts of the dump and its rows that are not in the file verbatim."""
+
+    def line_of_row(self, row: Mapping[str, str]) -> Evidence | None:
+        """Return the evidence for a table row, or None if the snapshot has no evidence.
+
+        A row that lacks its own line number or text takes that of the snapshot's first line.
+        """
+        if not self.evidence:
+            return None
+        head = self.evidence[0]
+        digits, text = row.get("_line") or row.get("line", ""), row.get("_text") or row.get("text") or head.text
+        # The number comes from the bundle, so a value that is no plausible line number is ignored.
+        number = int(digits) if digits.isdecimal() and len(digits) < 16 else 0
+        return Evidence(head.path, number or head.line, self.node, text, at=self.at, derived=text in self.derived_texts)

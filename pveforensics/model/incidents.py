@@ -1,0 +1,227 @@
+"""How findings form incidents, what these did to the guests, and the state at the end."""
+
+import enum
+import functools
+from collections.abc import Mapping
+
+from msgspec import Struct, field
+
+from pveforensics.model.basics import (
+    NO_FIELDS,
+    content_id,
+)
+from pveforensics.model.evidence import (
+    Evidence,
+    Interval,
+)
+from pveforensics.model.history import (
+    NodeState,
+)
+from pveforensics.timebase import Instant
+
+
+class Link(Struct, frozen=True, gc=False):
+    """States that one finding led to another, and gives the reason."""
+
+    cause: str = field(name="from")
+    effect: str = field(name="to")
+    why: str = ""
+
+
+class GuestImpact(Struct, frozen=True):
+    """The downtime of a guest. `data_age_s` is the age of its data when it restarted, or None if that is unknown."""
+
+    guest: str
+    name: str = ""
+    down_from: Instant | None = None
+    down_to: Instant | None = None
+    data_age_s: float | None = None
+    node_before: str = ""
+    node_after: str = ""
+    planned: bool | None = None
+
+
+class LastBackup(Struct, frozen=True):
+    """The last good backup of a guest before an incident, and its age then. Both are None if the bundle shows none."""
+
+    guest: str
+    at: Instant | None = None
+    age_s: float | None = None
+    evidence: tuple[Evidence, ...] = ()
+
+
+class GuestOutage(GuestImpact, frozen=True, kw_only=True):
+    """One period in which a guest was down, and why. The periods of a guest never overlap. Findings are given by id."""
+
+    interval: Interval
+    state: str = ""
+    """How the guest went down, such as `killed` or `fence`."""
+    incident: str = ""
+    """The incident of `caused_by`. A requested stop can also belong to the failure that was affecting the guest."""
+    caused_by: str | None = None
+    ended_by: tuple[str, ...] = ()
+    """The findings that show the end of the guest or its node, the most informative first."""
+    obstacles: tuple[str, ...] = ()
+    """The failures of that time that name the guest or prevent starts on its nodes."""
+    prolonged_by: tuple[str, ...] = ()
+    """The obstacles that can have delayed the restart."""
+    presumed: bool = False
+    """True if its node was lost, and nothing shows that the node or the guest stopped."""
+    kept_running: bool = False
+    """True if only HA took the guest for down, and started a second instance."""
+    actor: str | None = None
+    stays_down: str = ""
+    """Why nothing starts the guest again, such as `no_onboot`."""
+    removed: bool = False
+    removed_by: str | None = None
+
+
+class Incident(Struct, frozen=True, dict=True):
+    """Findings that belong together, with the root cause first. `findings` and `links` hold finding ids.
+
+    `trigger` is the id of a finding or the text of an event. `recurrence` is a phrase such as `third time in 21 days`.
+    """
+
+    title: str
+    root: str
+    findings: tuple[str, ...]
+    links: tuple[Link, ...] = ()
+    start: Instant | None = None
+    end: Instant | None = None
+    guests: tuple[GuestImpact, ...] = ()
+    backups: tuple[LastBackup, ...] = ()
+    trigger: str = ""
+    recurrence: str = ""
+    head: str = ""
+    """The id of the finding by which the incident is counted."""
+
+    @functools.cached_property
+    def id(self) -> str:
+        """`i-` and a hash of the root finding's id."""
+        return content_id("i", self.root)
+
+
+class Status(enum.StrEnum):
+    """The status of an incident at the end of the logs."""
+
+    ONGOING = "ongoing"
+    RECOVERED = "recovered"
+    UNKNOWN = "unknown"
+    NO_FAILURE = "no_failure"
+
+
+class ImpactLevel(enum.StrEnum):
+    """What an incident did to the guests. The values are in ascending order, and `rank` compares them."""
+
+    NONE = "none"
+    UNKNOWN = "unknown"
+    MINOR = "minor"
+    MAJOR = "major"
+    CRITICAL = "critical"
+
+    @property
+    def rank(self) -> int:
+        """The position of the level, from 0 for `none`."""
+        return list(ImpactLevel).index(self)
+
+
+class GuestState(enum.StrEnum):
+    """The state of a guest at the end of the logs. `STOPPED` is planned, and `DOWN` is not."""
+
+    RUNNING = "running"
+    STOPPED = "stopped"
+    DOWN = "down"
+    HUNG = "hung"
+    UNKNOWN = "unknown"
+
+
+class NodeAtEnd(Struct, frozen=True):
+    """One node at the end of the logs. `absent` means that it left the cluster and its peers never saw it again."""
+
+    name: str
+    state: NodeState = NodeState.UNKNOWN
+    since: Instant | None = None
+    evidence: tuple[Evidence, ...] = ()
+    absent: bool = False
+
+    @property
+    def is_unavailable(self) -> bool:
+        """Whether no command can be expected to run on the node."""
+        return self.absent or self.state in (NodeState.DOWN, NodeState.SHUT_DOWN)
+
+
+class GuestAtEnd(Struct, frozen=True):
+    """One guest at the end of the logs."""
+
+    guest: str
+    state: GuestState = GuestState.UNKNOWN
+    node: str = ""
+    since: Instant | None = None
+    evidence: tuple[Evidence, ...] = ()
+
+
+class AtEnd(Struct, frozen=True):
+    """The cluster at the end of the logs. `ongoing` holds the ids of the failures that persist.
+
+    `statement` and `detail` are the full status, which can be read without the headline.
+    """
+
+    at: Instant | None = None
+    ongoing: tuple[str, ...] = ()
+    nodes: tuple[NodeAtEnd, ...] = ()
+    guests: tuple[GuestAtEnd, ...] = ()
+    statement: str = ""
+    detail: str = ""
+    guest_nodes: Mapping[str, str] = NO_FIELDS
+    """The node of every guest whose location is known, even if no incident affected it."""
+    brief: str = ""
+    """The status for use below the headline. It leaves out what the headline states."""
+
+
+class ImpactRow(Struct, frozen=True):
+    """What one incident did to one guest. `text` describes the effect, and `bound` qualifies the duration.
+
+    `start_bound` and `end_bound` are `exact`, `about`, `detected` (by peers), `earliest` or `latest`. `restart` is
+    `not_logged` if no later line shows a start, `unknown` if the log that would is missing, and `doubled` if a second
+    instance was started. `recovered_to` is the node to which HA recovered a guest without a logged start.
+    """
+
+    guest: str
+    incident: str
+    name: str = ""
+    effect: str = "unknown"
+    text: str = ""
+    start: Instant | None = None
+    end: Instant | None = None
+    ongoing: bool = False
+    duration_s: float | None = None
+    bound: str = "exact"
+    data_age_s: float | None = None
+    last_backup: Instant | None = None
+    evidence: tuple[Evidence, ...] = ()
+    start_bound: str = "exact"
+    end_bound: str = "exact"
+    restart: str = ""
+    recovered_to: str = ""
+    actor: str | None = None
+    """The user, API token, job or HA that a line names as having stopped the guest."""
+    presumed: bool = False
+    """True if its node was lost, and nothing shows that the node or the guest stopped."""
+    lost_network_first: bool = False
+    """True if the row includes a time in which the guest was still running, but without a network."""
+    stays_down: str = ""
+    """Why nothing starts the guest again."""
+    outage_count: int = 1
+    """How many separate downtimes the row joins."""
+    observed: str = ""
+    """What is known despite an unknown effect: `not_started`, `stopped`, `on_storage` or `spared` (only a job failed)."""
+    disk_access: str = ""
+    """`blocked`, `unwritable` or `failing` if the guest counts as hung because its storage failed while it ran."""
+    uptime_s: float = 0.0
+    """The part of `duration_s` in which the guest is known to have run between its downtimes."""
+    lacks_backup_job: bool = False
+
+    @property
+    def affected_s(self) -> float:
+        """The duration without the uptime within it, or 0 if it is unknown."""
+        return (self.duration_s or 0) - self.uptime_s

@@ -1,0 +1,320 @@
+"""What the report says: its sentences, rows, log excerpts and charts."""
+
+import enum
+
+from msgspec import Struct
+
+from pveforensics.model.basics import (
+    Criticality,
+)
+from pveforensics.model.evidence import (
+    Evidence,
+)
+from pveforensics.model.incidents import (
+    ImpactLevel,
+    ImpactRow,
+    Status,
+)
+from pveforensics.timebase import Instant
+
+
+class StoryRow(Struct, frozen=True, gc=False):
+    """One row of an incident's timeline. A row is `logged` or `inferred`; at most ten of an incident are `key` rows.
+
+    Up to five key rows have a `label`, which is their text in the chart. `bound` qualifies the time as in `ImpactRow`.
+    """
+
+    at: Instant | None
+    incident: str
+    finding: str
+    text: str
+    nodes: tuple[str, ...] = ()
+    guests: tuple[str, ...] = ()
+    basis: str = "logged"
+    why: str = ""
+    evidence: tuple[Evidence, ...] = ()
+    key: bool = True
+    label: str = ""
+    bound: str = "exact"
+
+
+class ExcerptLine(Struct, frozen=True):
+    """One line of a system log, dated on the common clock. `text` is the message without its timestamp, host and program.
+
+    `note` explains the line in a few words. A `routine` line is neither cited nor a sign of trouble.
+    """
+
+    at: Instant | None
+    node: str
+    path: str
+    line: int
+    program: str
+    text: str
+    note: str = ""
+    routine: bool = False
+    first_error: bool = False
+
+
+class LogExcerpt(Struct, frozen=True):
+    """The lines of all nodes around some steps of an incident. `omitted` counts those that a limit left out."""
+
+    incident: str
+    start: Instant | None
+    end: Instant | None
+    lines: tuple[ExcerptLine, ...] = ()
+    omitted: int = 0
+    incomplete_nodes: tuple[str, ...] = ()
+    """The nodes of the omitted lines. Such a node was not silent, even if none of its lines is shown."""
+
+
+class MetricPoint(Struct, frozen=True, gc=False):
+    """A single sample, or the average of the `resolution_s` seconds that end at its time."""
+
+    at: Instant
+    value: float
+    resolution_s: int
+
+
+class MetricSeries(Struct, frozen=True, gc=False):
+    """One quantity of a subject such as `node:pve1`. `usual` is its median over the days before, if that is known."""
+
+    subject: str
+    quantity: str
+    label: str
+    usual: float | None
+    points: tuple[MetricPoint, ...]
+
+
+class MetricChart(Struct, frozen=True, gc=False):
+    """Series that share an axis, whose unit is `percent` or `bytes_per_second`."""
+
+    title: str
+    unit: str
+    series: tuple[MetricSeries, ...]
+
+
+class BackupPeriod(Struct, frozen=True, gc=False):
+    """A period in which a backup was running. `end` is None if the logs do not show it."""
+
+    start: Instant
+    end: Instant | None
+
+
+class LeadUp(Struct, frozen=True):
+    """What the metrics show around an incident. `at` is the time of the failure, and `label` is its name."""
+
+    incident: str
+    text: str
+    start: Instant
+    end: Instant
+    at: Instant
+    label: str
+    backups: tuple[BackupPeriod, ...]
+    charts: tuple[MetricChart, ...]
+    evidence: tuple[Evidence, ...]
+    notable: bool = False
+    """Whether the text is worth showing without the charts."""
+
+
+class Phrase(Struct, frozen=True):
+    """A part of the headline. `strong` parts carry its core, and `quiet` parts repeat a time in UTC."""
+
+    text: str
+    strong: bool = False
+    quiet: bool = False
+
+
+class KeyFact(Struct, frozen=True):
+    """One answer on the first screen, with the findings and lines that it rests on.
+
+    `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence` or `scope`.
+    """
+
+    topic: str
+    answer: str
+    detail: str = ""
+    findings: tuple[str, ...] = ()
+    evidence: tuple[Evidence, ...] = ()
+
+
+class NarrativeRole(enum.StrEnum):
+    """The part that a sentence plays in the narrative of an incident."""
+
+    UNKNOWN = "unknown"  # What the bundle cannot show.
+    TRIGGER = "trigger"
+    MECHANISM = "mechanism"
+    EFFECT = "effect"
+    RECOVERY = "recovery"
+    CONTRIBUTING = "contributing"  # Why the fault became an outage.
+
+
+class NarrativeSentence(Struct, frozen=True, gc=False):
+    """One sentence of "What happened". `link` is the part of its text that leads to its first line, or empty."""
+
+    role: NarrativeRole
+    text: str
+    evidence: tuple[Evidence, ...] = ()
+    link: str = ""
+    starts_paragraph: bool = False
+
+
+class FindingRole(Struct, frozen=True, gc=False):
+    """The part that equal findings play in an incident.
+
+    `role` is `root_cause`, `failure`, `consequence`, `related`, `risk`, `planned` or `evidence_gap`.
+    """
+
+    role: str
+    findings: tuple[str, ...]
+
+
+class IncidentCategory(enum.StrEnum):
+    """What kind of matter an incident is."""
+
+    WARNING = "warning"  # Something failed, but no guest, node, quorum or storage of guests was lost.
+    OUTAGE = "outage"
+    RISK = "risk"  # Nothing has failed yet.
+    PLANNED = "planned"  # It is requested work with its side effects.
+
+
+class CauseBasis(enum.StrEnum):
+    """How the cause of an incident is known."""
+
+    UNKNOWN = "unknown"
+    STATED = "stated"  # The lines of the main failure give the reason.
+    WEIGHED = "weighed"  # The evidence for and against several causes was weighed.
+    LINKED = "linked"  # Another finding led to the main failure.
+
+
+class IncidentCause(Struct, frozen=True, gc=False):
+    """The cause of an incident in full sentences (`text`) and in a few words (`brief`, which is empty if it is unknown).
+
+    `finding` is the id of the first finding in the chain, which is the main failure if nothing else led to that.
+    """
+
+    text: str = ""
+    brief: str = ""
+    basis: CauseBasis = CauseBasis.UNKNOWN
+    confidence: float | None = None
+    finding: str = ""
+
+
+class IncidentSummary(Struct, frozen=True, gc=False):
+    """One incident. `title` and `start` describe its main failure `head`, and equal incidents share a `kind`.
+
+    `rank` is 1 for the incident that matters most.
+    """
+
+    incident: str
+    title: str
+    head: str
+    kind: str = ""
+    kind_title: str = ""
+    severity: Criticality = Criticality.INFO
+    status: Status = Status.UNKNOWN
+    start: Instant | None = None
+    end: Instant | None = None
+    nodes: tuple[str, ...] = ()
+    roles: tuple[FindingRole, ...] = ()
+    impact: str = ""
+    impact_level: ImpactLevel = ImpactLevel.UNKNOWN
+    impact_reason: str = ""
+    chart_label: str = ""
+    narrative: tuple[NarrativeSentence, ...] = ()
+    headline: str = ""
+    cause: IncidentCause = IncidentCause()
+    category: IncidentCategory = IncidentCategory.WARNING
+    rank: int = 0
+
+
+class OtherProblem(Struct, frozen=True):
+    """Something that is wrong at the end of the logs, apart from the subject of the headline."""
+
+    text: str
+    incident: str = ""
+    findings: tuple[str, ...] = ()
+
+
+class OverviewRow(Struct, frozen=True):
+    """An outage or ongoing failure with its repeats. `incidents` holds their ids, the newest first."""
+
+    incidents: tuple[str, ...]
+    title: str
+    impact_level: ImpactLevel = ImpactLevel.UNKNOWN
+    status: Status = Status.UNKNOWN
+    duration: str = ""
+    effect: str = ""
+    cause: str = ""
+    pattern: str = ""
+
+
+class Overview(Struct, frozen=True):
+    """The outages of a bundle that has several. `newest` and `warnings` hold the ids of incidents."""
+
+    rows: tuple[OverviewRow, ...] = ()
+    newest: str = ""
+    warnings: tuple[str, ...] = ()
+
+
+class WallClock(Struct, frozen=True):
+    """The time zone in which the report shows times, and whether the zone or the year had to be assumed."""
+
+    zone: str = "UTC"
+    assumed: bool = False
+    year_assumed: bool = False
+
+
+class Summary(Struct, frozen=True):
+    """What the first screen says. `at` is the time whose date heads the report."""
+
+    headline: str = ""
+    headline_parts: tuple[Phrase, ...] = ()
+    severity: Criticality = Criticality.INFO
+    severity_reason: str = ""
+    status: Status = Status.UNKNOWN
+    incident: str | None = None
+    findings: tuple[str, ...] = ()
+    root_cause: str | None = None
+    at: Instant | None = None
+    clock: WallClock = WallClock()
+    node_count: int = 0
+    is_node_count_exact: bool = False
+    impact: str = ""
+    impact_level: ImpactLevel = ImpactLevel.UNKNOWN
+    impact_reason: str = ""
+    narrative: tuple[NarrativeSentence, ...] = ()
+    facts: tuple[KeyFact, ...] = ()
+    incidents: tuple[IncidentSummary, ...] = ()
+    overview: Overview = Overview()
+    other_problems: tuple[OtherProblem, ...] = ()
+    selection: str = ""
+    """The sentence that says which incident `--at` selected."""
+
+
+class DowntimeRow(ImpactRow, frozen=True):
+    """One period in which a guest was, or may have been, unavailable. `finding` is the id of what caused it.
+
+    `bound` is `about` if the row was cut at an inexact edge of another one, so that the two do not overlap.
+    """
+
+    planned: bool | None = None
+    node_before: str = ""
+    node_after: str = ""
+    finding: str = ""
+
+
+class Downtime(Struct, frozen=True):
+    """A period in which a guest was down. `planned` is None if the logs do not show whether its end was requested."""
+
+    start: Instant | None
+    end: Instant | None
+    planned: bool | None
+
+
+class GuestStory(Struct, frozen=True):
+    """The guest that a report is about, with the ids of the findings that name it or led to one of its downtimes."""
+
+    guest: str
+    name: str = ""
+    down: tuple[Downtime, ...] = ()
+    findings: tuple[str, ...] = ()
