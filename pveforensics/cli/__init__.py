@@ -139,16 +139,19 @@ def _guarded(run: Callable[[], Any]) -> int:
             f"{error.filename or 'standard output or a temporary file'}: {error.strerror or error}", EXIT_USAGE
         )
     except Exception as error:  # noqa: BLE001 - An internal error is reported in one line, with its location.
-        if is_out_of_memory(error):
-            return _print_error("There is not enough memory. Raise the memory limit, or use fewer jobs.", EXIT_USAGE)
-        return _print_error(
-            f"Internal error in {_place_of_error(error)} ({type(error).__name__}: {error}). "
-            "Please report this bug and include this message.",
-            EXIT_USAGE,
-        )
+        return _print_error(_describe_unexpected(error), EXIT_USAGE)
     if code == EXIT_INTERRUPTED:  # Typer returns this code after Ctrl-C.
         return _print_error("interrupted", EXIT_INTERRUPTED)
     return code if isinstance(code, int) else 0
+
+
+def _describe_unexpected(error: Exception) -> str:
+    if is_out_of_memory(error):
+        return "There is not enough memory. Raise the memory limit, or use fewer jobs."
+    return (
+        f"Internal error in {_place_of_error(error)} ({type(error).__name__}: {error}). "
+        "Please report this bug and include this message."
+    )
 
 
 def _wrong_call(error: Any) -> int:

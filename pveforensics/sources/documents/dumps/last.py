@@ -297,7 +297,7 @@ def read_database(page: DocumentPage) -> DocumentReading:
     rows: list[dict[str, str]] = []
     end_of_open_boot = "still"
     for kind, user, login, logout, tty, host in records:
-        if not isinstance(login, int) or not _EARLIEST <= login // SECOND < _LATEST:
+        if not _is_plausible_time(login):
             continue
         row = {"tty": str(tty or ""), "host": str(host or ""), **_moment(login // SECOND)}
         # Type 1 is a boot in wtmpdb. The rows use the types of wtmp: 2 for a boot and 7 for a login.
@@ -306,7 +306,7 @@ def read_database(page: DocumentPage) -> DocumentReading:
             if kind == 1
             else {"type": "7", "what": "user", "user": str(user or "")}
         )
-        if isinstance(logout, int) and _EARLIEST <= logout // SECOND < _LATEST:
+        if _is_plausible_time(logout):
             row |= {"end": _utc(logout // SECOND), "end_word": "down" if kind == 1 else ""}
         elif kind == 1:
             row["end_word"] = end_of_open_boot
@@ -314,6 +314,10 @@ def read_database(page: DocumentPage) -> DocumentReading:
         end_of_open_boot = "crash" if kind == 1 else end_of_open_boot
         rows.append(row)
     return limit_rows(_reading(rows[::-1], f"wtmpdb with {len(rows)} rows"), MOST_ROWS, keeps_last=True)
+
+
+def _is_plausible_time(microseconds: object) -> bool:
+    return isinstance(microseconds, int) and _EARLIEST <= microseconds // SECOND < _LATEST
 
 
 def read_text(page: DocumentPage) -> DocumentReading:
