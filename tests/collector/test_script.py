@@ -182,7 +182,7 @@ def test_without_a_usable_directory_no_command_runs_and_the_reason_is_named(make
 
 
 def test_a_temporary_directory_that_fills_up_ends_the_collection(make_node):
-    fill = f'for n in 1 2 3 4 5; do {shutil.which("ln")} -sf /dev/full "$TMPDIR/probe.$n"; done'
+    fill = f'for n in 1 2 3 4 5; do {shutil.which("ln")} -sf /dev/full "$TMPDIR/probe.cluster_commands.$n"; done'
     node = make_node(stubs={**QUIET, "pvecm": fill})
     done = node.collect("-o", "alpha.tgz")
     assert done.returncode == 1
@@ -228,7 +228,7 @@ def test_a_signal_ends_it_and_what_it_started_without_a_trace(make_node, tmp_pat
 
 def test_beyond_the_limit_for_all_commands_the_rest_is_skipped_and_named(make_node):
     told = manifest(members(make_node(stubs={"pvesr": None}).bundle("alpha.tgz", "--limit=1")))
-    assert told["commands/qm-list.txt"][0] == "skipped"
+    assert told["commands/cluster-locks.txt"][0] == "skipped"
     assert told["var/log/syslog"][0] == "taken"
 
 

@@ -152,7 +152,7 @@ write_archive() {
 }
 
 main() {
-    work='' part='' child='' adopted=${!:-} probes=0 taken=0
+    work='' part='' child='' lane='' adopted=${!:-} probes=0 taken=0
     options "$@"
     root=${PVEFORENSICS_ROOT:-/}
     [ "$root" = / ] && PATH=$PATH:/usr/sbin:/usr/bin:/sbin:/bin

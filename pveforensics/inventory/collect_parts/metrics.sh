@@ -9,7 +9,7 @@ RRDCACHED=var/lib/rrdcached
 # Print "RANK BYTES PATH" for each RRD file in $work/found. A low rank is more likely to matter: a node or guest that has
 # stopped reporting or has started recently, or a storage that is nearly full.
 rank_series() {
-    newest=$base/etc/pve/.rrd awk -v period="$(($(date +%s) - since))" '
+    newest=$gathered/etc/pve/.rrd awk -v period="$(($(date +%s) - since))" '
         function subject(series) {
             match(series, /-(node|vm|storage)/)
             return substr(series, RSTART, RLENGTH) substr(series, index(series, "/"))

@@ -17,9 +17,15 @@ beat() { [ -z "$heartbeat" ] || echo >&"$heartbeat"; }
 
 stamp() { date '+%Y-%m-%dT%H:%M:%S%z'; }
 
-# Print the seconds of a monotonic clock, because the wall clock may jump during an outage.
+# Set $clock to the seconds of a monotonic clock, because the wall clock may jump during an outage.
+read_clock() {
+    if read -r uptime _ </proc/uptime; then clock=${uptime%%.*}; else clock=$(date +%s); fi
+}
+
+# Print that clock. This costs a process, so code that runs for each command uses read_clock.
 now() {
-    if read -r uptime _ </proc/uptime; then echo "${uptime%%.*}"; else date +%s; fi
+    read_clock
+    echo "$clock"
 }
 
 # note OUTCOME WHAT WHY: Add a row to the manifest. Names with control characters have already been filtered out.
@@ -35,7 +41,7 @@ LOG_END_KIB=262144
 stop_at_bytes=''
 
 # is_larger FILE BYTES: Succeed if the file exceeds that size.
-is_larger() { [ -n "$(find "$1" -size "+${2}c")" ]; }
+is_larger() { [ -s "$1" ] && [ -n "$(find "$1" -size "+${2}c")" ]; }
 
 # bounded SECONDS OUTPUT ERRORS COMMAND...: Run a command without input, write its output to a new file and stop it at its time limit.
 # A command that hangs in the kernel (state D) is left running, because timeout would wait for it indefinitely.
@@ -43,25 +49,29 @@ is_larger() { [ -n "$(find "$1" -size "+${2}c")" ]; }
 bounded() {
     seconds=$1 out=$2 errors=$3
     shift 3
-    [ "$out" = /dev/null ] || rm -f "$out" # A hung command may still have the previous file open.
-    left=$((deadline - $(now)))
+    # A command that was stopped may hang and still have the previous file open.
+    if is_known command-stopped && [ -f "$out" ]; then rm -f "$out"; fi
+    true >"$out"
+    read_clock
+    left=$((deadline - clock))
     [ "$left" -lt "$seconds" ] && seconds=$left
     [ "$seconds" -lt 1 ] && seconds=1
     # A hung command must not keep our descriptors open, or ssh would wait for it.
     timeout -k 2 "$seconds" "$@" </dev/null >>"$out" 2>>"$errors" 3>&- &
     adopt
     # Most commands end within milliseconds, so the first pauses are shorter.
-    for pause in 0.005 0.015; do is_running && sleep "$pause"; done
+    for pause in 0.005 0.015 0.03 0.05; do is_running && sleep "$pause"; done
     ticks=0
-    while is_running && [ "$ticks" -lt $(((seconds + 4) * 20)) ]; do
-        [ $((ticks % 20)) != 0 ] || beat
-        if [ -n "$stop_at_bytes" ] && [ $((ticks % 4)) = 3 ] && is_larger "$out" "$stop_at_bytes"; then
+    while is_running && [ "$ticks" -lt $(((seconds + 4) * 10)) ]; do
+        [ $((ticks % 10)) != 0 ] || beat
+        if [ -n "$stop_at_bytes" ] && [ $((ticks % 2)) = 1 ] && is_larger "$out" "$stop_at_bytes"; then
             kill -s TERM "$child" 2>/dev/null
         fi
-        sleep 0.05
+        sleep 0.1
         ticks=$((ticks + 1))
     done
     if is_running; then code=none child=''; else await; fi
+    if has_timed_out || [ "$code" -gt 128 ]; then remember command-stopped; fi
 }
 
 # Succeed if $code says that the last command did not finish in time.
@@ -79,26 +89,28 @@ run() {
         note absent "$name" "$1 is not installed"
         return
     fi
-    if [ "$(now)" -ge "$deadline" ]; then
+    read_clock
+    if [ "$clock" -ge "$deadline" ]; then
         note skipped "$name" "$*: skipped because the total time limit was reached"
         return
     fi
     file=$gathered/$name
     printf '%s\n' "$name" >>"$work/gathered.list"
     printf '### [%s] %s ###\n# began %s, limit %s s\n' "$node" "$*" "$(stamp)" "$limit" >"$file"
-    began=$(now)
+    began=$clock
     stop_at_bytes=$OUTPUT_BYTES
-    bounded "$limit" "$work/output" "$work/output" "$@"
+    bounded "$limit" "$work/output$lane" "$work/output$lane" "$@"
     stop_at_bytes=''
-    head -c "$most_bytes" "$work/output" | tr -d '\0' >>"$file"
-    took=$(($(now) - began))
+    head -c "$most_bytes" "$work/output$lane" | tr -d '\0' >>"$file"
+    read_clock
+    took=$((clock - began))
     case $code in
     0) outcome=ok why=$* ;;
     124 | 137) outcome=limit why="$*: timed out after $took s" ;;
     none) outcome=hangs why="$*: hung in the kernel and was left running after $took s" ;;
     *) outcome=failed why="$*: failed with exit status $code" ;;
     esac
-    if ! has_timed_out && is_larger "$work/output" "$most_bytes"; then
+    if ! has_timed_out && is_larger "$work/output$lane" "$most_bytes"; then
         outcome='cut' why="$*: the output was cut off after $most_bytes bytes"
     fi
     [ -n "$(tail -c 1 "$file")" ] && echo >>"$file"
@@ -107,10 +119,14 @@ run() {
     require_space
 }
 
+# What one group of commands has found out is stored in a file, because the groups run in separate processes.
+remember() { true >"$work/fact.$1"; }
+is_known() { [ -e "$work/fact.$1" ]; }
+
 # run_pve NAME SECONDS COMMAND...: Run a command that needs /etc/pve, unless one has already timed out while /etc/pve hung.
 # That timeout stays in the manifest as evidence. Each further command would only wait for its own limit.
 run_pve() {
-    if [ -n "$pve_hangs" ] && command -v "$3" >/dev/null 2>&1; then
+    if is_known pve-hangs && command -v "$3" >/dev/null 2>&1; then
         name=commands/$1.txt
         shift 2
         note skipped "$name" "$*: skipped because /etc/pve does not respond"
@@ -122,7 +138,8 @@ run_pve() {
     [ $((deadline - $(now))) -ge 5 ] || return 0
     bounded "$((longest < 5 ? longest : 5))" /dev/null /dev/null find etc/pve -maxdepth 1
     has_timed_out || return 0
-    pve_hangs=yes
+    ! is_known pve-hangs || return 0
+    remember pve-hangs
     say "Warning: pmxcfs (/etc/pve) does not respond, so the commands that need it are skipped."
 }
 
@@ -136,12 +153,16 @@ END
 }
 
 # Print "FILE NUL OFFSET:SECRET" for each secret in the files that were gathered.
-find_secrets() {
-    secret_forms | while IFS= read -r form; do
+find_secrets() (
+    # `read` would take a system call for each byte of the expressions.
+    set -f
+    IFS='
+'
+    for form in $(secret_forms); do
         grep -r -a -b -o -H -Z -P -e "$form" .
         [ $? -le 1 ] || exit 1
     done
-}
+)
 
 # Copy each gathered file to $work/masked without the secrets that were found in it. A secret that is not an ordinary word, number
 # or path is also removed from all other places, as it is and as URLs and the audit log encode it.
@@ -195,10 +216,15 @@ replace_secrets() {
         END { while ((getline file <ENVIRON["list"]) > 0) copy("./" file) }'
 }
 
+# for_files COMMAND...: Run a command with the lines of the input as further arguments, as few times as possible.
+for_files() { xargs -r -d '\n' "$@"; }
+
+# The following filters edit the files that their input names.
+
 # Leave out whole settings that the analysis does not need and that can hold a secret of no known form: those named like one,
 # comments, and the arguments of QEMU and of hook commands other than the network tools.
 mask_settings() {
-    sed -E \
+    for_files sed -i -E \
         -e 's/^([[:space:]]*[A-Za-z0-9_.-]*(pass|secret|token|credential|chap|sshkeys|psk|keyring|lxc\.environment)[A-Za-z0-9_.-]*[[:space:]:=]+).*/\1(masked)/I' \
         -e 's/^([[:space:]]*(env|args|[A-Za-z0-9_.-]*key)[[:space:]:=]+).*/\1(masked)/I' \
         -e 's/^([[:space:]]*(comment|notes-template)[[:space:]:=]+).*/\1(notes left out)/I' \
@@ -208,67 +234,146 @@ mask_settings() {
 }
 
 # Mask corosync.conf. Its only secret is `key`, whereas `token` is a timeout.
-mask_corosync() { sed -E 's/^([[:space:]]*key[[:space:]]*:[[:space:]]*).*/\1(masked)/I'; }
+mask_corosync() { for_files sed -i -E 's/^([[:space:]]*key[[:space:]]*:[[:space:]]*).*/\1(masked)/I'; }
 
 # Mask the configuration of FRR. A secret follows its keyword after a varying number of arguments, so the rest of the line is left out.
 mask_frr() {
-    sed -E \
+    for_files sed -i -E \
         -e 's/^([[:space:]]*[!#]).+/\1(notes left out)/' \
         -e 's/((^|[[:space:]])description[[:space:]]+).*/\1(notes left out)/' \
         -e 's/((pass|secret|key|authentication)[A-Za-z_-]*[[:space:]=]+).*/\1(masked)/I'
 }
 
-# In addition to mask_settings, remove the notes from a guest or datacenter configuration.
-mask_notes() { sed -E -e 's/^#.*/#(notes left out)/' -e 's/^(description[[:space:]]*:[[:space:]]*).*/\1(notes left out)/' | mask_settings; }
+# Remove the notes from a guest or datacenter configuration, which needs mask_settings too.
+mask_notes() { for_files sed -i -E -e 's/^#.*/#(notes left out)/' -e 's/^(description[[:space:]]*:[[:space:]]*).*/\1(notes left out)/'; }
 
-# keep FILE PATH: Set a small text file aside for masking and preserve its modification time.
+# keep DIRECTORY: Set the small text files of a temporary directory aside for masking, and remove it.
+# They are copied, because a hung command could otherwise write to them after they were searched for secrets.
 keep() {
-    mkdir -p "$gathered/${2%/*}" "$work/masked/${2%/*}"
-    tr -d '\0' <"$1" >"$gathered/$2" || {
+    find "$1" -type f -printf '%P\n' >"$work/copied"
+    if cp -R --no-preserve=mode --preserve=timestamps "$1/." "$gathered"; then
+        cat "$work/copied" >>"$work/gathered.list"
+    else
         require_space
-        return 1
-    }
-    touch -r "$1" "$gathered/$2"
-    printf '%s\n' "$2" >>"$work/gathered.list"
+        while IFS= read -r path; do note failed "$path" 'the file could not be copied'; done <"$work/copied"
+    fi
+    rm -rf "$1"
+}
+
+# Remove the NUL bytes that a crash can leave in a file, because they could hide a secret from awk.
+remove_nul_bytes() {
+    grep -r -l -a -P '\x00' . >"$work/damaged"
+    [ $? -le 1 ] || return
+    while IFS= read -r path; do
+        tr -d '\0' <"$path" >"$work/cleaned" && touch -r "$path" "$work/cleaned" && mv "$work/cleaned" "$path" || return
+    done <"$work/damaged"
+}
+
+# Run each filter once, on all files that need it.
+apply_filters() {
+    while IFS= read -r path; do
+        case $path in
+        commands/*) filters='' ;;
+        *corosync.conf*) filters=mask_corosync ;;
+        etc/frr/*) filters=mask_frr ;;
+        etc/pve/nodes/*/qemu-server/*.conf | etc/pve/nodes/*/lxc/*.conf | etc/pve/datacenter.cfg) filters='mask_notes mask_settings' ;;
+        *) filters=mask_settings ;;
+        esac
+        for filter in $filters; do printf '%s\n' "$path" >>"$work/$filter.list" || return; done
+    done <"$work/gathered.list"
+    for filter in mask_corosync mask_frr mask_notes mask_settings; do
+        [ ! -f "$work/$filter.list" ] || "$filter" <"$work/$filter.list" || return
+    done
+}
+
+# List each gathered file in $work/changed or $work/unchanged. Masking ends the last line, which is no change.
+compare_masked() {
+    true >"$work/changed" && true >"$work/unchanged" && directory=$work awk '
+        function is_same(original, masked,    has_line, line, other) {
+            while ((has_line = (getline line <original)) > 0)
+                if ((getline other <masked) <= 0 || line "" != other "") return 0
+            return has_line == 0
+        }
+        {
+            original = ENVIRON["directory"] "/gathered/" $0
+            masked = ENVIRON["directory"] "/masked/" $0
+            list = ENVIRON["directory"] (is_same(original, masked) ? "/unchanged" : "/changed")
+            print >list
+            close(original)
+            close(masked)
+        }' <"$work/gathered.list"
+}
+
+# Write a masked copy of each gathered file to $work/masked, and fail if any step fails.
+make_masked_copies() (
+    cd "$gathered" || exit
+    find . -type d | (cd "$work/masked" && for_files mkdir -p) || exit
+    remove_nul_bytes && find_secrets >"$work/secrets" || exit
+    masked=$work/masked list=$work/gathered.list name=$node replace_secrets || exit
+    cd "$work/masked" && apply_filters && compare_masked
+)
+
+# copy_to_archive DIRECTORY [OPTION]: Copy the files that the input names, with their modification times.
+copy_to_archive() (
+    cd "$1" && shift && for_files cp --parents --preserve=timestamps "$@" -t "$base" --
+)
+
+# note_files OUTCOME WHY: Add a row for each file that the input names. The output of a command already has one.
+note_files() {
+    while IFS= read -r path; do
+        case $path in commands/*) ;; *) note "$1" "$path" "$2" ;; esac
+    done
 }
 
 # Move the gathered files and command output into the archive, masked. Nothing else leads there, so a failure leaves them out.
 mask_gathered() {
-    if ! (cd "$gathered" && find_secrets >"$work/secrets" && masked=$work/masked list=$work/gathered.list name=$node replace_secrets); then
+    if ! make_masked_copies; then
         note failed 'etc, proc, commands' 'these were left out because masking failed (it requires awk and grep -P)'
         return
     fi
-    while IFS= read -r path; do
-        case $path in
-        commands/*) filter='cat' ;;
-        *corosync.conf*) filter=mask_corosync ;;
-        etc/frr/*) filter=mask_frr ;;
-        etc/pve/nodes/*/qemu-server/*.conf | etc/pve/nodes/*/lxc/*.conf | etc/pve/datacenter.cfg) filter=mask_notes ;;
-        *) filter=mask_settings ;;
-        esac
-        mkdir -p "$base/${path%/*}"
-        "$filter" <"$work/masked/$path" >"$base/$path"
-        # awk ends the last line, which is no change.
-        awk 1 "$gathered/$path" | cmp -s - "$base/$path" && cp "$gathered/$path" "$base/$path"
-        touch -r "$gathered/$path" "$base/$path"
-        [ "$filter" != cat ] || continue
-        if cmp -s "$gathered/$path" "$base/$path"; then note taken "$path" ''; else note masked "$path" 'passwords, keys, tokens or notes were masked'; fi
-    done <"$work/gathered.list"
+    if ! {
+        copy_to_archive "$gathered" <"$work/unchanged" &&
+            copy_to_archive "$work/masked" <"$work/changed" &&
+            copy_to_archive "$gathered" --attributes-only <"$work/changed"
+    }; then
+        require_space
+        fail 1 "Cannot copy files within the temporary directory ${work%/*}."
+    fi
+    note_files taken '' <"$work/unchanged"
+    note_files masked 'passwords, keys, tokens or notes were masked' <"$work/changed"
 }
 
-# take PATH...: Copy small local files if they exist.
+# take_one PATH: Copy a file with a time limit of its own.
+take_one() {
+    bounded 5 "$work/small" /dev/null cat "$1"
+    if [ "$code" != 0 ]; then
+        note failed "$1" "$1 could not be read (exit status $code)"
+        return
+    fi
+    # Files of the kernel show the present, whatever their modification time says.
+    case $1 in proc/* | sys/*) ;; *) touch -r "$1" "$work/small" ;; esac
+    [ -d "$gathered/${1%/*}" ] || mkdir -p "$gathered/${1%/*}"
+    if mv "$work/small" "$gathered/$1"; then printf '%s\n' "$1" >>"$work/gathered.list"; else require_space; fi
+}
+
+# take PATH...: Copy small local files if they exist. If one command cannot copy them all, each gets its own.
 take() {
+    true >"$work/ordinary"
     for path in "$@"; do
         case $path in *[[:cntrl:]]*) continue ;; esac
         if [ -L "$path" ]; then
             mkdir -p "$base/${path%/*}" && cp -P "$path" "$base/$path" && note taken "$path" 'link'
         elif [ -f "$path" ] && [ -r "$path" ]; then
-            bounded 5 "$work/small" /dev/null cat "$path"
-            # Files of the kernel show the present, whatever their modification time says.
-            case $path in proc/* | sys/*) ;; *) touch -r "$path" "$work/small" ;; esac
-            if [ "$code" = 0 ]; then keep "$work/small" "$path"; else note failed "$path" "$path could not be read (exit status $code)"; fi
+            case $path in proc/* | sys/*) take_one "$path" ;; *) printf '%s\n' "$path" >>"$work/ordinary" ;; esac
         fi
     done
+    mkdir -p "$work/local"
+    bounded 5 /dev/null /dev/null xargs -r -d '\n' -a "$work/ordinary" cp --parents --preserve=timestamps -t "$work/local" --
+    if [ "$code" = 0 ]; then
+        keep "$work/local"
+    else
+        while IFS= read -r path; do take_one "$path"; done <"$work/ordinary"
+    fi
 }
 
 # --- /etc/pve ------------------------------------------------------------------------------------
@@ -308,13 +413,7 @@ etc_pve() {
     bounded 30 /dev/null /dev/null xargs -0 -r -a "$work/wanted" \
         sh -c 'cd etc/pve && exec cp --parents --preserve=timestamps -t "$0" -- "$@"' "$work/raw/etc/pve"
     [ "$code" = 0 ] || note failed etc/pve "some files in /etc/pve could not be read (exit status $code)"
-    keep_raw
-}
-
-keep_raw() {
-    (cd "$work/raw" && find etc -type f) >"$work/copied"
-    while IFS= read -r path; do keep "$work/raw/$path" "$path"; done <"$work/copied"
-    rm -rf "$work/raw"
+    keep "$work/raw"
 }
 
 # This query prefix gives each row of config.db its path below /etc/pve. Type 8 is a regular file.
@@ -371,7 +470,7 @@ from_database() {
         note failed etc/pve "$problem"
     fi
     rm -rf "$work/database"
-    keep_raw
+    keep "$work/raw"
 }
 
 # --- logs ----------------------------------------------------------------------------------------
@@ -403,6 +502,7 @@ take_end() {
 # choose FIND-ARGUMENTS...: Select logs for the archive, newest first, up to the size limit.
 choose() {
     bounded 30 "$work/found" /dev/null find "$@" -xdev -type f ! -path '*[[:cntrl:]]*' -printf '%T@ %s ./%p\n'
+    [ -s "$work/found" ] || return 0
     sort -rn "$work/found" >"$work/sorted"
     while read -r _ size path; do
         if [ $((taken + size / 1024)) -gt "$most" ]; then
@@ -458,7 +558,7 @@ ceph_commands() {
         return
     fi
     run_pve ceph-status 20 ceph --connect-timeout 10 status
-    [ "$code" != 0 ] || ceph_answers=yes
+    [ "$code" != 0 ] || remember ceph-answers
     run_pve ceph-health-detail 20 ceph --connect-timeout 10 health detail
     run_pve ceph-osd-tree 20 ceph --connect-timeout 10 osd tree
     run_pve ceph-osd-pools 20 ceph --connect-timeout 10 osd pool ls detail
@@ -504,26 +604,23 @@ detail_commands() {
     if grep -qs '^router openfabric' etc/frr/frr.conf; then
         run fabric-neighbors 10 vtysh -c 'show openfabric interface' -c 'show openfabric neighbor'
     fi
-    if [ -n "$ceph_answers" ]; then
+    if is_known ceph-answers; then
         run_pve ceph-osd-df 15 ceph --connect-timeout 10 osd df tree
         run_pve ceph-crashes 15 ceph --connect-timeout 10 crash ls
     fi
     most_bytes=$OUTPUT_BYTES
 }
 
-# The cluster commands are the most important, so they run first, before the total time limit is reached.
-# Do not add wdctl, because opening the watchdog device arms it.
-# Do not add pvesm, because it activates every enabled storage: it mounts shares and imports pools.
-# Do not add pvesr status, because it takes a cluster lock and can rewrite replication.cfg. The state file has the same facts.
-# Do not add pvereport, because it runs pvesm.
-commands() {
-    run processes 10 ps -eo pid,ppid,stat,etimes,wchan:32,comm # This runs before any of our own commands can hang.
+cluster_commands() {
     run_pve pvecm-status 10 pvecm status
     run corosync-quorumtool 10 corosync-quorumtool -siH
     run corosync-cfgtool-s 10 corosync-cfgtool -s
     run corosync-cfgtool-n 10 corosync-cfgtool -n
     run_pve pvecm-nodes 10 pvecm nodes
     run_pve ha-manager-status 15 ha-manager status -v
+}
+
+system_commands() {
     run journal-boots 30 journalctl --list-boots --no-pager
     run last 15 last -xFw
     run timedatectl 10 timedatectl
@@ -536,28 +633,30 @@ commands() {
     run pveversion 20 pveversion -v
     run_pve pvesr-list 20 pvesr list
     run_pve storage-usage 20 pvesh get /cluster/resources --type storage --output-format json-pretty # As pvestatd last reported it.
+}
+
+# These share a group, so that a hung storage gets only one query at a time.
+guest_and_storage_commands() {
     run_pve qm-list 20 qm list
     run_pve pct-list 20 pct list
     run zpool-status 20 zpool status
     run zpool-list 20 zpool list
     run zfs-list 20 zfs list -p -t filesystem,volume -o name,used,avail,refer,written,guid,origin
     run zfs-snapshots 60 zfs list -p -t snapshot -o name,guid,creation,used,refer
-    run df-local 10 df -lT ${pve_hangs:+-x fuse} # /etc/pve has this type.
+    # /etc/pve is a FUSE mount.
+    if is_known pve-hangs; then run df-local 10 df -lT -x fuse; else run df-local 10 df -lT; fi
     run lvs 20 lvs
     run pvs 20 pvs
     run lsblk 10 lsblk --ascii -o NAME,MAJ:MIN,TYPE,SIZE,FSTYPE,MOUNTPOINT,MODEL
     run multipath 20 multipath -ll
     run iscsi-sessions 10 iscsiadm -m session -P 1
     ceph_commands
-    run_pve cluster-locks 10 ls -l --time-style=full-iso etc/pve/priv/lock
-    # Do not use lslocks, because it accesses the open files of each lock holder, which can be on a hung storage.
-    run guest-locks 10 sh -c "find run/lock -maxdepth 2 \( -name 'lock-*' -o -name 'pve-config-*.lock' \) -printf '%D %i %p\n'; cat proc/locks"
-    run_pve certificate 10 openssl x509 -noout -subject -enddate -in "etc/pve/nodes/$node/pve-ssl.pem"
+}
+
+network_commands() {
     run ip-address 10 ip -details -statistics address
     run ip-route 10 ip route
     run lspci 10 lspci -nn
-    run ipmitool-sel 60 ipmitool sel elist
-    run ipmitool-time 20 ipmitool sel time get
     for card in sys/class/net/*/device; do
         [ -e "$card" ] || continue
         card=${card%/device}
@@ -565,7 +664,27 @@ commands() {
         run "ethtool-${card##*/}-counters" 10 ethtool -S "${card##*/}"
         run "ethtool-${card##*/}-driver" 10 ethtool -i "${card##*/}"
     done
-    disk_commands
+}
+
+bmc_commands() {
+    run ipmitool-sel 60 ipmitool sel elist
+    run ipmitool-time 20 ipmitool sel time get
+}
+
+# The cluster commands are the most important, so they run first, before the total time limit is reached.
+# Do not add wdctl, because opening the watchdog device arms it.
+# Do not add pvesm, because it activates every enabled storage: it mounts shares and imports pools.
+# Do not add pvesr status, because it takes a cluster lock and can rewrite replication.cfg. The state file has the same facts.
+# Do not add pvereport, because it runs pvesm.
+commands() {
+    run processes 10 ps -eo pid,ppid,stat,etimes,wchan:32,comm # This runs before any of our own commands can hang.
+    together cluster_commands system_commands guest_and_storage_commands
+    # These run alone, so that they show no lock of our own commands, and whether /etc/pve still responds.
+    run_pve cluster-locks 10 ls -l --time-style=full-iso etc/pve/priv/lock
+    # Do not use lslocks, because it accesses the open files of each lock holder, which can be on a hung storage.
+    run guest-locks 10 sh -c "find run/lock -maxdepth 2 \( -name 'lock-*' -o -name 'pve-config-*.lock' \) -printf '%D %i %p\n'; cat proc/locks"
+    run_pve certificate 10 openssl x509 -noout -subject -enddate -in "etc/pve/nodes/$node/pve-ssl.pem"
+    together network_commands bmc_commands disk_commands
     detail_commands
 }
 
@@ -588,12 +707,19 @@ packed() {
     [ "$code" -le 1 ]
 }
 
+logs_and_metrics() {
+    require_space
+    deadline=$(($(now) + 120))
+    logs
+    metrics
+}
+
 collect_node() {
     open_output "$node"
     [ -z "$part" ] || fit_logs "$part" 1
     base=$work/archive/$node
     gathered=$work/gathered
-    pve_hangs='' ceph_answers='' most_bytes=$OUTPUT_BYTES
+    most_bytes=$OUTPUT_BYTES
     readonly work root node base gathered output since access most total longest
     mkdir -p "$base/collect" "$base/commands" "$gathered/commands" "$work/masked/commands"
     : >"$work/gathered.list"
@@ -606,11 +732,7 @@ collect_node() {
     files
     etc_pve
     commands
-    mask_gathered
-    require_space
-    deadline=$(($(now) + 120))
-    logs
-    metrics
+    together mask_gathered logs_and_metrics
     printf '# ended %s\n' "$(stamp)" >>"$base/collect/manifest.tsv"
     require_space
     write_archive packed

@@ -40,3 +40,43 @@ stop_children() {
         ticks=$((ticks + 1))
     done
 }
+
+# Succeed unless a command has timed out, or the node has one CPU, less than 1 GiB of available memory or more load than CPUs.
+# Each Proxmox VE command takes about 100 MB, and a command that timed out only for lack of CPU would look like a hang.
+has_spare_capacity() {
+    ! is_known command-stopped || return
+    cat proc/stat proc/meminfo proc/loadavg 2>/dev/null | awk '
+        /^cpu[0-9]/ { cpus++ }
+        $1 == "MemAvailable:" && $2 < 1048576 { is_short_of_memory = 1 }
+        /^[0-9]/ { average = $1 }
+        END { exit (is_short_of_memory || cpus == 1 || average > cpus) }'
+}
+
+# run_group FUNCTION: Run a group of commands in a background shell. $lane keeps its temporary files apart.
+run_group() {
+    child='' lane=.$1
+    on_signal 'stop_children; exit 130'
+    "$1"
+    require_space
+}
+
+# together FUNCTION...: Run independent groups of commands at the same time, or in this order if the node is struggling.
+together() {
+    if ! has_spare_capacity; then
+        for group; do "$group"; done
+        return
+    fi
+    for group; do
+        run_group "$group" </dev/null >/dev/null &
+        adopt
+    done
+    for group_pid in $child; do
+        wait "$group_pid"
+        group_status=$? child=${child#*"$group_pid"}
+        case $group_status in
+        0) ;;
+        1 | 130) exit "$group_status" ;;
+        *) fail 1 "A part of the script ended unexpectedly with exit status $group_status." ;;
+        esac
+    done
+}

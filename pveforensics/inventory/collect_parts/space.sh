@@ -61,7 +61,7 @@ open_work() {
 # is_full DIRECTORY: Succeed if a new file cannot be written there. The file stays, or the next one would fit into its space.
 is_full() {
     probes=$((probes + 1))
-    ! echo 2>/dev/null >"$1/probe.$probes"
+    ! echo 2>/dev/null >"$1/probe$lane.$probes"
 }
 
 # End the script if the temporary directory has filled up, because files that were cut off would pass for evidence.
