@@ -45,7 +45,7 @@ harmless:
   - because: the keyword is part of the name or description of a systemd unit
     match: '^(?:Starting|Started|Finished|Stopping|Stopped|Listening on|Reached target|Mounting|Mounted|Created slice|Condition check resulted in) .*|skipped because .*|was skipped .*'
 # These routine messages resemble errors. A line that matches one of them is not reported.
-everyday:
+routine:
   - because: Perl continues after a warning, and a stack trace only locates an error that another line states
     match: '(?:Use of uninitialized|isn''t numeric|Subroutine \S+ redefined|Odd number of|Wide character|Smartmatch|(?:Redundant|Missing) argument|"my" variable|is (?:deprecated|experimental)|used only once).* at /usr/share/perl5/|(?:\bcalled|\bpropagated|^\s*(?:ERROR:)?)\s*at /usr/share/perl5/'
   - because: a user without the required permissions tried to read a file

@@ -65,7 +65,7 @@ refused:
   - name: hang
     match: '(?<!timeout -k 5 10 )(?<!timeout -k 5 20 )(?<!timeout -k 5 60 )(?:\bdf(?=\s*(?:$|[|;&]|-\S+\s*(?:$|[|;&])))|\bdu\b[^|;&]* /(?:\s|$)|\blslocks\b|\bpvesm (?!help)|\bzpool (?!iostat -l)|\b(?:ls|stat|df|du|find)\b[^|;&]*/mnt/pve/)'
     why: 'it can hang indefinitely on an unreachable storage. Prefix it with `timeout -k 5 20`'
-    steps: [look]
+    steps: [diagnose]
     in_quotes: false
   - name: aside
     match: '\b(?:vm|subvol|base)-[^\s/-]+-(?:disk|state)-?[^\s/-]*-(?:old|bak|backup|save)\w*|-disk-\d+-\w+|\.volume\}-\w+'
@@ -74,7 +74,7 @@ refused:
     # `reset-failed` fails for a unit that is not loaded, which must not prevent its start.
     match: '^(?!systemctl reset-failed [^;]*;[^;]*$).*;'
     why: 'the second step must not run if the first fails. Use `&&` instead'
-    steps: [press]
+    steps: [fix]
     in_quotes: false
   - name: truncate
     match: '(?:^|[|;&])\s*(?!echo\b|printf\b)[^\s|;&][^|;&>]*>\s*/etc/(?!\S+\.new(?!\S))'

@@ -9,7 +9,7 @@
   match: 'No common base|most recent snapshot of \S+ does not|incremental source|base snapshot ''[^'']+'' doesn''t exist|destination \S+ has been modified'
   because: "source and target had no usable common snapshot"
   sample: "No common base snapshot on volume(s) tank:vm-101-disk-0"
-  press:
+  fix:
     - text: "Compare the snapshots of the volume on both nodes, and check which node has the current data before you remove anything. If the source has it, rename the guest's volumes on the target with the prefix `old-`, which preserves their data. The next run then performs a full sync"
 
 - id: sync-time-ahead
@@ -17,7 +17,7 @@
   match: 'start time before last sync'
   because: "the time of the last sync was ahead of the node's clock"
   sample: "start time before last sync (100 <= 200) - abort sync"
-  press:
+  fix:
     - text: "Check the clocks and the time synchronization of both nodes"
       on: "{node}"
       command: "timedatectl"
@@ -27,7 +27,7 @@
   match: 'guest ''(?P<vmid>\d+)'' is on local node'
   because: "the target node owned guest {error.fields.vmid}"
   sample: "guest '101' is on local node"
-  press:
+  fix:
     - text: "Check which node owns guest {error.fields.vmid}, and point its replication job to another node"
 
 - id: volume-not-replicable
@@ -35,14 +35,14 @@
   match: '(?:missing replicate feature on|unable to replicate) volume ''(?P<volume>[^'']+)'''
   because: "volume {error.fields.volume} did not support replication"
   sample: "missing replicate feature on volume 'local:101/vm-101-disk-0.raw'"
-  press:
+  fix:
     - text: "Move volume {error.fields.volume} to a ZFS storage, or exclude it from replication (`replicate=0`)"
 
 - id: not-replicable
   means: unsupported
   match: 'missing replicate feature|unable to replicate|is not replicatable'
   sample: "storage 'local' is not replicatable"
-  press:
+  fix:
     - text: "Move the disks of the guest to a ZFS storage, or exclude the others from replication (`replicate=0`)"
 
 - id: zfs-key-not-loaded
@@ -50,7 +50,7 @@
   match: '(?:inherited|encryption) key (?:must be loaded|not loaded)|dataset key must be loaded'
   because: "a ZFS encryption key was not loaded"
   sample: "cannot receive new filesystem stream: inherited key must be loaded"
-  press:
+  fix:
     - text: "Check which encrypted dataset has no key loaded, and load it with `zfs load-key`"
       on: "every node"
       command: "zfs get -t filesystem keystatus"
@@ -62,7 +62,7 @@
   match: 'no quorum|cluster not ready'
   because: "{error.fields.reporter} had no quorum"
   sample: "cluster not ready - no quorum?"
-  press:
+  fix:
     - text: "Restore quorum"
       on: "{node}"
       command: "pvecm status"
@@ -72,7 +72,7 @@
   match: 'Host key verification failed|Host key for \S+ has changed|REMOTE HOST IDENTIFICATION HAS CHANGED'
   because: "SSH could not verify the host key of the other node"
   sample: "Host key verification failed."
-  press:
+  fix:
     - text: "If the other node was reinstalled or its SSH keys were changed intentionally, run `pvecm updatecerts` on both nodes"
 
 - id: ssh-login
@@ -80,7 +80,7 @@
   match: 'Permission denied \(publickey'
   because: "the other node rejected the SSH key"
   sample: "root@192.0.2.2: Permission denied (publickey,password)."
-  press:
+  fix:
     - text: "Run `pvecm updatecerts` on both nodes, and check that sshd on the other node allows root to log in with a key"
 
 - id: ssh-refused
@@ -88,7 +88,7 @@
   match: 'connect to host (?P<host>\S+) port (?P<port>\d+): Connection refused'
   because: "{error.fields.host} refused the SSH connection"
   sample: "ssh: connect to host 192.0.2.2 port 22: Connection refused"
-  press:
+  fix:
     - text: "Check that sshd is running on {error.fields.host} and that no firewall rejects port {error.fields.port}"
 
 - id: ssh-unreachable
@@ -96,7 +96,7 @@
   match: 'connect to host (?P<host>\S+) port \d+: (?:No route to host|Network is unreachable|Connection timed out)'
   because: "SSH could not reach {error.fields.host}"
   sample: "ssh: connect to host 192.0.2.2 port 22: No route to host"
-  press:
+  fix:
     - text: "Check that the node with the address {error.fields.host} is online, and check the network path and the firewall between the nodes"
 
 - id: migration-network
@@ -104,7 +104,7 @@
   match: '(?:failed to get ip for node ''(?P<host>[^'']+)''|no IP address configured on local node|could not get migration ip)'
   because: "no usable address was found in the migration network"
   sample: "failed to get ip for node 'beta' in network '192.0.2.0/24'"
-  press:
+  fix:
     - text: "Check that each node is reachable and has exactly one address in the migration network (`migration` in /etc/pve/datacenter.cfg)"
 
 - id: config-db-damaged
@@ -112,7 +112,7 @@
   match: 'missing directory inode|inode has no name|directory inode contains data|root inode has unexpected name|found entry with duplicate name|inode with parent inode|database disk image is malformed|file is not a database'
   because: "the pmxcfs database was damaged"
   sample: "[database] crit: missing directory inode (inode = 0000000000000A01)"
-  press:
+  fix:
     - text: "Copy config.db to a safe place before you change anything"
       on: "{node}"
       command: "cp -a --backup=numbered /var/lib/pve-cluster /root/"
@@ -123,7 +123,7 @@
   match: 'unable to ac?quire pmxcfs lock: Resource temporarily unavailable'
   because: "another process held the pmxcfs lock"
   sample: "unable to acquire pmxcfs lock: Resource temporarily unavailable"
-  press:
+  fix:
     - text: "Check whether another pmxcfs process is running, such as one started with `pmxcfs -l`, and stop it before you start pve-cluster"
       on: "{node}"
       command: "ps -C pmxcfs -o pid,lstart,args"
@@ -133,7 +133,7 @@
   match: '/etc/corosync/authkey: No such file'
   because: "/etc/corosync/authkey was missing"
   sample: "Could not open /etc/corosync/authkey: No such file or directory"
-  press:
+  fix:
     - text: "Copy /etc/corosync/authkey from another node of the cluster[[ to {node}]], readable only by root"
 
 - id: own-name-unresolved
@@ -141,7 +141,7 @@
   match: 'Unable to resolve node name ''(?P<host>[^'']+)'''
   because: "the node name {error.fields.host} did not resolve to a usable address"
   sample: "Unable to resolve node name 'alpha' to a non-loopback IP address"
-  press:
+  fix:
     - text: "Add {error.fields.host} with the IP address of the node to /etc/hosts"
 
 # Space
@@ -151,7 +151,7 @@
   match: '(?:cannot (?:create|receive|snapshot|set property)\b[^:]*|zfs error.*): out of space|size is greater than available space'
   because: "ZFS[[ on {elsewhere}]] ran out of space"
   sample: "cannot create snapshot 'tank/vm-101-disk-0@a': out of space"
-  press:
+  fix:
     - text: "Free up space in the ZFS pool[[ on {node}]], and check its quotas and reservations (a snapshot of a thick-provisioned volume reserves additional space)"
       on: "{node}"
       command: "zfs list -o space"
@@ -161,7 +161,7 @@
   match: 'Volume group "(?P<vg>[^"]+)" has insufficient free space|Insufficient free (?:space|extents)|not enough free space (?:in VG|\(\d+ < \d+\))|vg ''(?P<vg_>[^'']+)'' has not enough free space'
   because: "the volume group[[ {error.fields.vg}]][[ on {elsewhere}]] had too little free space"
   sample: "Volume group \"pve\" has insufficient free space (10 extents): 8192 required."
-  press:
+  fix:
     - text: "Free up space in the volume group[[ {error.fields.vg}]], extend it, or select another storage"
       on: "{node}"
       command: "timeout -k 5 20 vgs"
@@ -171,7 +171,7 @@
   match: 'free space in thin pool (?P<pool>\S+) reached threshold'
   because: "thin pool {error.fields.pool} was too full"
   sample: "Cannot create new thin volume, free space in thin pool pve/data reached threshold."
-  press:
+  fix:
     - text: "Free up space in thin pool {error.fields.pool}, or extend it"
       on: "{node}"
       command: "timeout -k 5 20 lvs"
@@ -181,7 +181,7 @@
   match: '(?i)quota exceeded'
   because: "a disk quota was exceeded"
   sample: "write failed: Disk quota exceeded"
-  press:
+  fix:
     - text: "Raise the quota of the storage or dataset, or delete data that is no longer needed from it"
 
 - id: no-space
@@ -189,7 +189,7 @@
   match: '(?i)(?<!watch: )(?<!inotify: )No space left|(?<!running )out of space|\bENOSPC\b|database or disk is full'
   because: "a file system or storage[[ on {elsewhere}]] was full"
   sample: "write error: No space left on device"
-  press:
+  fix:
     - text: "Free up space on the backup storage[[ {error.fields.storage}]] or in the temporary directory (`tmpdir` in /etc/vzdump.conf), whichever the error names"
       on: "{node}"
       command: "timeout -k 5 20 df -h"
@@ -206,7 +206,7 @@
   match: 'Read-only file system'
   because: "a file system[[ on {elsewhere}]] was read-only"
   sample: "unable to open file: Read-only file system"
-  press:
+  fix:
     - text: "Check why the file system is read-only. The kernel remounts a file system read-only after errors"
       on: "{node}"
       command: "findmnt -O ro"
@@ -218,7 +218,7 @@
   match: 'STATUS_PASSWORD_(?:EXPIRED|MUST_CHANGE)|SessSetup = -127\b'
   because: "the password had expired"
   sample: "Status code returned 0xc0000071 STATUS_PASSWORD_EXPIRED"
-  press:
+  fix:
     - text: "Set a new password for the account on the server, then update the password of the storage"
       on: "any node"
       command: "pvesm set {error.fields.storage} --password"
@@ -228,7 +228,7 @@
   match: 'STATUS_ACCOUNT_\w+|SessSetup = -128\b'
   because: "the account was locked, disabled or expired"
   sample: "Status code returned 0xc0000234 STATUS_ACCOUNT_LOCKED_OUT"
-  press:
+  fix:
     - text: "Unlock the account on the server, or configure the storage to use another account"
 
 - id: smb-kerberos
@@ -236,7 +236,7 @@
   match: 'SessSetup = -126\b|mount error\(126\)|Verify user has a krb5 ticket'
   because: "the node had no Kerberos ticket"
   sample: "mount error(126): Required key not available"
-  press:
+  fix:
     - text: "Check that the packages keyutils and cifs-utils are installed on {node}, and renew its Kerberos ticket or keytab"
 
 - id: smb-login
@@ -244,7 +244,7 @@
   match: 'STATUS_(?:LOGON_FAILURE|NO_SUCH_USER)|SessSetup = -13\b|mount error\(13\)'
   because: "the user name or password was wrong"
   sample: "mount error(13): Permission denied"
-  press:
+  fix:
     - text: "Check the user name of the storage, and enter the current password of that account again"
       on: "any node"
       command: "pvesm set {error.fields.storage} --password"
@@ -254,7 +254,7 @@
   match: 'BAD_NETWORK_NAME: \\\\[^\\\s]+\\(?P<share>[^\\]*[^\\\s])'
   because: "the server had no share named {error.fields.share}"
   sample: 'CIFS: VFS:  BAD_NETWORK_NAME: \\192.0.2.9\vault'
-  press:
+  fix:
     - text: "Check whether share {error.fields.share} was renamed or removed on the server, then correct the share or the storage definition"
 
 - id: share-unknown
@@ -262,7 +262,7 @@
   match: 'BAD_NETWORK_NAME|cifs_mount failed w/return code = -[26]\b|mount error\([26]\)|reason given by server: No such file'
   because: "the share or directory did not exist on the server"
   sample: "mount.nfs: mounting nas:/vm failed, reason given by server: No such file or directory"
-  press:
+  fix:
     - text: "Check whether the share was renamed or removed on the server, then correct the share or the storage definition"
 
 - id: share-protocol
@@ -270,7 +270,7 @@
   match: 'Dialect not supported by server|(?:cifs_mount failed w/return code = -|SessSetup = -|mount error\()(?:22|95)\b|mount\.nfs4?: (?:Protocol not supported|requested NFS version or transport protocol is not supported)'
   because: "the protocol version or a mount option was not accepted"
   sample: "mount.nfs: Protocol not supported"
-  press:
+  fix:
     - text: "Compare the protocol version and the mount options of the storage (`smbversion`, `options`) with those that the server offers"
 
 - id: share-permission
@@ -278,7 +278,7 @@
   match: 'STATUS_ACCESS_DENIED|cifs_mount failed w/return code = -(?:1|13)\b|mount\.nfs4?: Operation not permitted'
   because: "the server did not allow the account or the node to use the share"
   sample: "CIFS: VFS: cifs_mount failed w/return code = -13"
-  press:
+  fix:
     - text: "Check the credentials of the storage, and the permissions of the account and the node for the share on the server"
 
 - id: share-unreachable
@@ -286,7 +286,7 @@
   match: '(?:mount\.nfs4?: |mount error\(\d+\): )(?:Connection timed out|No route to host|Network is unreachable|could not connect|Operation now in progress)|Host is down|NT_STATUS_(?:(?:HOST|NETWORK)_UNREACHABLE|IO_TIMEOUT)'
   because: "the file server did not respond"
   sample: "mount.nfs: Connection timed out"
-  press:
+  fix:
     - text: "Check that the file server is running and reachable[[ from {node}]]"
 
 - id: nfs-export
@@ -294,7 +294,7 @@
   match: 'access denied by server'
   because: "the share was not exported to the client's address"
   sample: "mount.nfs: access denied by server while mounting nas:/vm"
-  press:
+  fix:
     - text: "Add the address of {node} to the export on the server"
 
 - id: nfs-stale
@@ -302,7 +302,7 @@
   match: '[Ss]tale (?:NFS )?file handle'
   because: "the mount of the share was stale"
   sample: "mkdir /mnt/pve/nas: Stale file handle"
-  press:
+  fix:
     - text: "Shut down the guests that use the share, then unmount it so that Proxmox VE mounts it again"
 
 - id: iscsi-login
@@ -310,7 +310,7 @@
   match: '(?i)login rejected: initiator (?:failed authorization|error \(02/0[12]\))|login failed (?:to authenticate|due to authorization failure)|log in to target\. Status: Auth'
   because: "the iSCSI target rejected the initiator name or CHAP credentials"
   sample: "conn 0 login rejected: initiator failed authorization with target"
-  press:
+  fix:
     - text: "Allow the initiator name of {node} on the iSCSI target, and compare the CHAP credentials on both sides"
       on: "{node}"
       command: "cat /etc/iscsi/initiatorname.iscsi"
@@ -320,7 +320,7 @@
   match: 'login rejected: initiator error - target not found'
   because: "the iSCSI portal did not offer that target"
   sample: "conn 0 login rejected: initiator error - target not found (02/03)"
-  press:
+  fix:
     - text: "Compare the target name of the storage with the targets that the iSCSI server offers to this node"
 
 - id: iscsi-rejected
@@ -328,7 +328,7 @@
   match: '(?i)login rejected: initiator'
   because: "the iSCSI target rejected the login"
   sample: "conn 0 login rejected: initiator error (02/07)"
-  press:
+  fix:
     - text: "Check the log of the iSCSI server for the reason why it rejects the login of {node}"
 
 - id: api-login
@@ -336,7 +336,7 @@
   match: '\b401 (?:Unauthorized|[Aa]uthentication fail|permission denied)|\bauthentication failed\b'
   because: "the server rejected the password or API token"
   sample: "error fetching datastores - 401 Unauthorized"
-  press:
+  fix:
     - text: "Check that the user or API token exists on the server and has not expired, then enter its password or secret again"
 
 - id: api-permission
@@ -344,7 +344,7 @@
   match: '\b403 (?:Forbidden|[Pp]ermission)|[Pp]ermission check failed|missing permissions? \S*Datastore'
   because: "the user or API token lacked a permission"
   sample: "error fetching datastores - 403 Forbidden"
-  press:
+  fix:
     - text: "Grant the missing permission to the user or API token (a token needs its own permissions in addition to those of its user)"
 
 - id: datastore-hidden
@@ -352,7 +352,7 @@
   match: 'Cannot find datastore ''(?P<datastore>[^'']+)'''
   because: "datastore {error.fields.datastore} did not exist or was not visible to the user"
   sample: "pbs: Cannot find datastore 'main', check permissions and existence!"
-  press:
+  fix:
     - text: "Check that datastore {error.fields.datastore} exists on the backup server and that the user or API token has permissions on it"
 
 - id: backup-owner
@@ -360,7 +360,7 @@
   match: 'backup owner check failed'
   because: "the backup group belonged to another user or API token"
   sample: "backup owner check failed (a@pbs != b@pbs)"
-  press:
+  fix:
     - text: "Change the owner of the backup group on the backup server to the user or API token of the storage"
 
 - id: certificate
@@ -368,7 +368,7 @@
   match: '(?i)certificate verify failed|fingerprint ''[^'']+'' not verified|fingerprint (?:was not confirmed|does not match)|certificate validation failed|hostname verification failed'
   because: "the server's certificate could not be verified"
   sample: "fingerprint 'AA:BB' not verified, abort!"
-  press:
+  fix:
     - text: "Compare the configured fingerprint with the server's current certificate, and update it only if the certificate was replaced intentionally"
 
 - id: datastore-maintenance
@@ -376,7 +376,7 @@
   match: '(?:offline|read-only) maintenance mode'
   because: "the datastore was in maintenance mode"
   sample: "datastore 'main' is unavailable: offline maintenance mode"
-  press:
+  fix:
     - text: "End the maintenance mode of the datastore on the backup server once the work is complete"
 
 - id: api-rejected
@@ -384,7 +384,7 @@
   match: 'error fetching datastores - 4(?!08)\d\d\b'
   because: "the server rejected the request"
   sample: "error fetching datastores - 400 Bad Request"
-  press:
+  fix:
     - text: "Check the address, port and user of the storage, and the log of the server or its proxy for the rejected request"
 
 - id: api-slow
@@ -393,7 +393,7 @@
   match: '\b500 (?:SSL )?(?:read|write) timeout|error fetching datastores - (?:408|504)\b|\bhttp (?:upgrade )?request timed out'
   because: "the server did not respond in time"
   sample: "error fetching datastores - 500 read timeout"
-  press:
+  fix:
     - text: "Check the CPU and disk load of the server at that time, and the network path to it for packet loss"
     - text: "If the backup server was overloaded, schedule its backup, verification and garbage collection jobs so that they do not overlap"
 
@@ -402,7 +402,7 @@
   match: 'missing key - |wrong key - |wrong signature in manifest'
   because: "the encryption key of the backup was missing or wrong"
   sample: "missing key - manifest was created with key aa:bb"
-  press:
+  fix:
     - text: "Add the encryption key of the backup to the storage configuration"
 
 - id: protected-backups
@@ -410,7 +410,7 @@
   match: 'number of protected backups per guest is limited'
   because: "the limit of protected backups was reached"
   sample: "The number of protected backups per guest is limited to 2 on storage 'nas'"
-  press:
+  fix:
     - text: "Remove the protection from an older backup, or raise `max-protected-backups` of the storage"
 
 # Storages and volumes
@@ -420,7 +420,7 @@
   match: 'storage ''(?P<storage>[^'']+)'' is not available on node ''(?P<host>[^'']+)'''
   because: "storage {error.fields.storage} was not available on {error.fields.host}"
   sample: "storage 'fast' is not available on node 'beta'"
-  press:
+  fix:
     - text: "Select a storage that is available on {error.fields.host} (`--targetstorage`), or add that node to the node list of storage {error.fields.storage}"
       where: {during: migration}
     - text: "Add {error.fields.host} to the node list of storage {error.fields.storage} if the storage exists there, or use another storage"
@@ -431,7 +431,7 @@
   match: 'storage ''(?P<storage>[^'']+)'' is disabled'
   because: "storage {error.fields.storage} was disabled"
   sample: "storage 'nas' is disabled"
-  press:
+  fix:
     - text: "Enable storage {error.fields.storage} if it was not disabled intentionally, or use another storage"
 
 - id: storage-undefined
@@ -439,7 +439,7 @@
   match: 'storage (?:ID )?''(?P<storage>[^'']+)'' does not exist(?!s? \(or missing permission)'
   because: "storage {error.fields.storage} was not defined"
   sample: "storage 'old' does not exist"
-  press:
+  fix:
     - text: "Add storage {error.fields.storage} again, or remove the references to it from the guest or job"
 
 - id: storage-content
@@ -447,7 +447,7 @@
   match: 'storage ''(?P<storage>[^'']+)'' does not support (?i:content|(?:vm|ct|disk)[ -]?images|container|ct |backups|templates|iso|snippets)|[Cc]ontent type ''[^'']+'' is not available (?:or configured )?on storage ''(?P<storage_>[^'']+)''|can''t use storage \S+ for backups'
   because: "the storage[[ {error.fields.storage}]] did not support that content type"
   sample: "storage 'local' does not support content-type 'images'"
-  press:
+  fix:
     - text: "Enable the content type on the storage[[ {error.fields.storage}]], or use another storage"
 
 - id: storage-offline
@@ -455,7 +455,7 @@
   match: 'storage ''(?P<storage>[^'']+)'' is not online'
   because: "storage {error.fields.storage} was not online[[ on {elsewhere}]]"
   sample: "storage 'nas' is not online"
-  press:
+  fix:
     - text: "Check that the server of storage {error.fields.storage} is running and reachable[[ from {node}]]"
       on: "{node}"
       command: "timeout -k 5 20 pvesm status"
@@ -465,7 +465,7 @@
   match: 'directory (?:is expected to be a mount point but is not mounted: ''(?P<path>[^'']+)''|''(?P<path_>[^'']+)'' does not exist or is unreachable)'
   because: "the storage directory {error.fields.path} was not mounted or not reachable[[ on {elsewhere}]]"
   sample: "unable to activate storage 'usb' - directory is expected to be a mount point but is not mounted: '/mnt/usb'"
-  press:
+  fix:
     - text: "Check the disk or share for {error.fields.path}, and mount it"
       on: "{node}"
       command: "timeout -k 5 20 pvesm status"
@@ -475,7 +475,7 @@
   match: 'pool I/O is currently suspended'
   because: "the ZFS pool[[ on {elsewhere}]] was suspended"
   sample: "cannot open 'tank': pool I/O is currently suspended"
-  press:
+  fix:
     - text: "Check which devices of the suspended pool[[ on {node}]] are missing"
       on: "{node}"
       command: "timeout -k 5 20 zpool status"
@@ -485,7 +485,7 @@
   match: 'cannot (?:open|import) ''(?P<pool>[^''/]+)[^'']*'': no such pool'
   because: "ZFS pool {error.fields.pool} was not found[[ on {elsewhere}]]"
   sample: "cannot import 'tank': no such pool available"
-  press:
+  fix:
     - text: "Check that the disks of ZFS pool {error.fields.pool} are present[[ on {node}]], and that the storage is restricted to the nodes that have the pool"
       on: "{node}"
       command: "timeout -k 5 20 zpool list && timeout -k 5 60 zpool import"
@@ -496,7 +496,7 @@
   match: 'Activation of logical volume (?P<pool>\S+) is prohibited while logical volume \S+_t(?:data|meta) is active'
   because: "only a subvolume of thin pool {error.fields.pool} was active"
   sample: "Activation of logical volume pve/data is prohibited while logical volume pve/data_tmeta is active."
-  press:
+  fix:
     - text: "Deactivate the subvolumes of thin pool {error.fields.pool}, then activate the pool"
       on: "{node}"
       command: "lvchange -an {error.fields.pool}_tdata {error.fields.pool}_tmeta && lvchange -ay {error.fields.pool}"
@@ -506,7 +506,7 @@
   match: 'Check of pool (?P<pool>\S+) failed'
   because: "the metadata check of thin pool {error.fields.pool} failed"
   sample: "Check of pool pve/data failed (status:1). Manual repair required!"
-  press:
+  fix:
     - text: "Back up the metadata of thin pool {error.fields.pool} before you repair it with `lvconvert --repair`"
 
 - id: volume-group-missing
@@ -514,7 +514,7 @@
   match: 'no such volume group ''(?P<vg>[^'']+)''|Volume group "(?P<vg_>[^"]+)" not found'
   because: "volume group {error.fields.vg} was not found[[ on {elsewhere}]]"
   sample: "no such volume group 'data'"
-  press:
+  fix:
     - text: "Check that the disks of volume group {error.fields.vg} are present[[ on {node}]]"
       on: "{node}"
       command: "timeout -k 5 20 pvs"
@@ -524,7 +524,7 @@
   match: 'volume ''(?P<volume>[^'']+?(?:\.(?P<format>qcow2|raw|vmdk|iso))?)'' does not exist|no such logical volume (?P<volume_>\S+)|cannot open ''(?P<volume__>[^''@]+)'': dataset does not exist|Failed to find logical volume "?(?P<volume___>[^"\s]+)'
   because: "volume {error.fields.volume} was not found[[ on {elsewhere}]]"
   sample: "volume 'local:iso/a.iso' does not exist"
-  press:
+  fix:
     - text: "Check which node or storage has volume {error.fields.volume}, and restore it or remove it from the configuration of the guest"
       on: "every node"
       command: "timeout -k 5 20 ls -lL \"$(pvesm path {error.fields.volume})\""
@@ -538,7 +538,7 @@
   match: 'no such thin pool (?P<pool>\S+)'
   because: "thin pool {error.fields.pool} was not found[[ on {elsewhere}]]"
   sample: "no such thin pool pve/data"
-  press:
+  fix:
     - text: "Check that thin pool {error.fields.pool} exists[[ on {node}]], and that the storage is restricted to the nodes that have it"
       on: "{node}"
       command: "timeout -k 5 20 lvs"
@@ -548,7 +548,7 @@
   match: 'no zvol device link for ''(?P<volume>[^'']+)'''
   because: "the device link of volume {error.fields.volume} was missing"
   sample: "timeout: no zvol device link for 'vm-101-disk-0' found after 10 sec."
-  press:
+  fix:
     - text: "Check that volume {error.fields.volume} exists, then recreate the device links with `udevadm trigger`"
       acts: ["retry start of {vmid}"]
 
@@ -558,7 +558,7 @@
   match: 'snapshot ''(?P<snapshot>[^''\s]+/snap_[^''\s]+_vzdump|[^''\s]+@vzdump)''.*already exists|"(?P<snapshot_>snap_[^"\s]+_vzdump)" already exists'
   because: "the temporary snapshot of an earlier backup still existed"
   sample: "zfs error: cannot create snapshot 'tank/subvol-101-disk-0@vzdump': dataset already exists"
-  press:
+  fix:
     - text: "Check that no backup is running[[ on {node}]]"
       on: "{node}"
       command: "pvenode task list --source active --typefilter vzdump"
@@ -569,7 +569,7 @@
   match: 'rbd snapshot ''(?P<volume>[^''\s]+)'' error: .*File exists'
   because: "volume {error.fields.volume} already had a snapshot of the same name"
   sample: "rbd snapshot 'vm-101-disk-0' error: rbd: failed to create snapshot: (17) File exists"
-  press:
+  fix:
     - text: "Check that no backup is running, then remove only the leftover snapshot `vzdump` of the RBD image {error.fields.volume}"
       where: {during: backup}
 
@@ -578,7 +578,7 @@
   match: '(?:volume|file(?= \S+\.(?:raw|qcow2|vmdk)\b)|disk image|dataset) ''?(?P<volume>[^''\s]+)''? already exists|cannot create ''(?P<volume_>[^'']+)'': dataset already exists'
   because: "volume {error.fields.volume} already existed"
   sample: "volume 'tank/vm-101-disk-0' already exists"
-  press:
+  fix:
     - text: "Check whether the existing volume {error.fields.volume} holds data that is still needed before you rename or remove it"
 
 - id: dataset-busy
@@ -586,7 +586,7 @@
   match: 'dataset is busy|Logical volume \S+ (?:is )?(?:in use|used by another device|contains a filesystem in use)'
   because: "the volume was still in use"
   sample: "cannot destroy 'tank/vm-101-disk-0': dataset is busy"
-  press:
+  fix:
     - text: "Check which process, mount, hold or device mapping still uses the volume"
 
 - id: disk-in-use
@@ -594,7 +594,7 @@
   match: '(?:device|disk) ''?(?P<device>/dev/[^''\s]+)''? (?:is )?already (?:in use|used by volume group)'
   because: "disk {error.fields.device} was already in use"
   sample: "device '/dev/sdb' is already in use"
-  press:
+  fix:
     - text: "Check what {error.fields.device} contains, and select another disk if its data is still needed"
       on: "{node}"
       command: "lsblk -f {error.fields.device}"
@@ -604,7 +604,7 @@
   match: 'shrinking disks is not supported|unable to shrink disk size'
   because: "the requested size was smaller than the disk, and disks cannot be shrunk"
   sample: "shrinking disks is not supported"
-  press:
+  fix:
     - text: "Specify a larger size, or prefix the size with `+` to add it to the current size"
 
 - id: backup-protected
@@ -612,7 +612,7 @@
   match: 'cannot remove protected (?:archive|volume) '''
   because: "the backup was protected"
   sample: "cannot remove protected volume 'backup/a.vma' on 'nas'"
-  press:
+  fix:
     - text: "Remove the protection from the backup only if it is no longer needed"
 
 - id: snapshot-missing
@@ -620,7 +620,7 @@
   match: 'snapshot ''(?P<snapshot>[^'']+)'' does not exist'
   because: "snapshot {error.fields.snapshot} was not found"
   sample: "snapshot 'before' does not exist"
-  press:
+  fix:
     - text: "Compare the snapshots in the configuration of the guest with those on its storage"
 
 - id: rollback-not-latest
@@ -628,7 +628,7 @@
   match: 'can''t rollback, (?:.* is not (?:the )?most recent snapshot|more recent snapshots exist)'
   because: "a newer snapshot existed"
   sample: "can't rollback, 'old' is not most recent snapshot on 'tank:vm-101-disk-0'"
-  press:
+  fix:
     - text: "Roll back to the latest snapshot, or delete the newer snapshots first if they are no longer needed"
 
 - id: no-snapshot-support
@@ -636,7 +636,7 @@
   match: 'snapshot feature is not available|storage ''[^'']+'' does not support snapshots|can''t snapshot this image format'
   because: "a disk of the guest did not support snapshots"
   sample: "snapshot feature is not available"
-  press:
+  fix:
     - text: "Move the disks of the guest to a storage or format that supports snapshots"
 
 - id: no-transfer-format
@@ -644,7 +644,7 @@
   match: 'import/export format|cannot migrate from storage type '''
   because: "the two storage types had no common transfer format"
   sample: "no matching import/export format found for storage 'fast'"
-  press:
+  fix:
     - text: "Select a target storage of the same type as the source (`--targetstorage`), because the disk cannot be transferred between these two types"
 
 - id: disk-format
@@ -652,7 +652,7 @@
   match: 'unsupported format ''(?P<format>\w+)'''
   because: "the storage did not support the {error.fields.format} format"
   sample: "unsupported format 'qcow2'"
-  press:
+  fix:
     - text: "Convert the disk to raw format, or select a target storage that supports its current format"
 
 - id: no-direct-io
@@ -660,7 +660,7 @@
   match: 'not support O_DIRECT'
   because: "the file system did not support direct I/O"
   sample: "filesystem does not support O_DIRECT"
-  press:
+  fix:
     - text: "Set the cache mode of the affected disk to `writeback`"
       on: "{node}"
       command: "{tool} config {vmid}"
@@ -672,7 +672,7 @@
   match: 'is locked \(suspended\)'
   because: "the guest was hibernated"
   sample: "VM is locked (suspended)"
-  press:
+  fix:
     - text: "Resume the guest first"
 
 - id: guest-locked
@@ -680,7 +680,7 @@
   match: '\b(?:VM|CT)(?: \d+)? is locked(?: \((?P<lock>[a-z-]+)\))?'
   because: "the guest was locked[[ ({error.fields.lock})]]"
   sample: "VM is locked (backup)"
-  press:
+  fix:
     - text: "Remove the lock from the guest"
       on: "{node}"
       command: "{tool} unlock {vmid}"
@@ -693,7 +693,7 @@
   match: 'can''t ac?quire lock ''(?:/var)?/run/vzdump\.lock'' (?:- got timeout|\(wait = 0\))'
   because: "another backup job held the vzdump lock"
   sample: "can't acquire lock '/var/run/vzdump.lock' - got timeout"
-  press:
+  fix:
     - text: "Check which backup job is running or hanging[[ on {node}]], and schedule the jobs so that they do not overlap, or raise `lockwait` in /etc/vzdump.conf"
       on: "{node}"
       command: "pvenode task list --source all --typefilter vzdump --limit 10"
@@ -703,7 +703,7 @@
   match: 'can''t (?:lock file|ac?quire lock) ''(?P<path>[^'']+)'' - got timeout'
   because: "another process held the lock file {error.fields.path}"
   sample: "can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout"
-  press:
+  fix:
     - text: "Check which process holds {error.fields.path}, and wait for its task or stop it"
       on: "{node}"
       command: "fuser -v {error.fields.path}"
@@ -713,7 +713,7 @@
   match: 'got lock request timeout'
   because: "a cluster-wide lock could not be acquired in time"
   sample: "cfs-lock 'storage-nas' error: got lock request timeout"
-  press:
+  fix:
     - text: "Check which task on any node is using the same storage or configuration, and wait until it has finished"
 
 - id: guest-undefined
@@ -751,7 +751,7 @@
   match: 'protection mode enabled'
   because: "the protection option of the guest was enabled"
   sample: "can't remove VM 101 - protection mode enabled"
-  press:
+  fix:
     - text: "Disable Protection in the options of the guest only if the guest or its disk is meant to be removed or changed"
 
 - id: guest-in-ha
@@ -759,7 +759,7 @@
   match: 'used in HA resources and purge parameter not set'
   because: "the guest was still an HA resource"
   sample: "unable to remove VM 101 - used in HA resources and purge parameter not set."
-  press:
+  fix:
     - text: "Remove the guest from the HA resources first, or delete it with `--purge`"
 
 - id: ha-stop-mode
@@ -767,7 +767,7 @@
   match: 'Cannot execute a backup with stop mode on a HA managed'
   because: "stop mode cannot be used for a guest that HA keeps running"
   sample: "Cannot execute a backup with stop mode on a HA managed and enabled Service."
-  press:
+  fix:
     - text: "Use snapshot mode for the backup of this guest"
 
 - id: guest-is-template
@@ -775,7 +775,7 @@
   match: 'you can''t start a vm if it''s a template'
   because: "the VM was a template"
   sample: "you can't start a vm if it's a template"
-  press:
+  fix:
     - text: "Clone the template, and start the clone"
 
 - id: template-with-snapshots
@@ -783,7 +783,7 @@
   match: 'unable to create template, because (?:VM|CT) contains snapshots'
   because: "the guest had snapshots"
   sample: "unable to create template, because VM contains snapshots"
-  press:
+  fix:
     - text: "Convert a full clone of the guest, or delete its snapshots if they are no longer needed"
 
 - id: guest-must-be-stopped
@@ -791,7 +791,7 @@
   match: '(?:VM \d+ is running - destroy failed|cannot move volumes of a running container|can''t overwrite running container|cannot (?:move|clone) TPM state while VM is running|cannot run fsck when container is running)'
   because: "the guest was running"
   sample: "VM 101 is running - destroy failed"
-  press:
+  fix:
     - text: "Shut down the guest first"
 
 - id: root-only
@@ -799,7 +799,7 @@
   match: 'only root can (?:set|modify|delete) ''(?P<option>[^'']+)'' config'
   because: "only root@pam may change the option {error.fields.option}"
   sample: "only root can set 'args' config"
-  press:
+  fix:
     - text: "Log in as root@pam without an API token, or use a resource mapping if the option is a PCI or USB device"
 
 - id: hook-script
@@ -807,7 +807,7 @@
   match: '[Tt]he hook script ''(?P<path>[^'']+)'' (?:does not exist|is not executable)'
   because: "hook script {error.fields.path} was missing or not executable"
   sample: "The hook script '/usr/local/bin/hook' is not executable."
-  press:
+  fix:
     - text: "Check that {error.fields.path} exists and is executable[[ on {node}]]"
 
 - id: hotplug-without-numa
@@ -815,7 +815,7 @@
   match: 'NUMA needs to be enabled for memory hotplug'
   because: "memory hotplug was enabled without NUMA"
   sample: "NUMA needs to be enabled for memory hotplug"
-  press:
+  fix:
     - text: "Enable NUMA in the processor settings of the VM, or disable memory hotplug"
 
 - id: ovs-missing
@@ -823,7 +823,7 @@
   match: 'Open VSwitch is not installed'
   because: "Open vSwitch was not installed[[ on {elsewhere}]]"
   sample: "Open VSwitch is not installed (need package 'openvswitch-switch')"
-  press:
+  fix:
     - text: "Install openvswitch-switch[[ on {node}]], or use a Linux bridge"
 
 - id: bridge-missing
@@ -831,7 +831,7 @@
   match: 'bridge ''(?P<bridge>[^'']+)'' does not exist'
   because: "bridge {error.fields.bridge} did not exist[[ on {elsewhere}]]"
   sample: "bridge 'vmbr7' does not exist"
-  press:
+  fix:
     - text: "Check that bridge {error.fields.bridge} is configured[[ on {node}]] and that its `bridge-ports` match the current NIC names, then fix the network configuration or assign another bridge to the guest"
       on: "{node}"
       command: "ip -br link && grep -A 9 vmbr /etc/network/interfaces"
@@ -841,7 +841,7 @@
   match: 'no physical interface on bridge ''(?P<bridge>[^'']+)'''
   because: "bridge {error.fields.bridge} had no physical interface for the VLAN"
   sample: "no physical interface on bridge 'vmbr0'"
-  press:
+  fix:
     - text: "Check that the `bridge-ports` of {error.fields.bridge} match the current NIC names, or make the bridge VLAN aware"
       on: "{node}"
       command: "ip -br link && grep -A 9 vmbr /etc/network/interfaces"
@@ -851,7 +851,7 @@
   match: 'group \d+ is not viable'
   because: "the IOMMU group of a passthrough device was shared with the node"
   sample: "vfio 0000:01:00.0: group 1 is not viable"
-  press:
+  fix:
     - text: "Pass all devices of the IOMMU group through to the VM, or move the device to another slot"
       on: "{node}"
       command: "pvesh get /nodes/{node}/hardware/pci --pci-class-blacklist ''"
@@ -861,7 +861,7 @@
   match: 'IOMMU not present'
   because: "the IOMMU was not enabled[[ on {elsewhere}]]"
   sample: "cannot prepare PCI pass-through, IOMMU not present"
-  press:
+  fix:
     - text: "Enable the IOMMU (VT-d or AMD-Vi) in the firmware and the kernel[[ on {node}]], or remove the passthrough device from the VM"
 
 - id: pci-missing
@@ -869,7 +869,7 @@
   match: 'no PCI device found for ''(?P<device>[^'']+)'''
   because: "PCI device {error.fields.device} was not found[[ on {elsewhere}]]"
   sample: "no PCI device found for '0000:01:00.0'"
-  press:
+  fix:
     - text: "Look up the current address of the device, then correct or remove the `hostpci` entry of the VM"
       on: "{node}"
       command: "lspci -nn"
@@ -879,7 +879,7 @@
   match: '(?P<bus>PCI|USB) device mapping not found for ''(?P<mapping>[^'']+)'''
   because: "{error.fields.bus} mapping {error.fields.mapping} was not found[[ on {elsewhere}]]"
   sample: "PCI device mapping not found for 'gpu'"
-  press:
+  fix:
     - text: "Add the device[[ of {node}]] to mapping {error.fields.mapping} under Datacenter > Resource Mappings"
 
 - id: mapping-invalid
@@ -887,7 +887,7 @@
   match: 'PCI device mapping invalid \(hardware probably changed\)'
   because: "a PCI mapping did not match the hardware[[ on {elsewhere}]]"
   sample: "PCI device mapping invalid (hardware probably changed): 'id' does not match"
-  press:
+  fix:
     - text: "Check the device, then update its mapping under Datacenter > Resource Mappings"
 
 - id: pci-in-use
@@ -895,7 +895,7 @@
   match: 'PCI device ''(?P<device>[^'']+)'' already in use by (?:running )?VMID ''?(?P<other>\d+)'
   because: "VM {error.fields.other} was using PCI device {error.fields.device}"
   sample: "PCI device '0000:01:00.0' already in use by VMID '102'"
-  press:
+  fix:
     - text: "Stop VM {error.fields.other}, or remove PCI device {error.fields.device} from one of the two VMs"
 
 - id: local-devices
@@ -903,7 +903,7 @@
   match: '(?:can''t|cannot) (?:live[ -])?migrate .*(?:local (?:devices|resources)|uses following mapped devices)'
   because: "the VM used local devices"
   sample: "can't migrate VM which uses local devices: hostpci0"
-  press:
+  fix:
     - text: "Remove the passthrough devices from the VM before you migrate it"
 
 - id: vfio-state
@@ -911,7 +911,7 @@
   match: 'VFIO migration (?:is )?not supported'
   because: "the state of a passthrough device could not be saved"
   sample: "VFIO migration is not supported in kernel"
-  press:
+  fix:
     - text: "Take the snapshot without RAM (`--vmstate 0`) or while the VM is stopped"
       where: {during: {not: migration}}
     - text: "Shut down the VM before you migrate it"
@@ -922,7 +922,7 @@
   match: 'online storage migration not possible if (?:non-replicated )?snapshot exists'
   because: "a local disk of the running VM had snapshots"
   sample: "online storage migration not possible if non-replicated snapshot exists"
-  press:
+  fix:
     - text: "Migrate the VM while it is stopped, or delete its snapshots if they are no longer needed"
 
 - id: snapshot-not-migratable
@@ -930,7 +930,7 @@
   match: 'non-migratable snapshot exists'
   because: "a local disk had snapshots that its storage cannot transfer"
   sample: "non-migratable snapshot exists"
-  press:
+  fix:
     - text: "Delete the snapshots if they are no longer needed, or back up the guest and restore it on the other node"
 
 - id: not-a-replication-target
@@ -938,7 +938,7 @@
   match: 'Cannot live-migrate replicated VM to node ''(?P<host>[^'']+)'' - not a replication'
   because: "{error.fields.host} was not a replication target of the VM"
   sample: "Cannot live-migrate replicated VM to node 'beta' - not a replication target."
-  press:
+  fix:
     - text: "Add a replication job to {error.fields.host} and let it run once, or migrate the VM to a node that has a replica"
 
 - id: local-cdrom
@@ -946,7 +946,7 @@
   match: 'local cdrom image'
   because: "a local ISO image was attached"
   sample: "can't migrate local disk 'local:iso/a.iso': local cdrom image"
-  press:
+  fix:
     - text: "Detach the local ISO image from the VM, or move it to a shared storage"
 
 - id: bind-mount
@@ -954,7 +954,7 @@
   match: 'local bind mount point'
   because: "the container had a local bind mount point"
   sample: "cannot migrate local bind mount point 'mp0'"
-  press:
+  fix:
     - text: "Remove the bind mount before the migration, or mark it with `shared=1` if both nodes have the same directory"
 
 - id: guest-running
@@ -962,7 +962,7 @@
   match: '--online or --restart|running VM without --online|lxc live migration is currently not implemented|can only be migrated in restart mode'
   because: "the guest was running"
   sample: "can't migrate running container without --online or --restart"
-  press:
+  fix:
     - text: "Migrate the running guest with `--online` (VM) or `--restart` (container, which is stopped and started again)"
 
 - id: too-many-vcpus
@@ -970,7 +970,7 @@
   match: 'MAX (?P<count>\d+) vcpus allowed'
   because: "the VM had more than the {error.fields.count} vCPUs allowed[[ on {elsewhere}]]"
   sample: "MAX 4 vcpus allowed per VM on this node"
-  press:
+  fix:
     - text: "Reduce the number of vCPUs of the guest to at most {error.fields.count}"
       on: "{node}"
       command: "{tool} config {vmid}"
@@ -980,7 +980,7 @@
   match: 'Cannot allocate memory|hugepage allocation failed'
   because: "memory could not be allocated[[ on {elsewhere}]]"
   sample: "cannot set up guest memory 'pc.ram': Cannot allocate memory"
-  press:
+  fix:
     - text: "Free up memory[[ on {node}]], or reduce the memory of the guest"
       on: "{node}"
       command: "head -n 3 /proc/meminfo"
@@ -990,7 +990,7 @@
   match: 'KVM virtuali[sz]ation configured, but not available'
   because: "KVM virtualization was not available[[ on {elsewhere}]]"
   sample: "KVM virtualisation configured, but not available."
-  press:
+  fix:
     - text: "Enable virtualization (VT-x or AMD-V) in the firmware[[ on {node}]]"
 
 - id: cpu-feature
@@ -998,7 +998,7 @@
   match: '[Hh]ost doesn''t support requested feature'
   because: "the CPU[[ on {elsewhere}]] lacked a feature of the configured CPU type"
   sample: "kvm: warning: host doesn't support requested feature: CPUID.01H:ECX.aes [bit 25]"
-  press:
+  fix:
     - text: "Select a CPU type for the VM that all of its nodes support"
 
 - id: qemu-too-old
@@ -1006,7 +1006,7 @@
   match: 'is too old to run machine type|unsupported machine type'
   because: "QEMU[[ on {elsewhere}]] was too old for the machine type of the VM"
   sample: "Installed QEMU version '8.1.5' is too old to run machine type 'pc-q35-9.0+pve0', please upgrade node 'beta'"
-  press:
+  fix:
     - text: "Upgrade pve-qemu-kvm[[ on {node}]], or select an older machine version for the VM"
 
 - id: shutdown-ignored
@@ -1014,7 +1014,7 @@
   match: 'powerdown failed'
   because: "the guest did not shut down in time"
   sample: "VM quit/powerdown failed - got timeout"
-  press:
+  fix:
     - text: "Check on the guest's console why it does not shut down, and use Stop only as a last resort, because it is equivalent to a power loss"
 
 - id: device-files
@@ -1022,7 +1022,7 @@
   match: 'Cannot mknod: Operation not permitted'
   because: "the device files in the archive could not be created"
   sample: "tar: ./dev/null: Cannot mknod: Operation not permitted"
-  press:
+  fix:
     - text: "Restore the backup as a privileged container (`--unprivileged 0`)"
 
 - id: distribution-unknown
@@ -1030,7 +1030,7 @@
   match: 'detect OS distribution'
   because: "the distribution of the container was not recognized"
   sample: "unable to detect OS distribution"
-  press:
+  fix:
     - text: "Create the container with `--ostype unmanaged`, so that Proxmox VE does not modify its operating system"
 
 - id: distribution-too-new
@@ -1038,7 +1038,7 @@
   match: '(?i)unsupported (?:alma|alpine|arch|centos|debian|devuan|fedora|gentoo|nixos|open|redhat|rocky|suse|ubuntu)[\w ]{0,30}(?:release|version) '''
   because: "pve-container did not support that release of the distribution"
   sample: "unsupported Ubuntu version '30.04'"
-  press:
+  fix:
     - text: "Update pve-container[[ on {node}]], or create the container with `--ostype unmanaged`"
 
 # These errors do not name one cause, so the headline quotes them.
@@ -1048,7 +1048,7 @@
   match: 'newuidmap'
   general: true
   sample: "newuidmap failed to write mapping"
-  press:
+  fix:
     - text: "Add the line `root:100000:65536` to /etc/subuid and /etc/subgid if it is missing"
       on: "{node}"
       command: "cat /etc/subuid /etc/subgid"
@@ -1058,7 +1058,7 @@
   match: '(?i)(?:unable to (?:find|open)|no keyring).*bootstrap-osd|bootstrap-osd.*(?:No such file|denied|authentication error)'
   general: true
   sample: "unable to find a keyring on /var/lib/ceph/bootstrap-osd/ceph.keyring"
-  press:
+  fix:
     - text: "Export the Ceph bootstrap-osd keyring[[ on {node}]]"
       on: "{node}"
       command: "timeout -k 5 20 ceph auth get client.bootstrap-osd -o /var/lib/ceph/bootstrap-osd/ceph.keyring"
@@ -1068,7 +1068,7 @@
   match: 'dnsmasq'
   general: true
   sample: "The name uk.org.thekelleys.dnsmasq.zone1 was not provided by any .service files"
-  press:
+  fix:
     - text: "Start the DHCP service of the guest's SDN zone, or install dnsmasq and apply the SDN configuration again if it is missing"
 
 - id: network-device
@@ -1076,7 +1076,7 @@
   match: 'create network device'
   general: true
   sample: "Failed to create network device"
-  press:
+  fix:
     - text: "Check that the bridge and the VLAN of the guest exist[[ on {node}]]"
       on: "{node}"
       command: "{tool} config {vmid} && ip -br link"
@@ -1086,7 +1086,7 @@
   match: '(?i)(?:unable to create socket|\bbind|\blisten).*Cannot assign requested address'
   because: "the address to listen on did not exist[[ on {elsewhere}]]"
   sample: "Failed to bind socket: Cannot assign requested address"
-  press:
+  fix:
     - text: "Set `LISTEN_IP` in /etc/default/pveproxy to an address that exists[[ on {node}]], or remove that line"
       on: "{node}"
       command: "ip -br address && grep LISTEN_IP /etc/default/pveproxy"
@@ -1117,7 +1117,7 @@
   match: 'Cannot assign requested address'
   general: true
   sample: "connect: Cannot assign requested address"
-  press:
+  fix:
     - text: "Remove or correct the configured address that does not exist[[ on {node}]]"
 
 - id: address-in-use
@@ -1125,7 +1125,7 @@
   match: 'Address already in use'
   general: true
   sample: "unable to create socket - Address already in use"
-  press:
+  fix:
     - text: "Check which process is using the port"
       on: "{node}"
       command: "ss -tulpn"
@@ -1136,7 +1136,7 @@
   general: true
   because: "a host name could not be resolved"
   sample: "ssh: Could not resolve hostname beta: Name or service not known"
-  press:
+  fix:
     - text: "Check the host name, and the DNS settings[[ on {node}]]"
       on: "{node}"
       command: "cat /etc/resolv.conf /etc/hosts"
@@ -1147,7 +1147,7 @@
   general: true
   because: "{error.fields.host} was unreachable on port {error.fields.port} ({error.fields.reason})"
   sample: "error connecting to https://192.0.2.9:8007/ - tcp connect error: No route to host (os error 113)"
-  press:
+  fix:
     - text: "Check that {error.fields.host} is powered on, and check the route, VLAN and firewall on the path to it"
 
 - id: server-refused
@@ -1156,7 +1156,7 @@
   general: true
   because: "{error.fields.host} refused the connection to port {error.fields.port}"
   sample: "Can't connect to 192.0.2.9:8007 (Connection refused)"
-  press:
+  fix:
     - text: "Check that the service on port {error.fields.port} of {error.fields.host} is running and that no firewall rejects the connection"
 
 - id: unreachable
@@ -1165,7 +1165,7 @@
   match: '(?i)No route to host|(?<!ipcc_send_rec\[\d\] failed: )(?<!access control list: )Connection (?:refused|timed out|reset|closed)|Network is unreachable|(?:send disconnect|write failed|port \d+): Broken pipe'
   general: true
   sample: "read failed: Connection reset by peer"
-  press:
+  fix:
     - text: "Check that the remote host and its service are running, and check the network path to them"
 
 - id: io-error
@@ -1173,7 +1173,7 @@
   match: 'Input/output error'
   general: true
   sample: "job failed with err -5 - Input/output error"
-  press:
+  fix:
     - text: "Check which disk or storage returns the I/O errors"
       on: "{node}"
       command: "journalctl _TRANSPORT=kernel --no-pager | grep -i 'i/o error' | tail -n 20"
@@ -1183,7 +1183,7 @@
   match: 'activate storage'
   general: true
   sample: "could not activate storage 'nas'"
-  press:
+  fix:
     - text: "Check that the storage exists and that its disk or server is reachable[[ from {node}]]"
       on: "{node}"
       command: "timeout -k 5 20 pvesm status"
@@ -1193,7 +1193,7 @@
   match: 'cfs-lock |Permission denied.*/etc/pve'
   general: true
   sample: "cfs-lock 'file-replication_cfg' error: pve cluster filesystem not online"
-  press:
+  fix:
     - text: "Check that pve-cluster is running and that the node has quorum"
       on: "{node}"
       command: "pvecm status"
@@ -1203,7 +1203,7 @@
   match: 'Operation not permitted'
   general: true
   sample: "Could not open '/var/lib/vz/a.raw': Operation not permitted"
-  press:
+  fix:
     - text: "Check with `lsattr` whether the file in the error is immutable (`i`), as template disks are, and clear the flag with `chattr -i` if it is unintended"
       where: {during: start}
 
@@ -1212,7 +1212,7 @@
   match: 'Permission denied'
   general: true
   sample: "tar: /mnt/pve/nas/dump/a.tmp: Cannot open: Permission denied"
-  press:
+  fix:
     - text: "Allow the container's mapped users to write to the backup storage (on NFS, map all users to one with write access), or set `tmpdir` in /etc/vzdump.conf to a local directory[[ on {node}]]"
       where: {during: backup, guests: {contains: "ct:"}}
 
@@ -1222,7 +1222,7 @@
   match: 'got unexpected control message:\s*$'
   because: "the worker process died"
   sample: "got unexpected control message: "
-  press:
+  fix:
     - text: "Check who or what killed the task, such as the OOM killer"
 
 - id: interrupted
@@ -1230,7 +1230,7 @@
   match: 'interrupted by signal'
   general: true
   sample: "interrupted by signal"
-  press:
+  fix:
     - text: "Check who or what stopped the task"
 
 - id: storage-command-timeout
@@ -1238,7 +1238,7 @@
   match: 'command ''(?:\S*/)?(?P<program>lvs|vgs|pvs|lvcreate|lvremove|lvchange|vgchange|zfs|zpool|rbd|iscsiadm|qemu-img)\b.*'' failed: got timeout'
   because: "the {error.fields.program} command timed out"
   sample: "command '/sbin/vgs --noheadings' failed: got timeout"
-  press:
+  fix:
     - text: "Check the load of the storage[[ {error.fields.storage}]][[ on {node}]], and check that its disks or its server respond"
       on: "{node}"
       command: "timeout -k 5 20 pvesm status"

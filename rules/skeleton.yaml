@@ -3,7 +3,7 @@
 id: $id
 class: $class_
 criticality: medium  # info, low, medium, high or catastrophic
-confidence: 0.7      # the confidence when all steps match, from 0 to 1
+confidence: 0.97     # from 0 to 1; lower it if the steps only suggest the finding
 # Sentences can use the placeholders $words.
 title: "TODO State in one clause what happened on {node}"
 summary: "TODO Describe what happened on {node} at {it.at} and name the evidence."
@@ -28,9 +28,9 @@ find:  # The rule is evaluated for each match of the first step. All other requi
   # - {as: lost, state: node.inquorate, between: [it.at - 2m, it.at + 1m]}
   # - {as: quiet, absence: {event: $event, on: other, between: [it.at, it.at + 5m]}}
 merge: 60s  # Occurrences within this interval are merged into one finding.
-look:
+diagnose:
   - {on: "{node}", text: "TODO Describe what to check first", command: "pvecm status", expect: "TODO Describe the expected output"}
-press:
+fix:
   - {text: "TODO Describe the fix"}
   # Add `follows_check: true` if the fix depends on the result of the check.
   # Add `reaches: "{node}"` if the command connects to that node, for example through SSH.

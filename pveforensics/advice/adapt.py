@@ -221,7 +221,7 @@ class _Adviser:
         if finding.class_ in NODE_ENDING_CLASSES | {"hardware_error"}:
             is_still_down = finding.end is None and not self._unavailable.isdisjoint(finding.nodes)
             return "unprotected" if is_still_down else "cause"
-        return str(CLASSES.get(finding.class_, {}).get("haste", "cause"))
+        return str(CLASSES.get(finding.class_, {}).get("urgency", "cause"))
 
 
 def _fits_cause(remedy: Remedy, finding: Finding) -> bool:

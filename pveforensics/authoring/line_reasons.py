@@ -19,7 +19,7 @@ class ErrorCheck(Struct, frozen=True, forbid_unknown_fields=True):
     """An entry of `error-checks.yaml`, which describes its keys."""
 
     errors: tuple[str, ...]
-    look: tuple[str, ...] = ()
+    diagnose: tuple[str, ...] = ()
     because: str = ""
     except_with: tuple[str, ...] = ()
 
@@ -51,7 +51,7 @@ def find_stated_reason(
     if known.meaning.general and any(look in own_looks for look in check.except_with):
         return None
     because = _word_reason(known) or check.because
-    return StatedReason(because, check.look) if because else None
+    return StatedReason(because, check.diagnose) if because else None
 
 
 def _look_up_variable_text(line: RecognizedLine) -> KnownError | None:

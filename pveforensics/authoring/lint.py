@@ -332,7 +332,7 @@ def _check_remedies(pack: LintedPack) -> Iterator[LintProblem]:
         for remedy in rule.remedies:
             danger = why_dangerous(remedy.command)
             if danger and not remedy.caution and remedy.requires is None:
-                message = f"{remedy.step}: `{remedy.command}` needs a caution, because {danger}"
+                message = f"{remedy.key}: `{remedy.command}` needs a caution, because {danger}"
                 is_strict = bool(why_dangerous(remedy.command, only_strict=True))
                 yield LintProblem(rule.path, rule.line, message, advice=not is_strict)
             for problem in (*remedy_problems(remedy), *safety_problems(remedy)):

@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack.clauses import RemedyTemplate, placeholders
+from pveforensics.rulepack.renamed_keys import STEP_KEYS
 from pveforensics.rulepack.yamlfile import load_yaml
 
 OWN_PROGRAM = "pveforensics"
@@ -24,7 +25,7 @@ class CommandCheck(Struct, frozen=True):
     match: str
     why: str
     name: str = ""
-    steps: tuple[str, ...] = ("look", "press", "hold", "later")
+    steps: tuple[str, ...] = tuple(STEP_KEYS.values())
     in_quotes: bool = True
     strict: bool = False
 
@@ -69,11 +70,11 @@ def safety_problems(remedy: RemedyTemplate) -> Iterator[str]:
     dangers = (check.why for check in known_commands().guarded if re.search(check.match, command))
     danger = next(dangers, "")
     if danger and remedy.requires is None:
-        yield f"{remedy.step}: `{remedy.command}` needs a precondition under `requires`, because {danger}"
+        yield f"{remedy.key}: `{remedy.command}` needs a precondition under `requires`, because {danger}"
     limits = (remedy.lasting, remedy.while_down, remedy.while_offline, remedy.while_same_boot)
     is_limited = any(limits) or "passed" in remedy.allow
     if remedy.step == "press" and not is_limited and re.search(known_commands().changing, command):
-        yield f"press: `{remedy.command}` needs `while`, so that it is not recommended after the problem has passed"
+        yield f"fix: `{remedy.command}` needs `while`, so that it is not recommended after the problem has passed"
 
 
 def remedy_problems(remedy: RemedyTemplate) -> Iterator[str]:
@@ -82,25 +83,25 @@ def remedy_problems(remedy: RemedyTemplate) -> Iterator[str]:
     if not command:
         return
     if remedy.step == "look" and (danger := why_dangerous(command)):
-        yield f"look: `{command}` is not read-only, because {danger}"
+        yield f"diagnose: `{command}` is not read-only, because {danger}"
     if not remedy.node and "node" not in remedy.allow:
         yield (
-            f"{remedy.step}: `{command}` does not specify where to run it. "
+            f"{remedy.key}: `{command}` does not specify where to run it. "
             'Add `on: "{node}"` (or `any node`, or `your own machine`)'
         )
     for check in _violated_checks(remedy):
-        yield f"{remedy.step}: `{command}`: {check.why}"
+        yield f"{remedy.key}: `{command}`: {check.why}"
     for program in _missing_programs(remedy):
-        yield f"{remedy.step}: `{program}` is not installed with Proxmox VE 7, 8 and 9"
+        yield f"{remedy.key}: `{program}` is not installed with Proxmox VE 7, 8 and 9"
     if many := [name for name, part in placeholders(command) if not part and name in ("nodes", "guests")]:
-        yield f"{remedy.step}: `{{{many[0]}}}` can expand to several names, but the command accepts only one"
+        yield f"{remedy.key}: `{{{many[0]}}}` can expand to several names, but the command accepts only one"
 
 
 def _violated_checks(remedy: RemedyTemplate) -> Iterator[CommandCheck]:
     """Yield the refused patterns that a remedy's command contains."""
     without_quoted_text = _QUOTED_TEXT.sub("''", remedy.command)
     for check in known_commands().refused:
-        applies = remedy.step in check.steps and check.name not in remedy.allow
+        applies = remedy.key in check.steps and check.name not in remedy.allow
         text = remedy.command if check.in_quotes else without_quoted_text
         if applies and re.search(check.match, text):
             yield check

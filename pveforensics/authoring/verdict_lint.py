@@ -14,7 +14,7 @@ _PLACEHOLDER = re.compile(r"\{[a-z_][\w.]*\}")
 def look_problems(look: LookEntry) -> Iterator[str]:
     """Yield a message for each reason why a command cannot be run safely as it is written."""
     if found := _PLACEHOLDER.search(f"{look.text} {look.command}"):
-        yield f"look: `{found[0]}` is never filled in, because a single line has no context"
+        yield f"diagnose: `{found[0]}` is never filled in, because a single line has no context"
     # A single line has no incident whose time the command could cover.
     remedy = RemedyTemplate(look.text, "look", command=look.command, node="any node", allow={**look.allow, "time": ""})
     yield from remedy_problems(remedy)

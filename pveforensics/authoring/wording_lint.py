@@ -10,6 +10,7 @@ from pveforensics.errors import RulePackError
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack import FOLDERS
 from pveforensics.rulepack.load import rule_files
+from pveforensics.rulepack.renamed_keys import STEP_KEYS
 from pveforensics.rulepack.routine_files import ROUTINE_FILE
 from pveforensics.rulepack.story_files import STORY_FILES
 from pveforensics.rulepack.verdicts import LOOKS_FILE, VERDICTS_FILE
@@ -22,7 +23,7 @@ _PROSE_KEYS = frozenset(
 )
 """Every string at or below these keys is shown to the reader."""
 
-_ACTION_KEYS = frozenset({"look", "hold", "press", "later"})
+_ACTION_KEYS = frozenset({*STEP_KEYS, *STEP_KEYS.values()})
 """An action is either a plain sentence or a mapping that also holds a command."""
 
 _DATA_KEYS = frozenset({"examples", "samples", "not", "where", "rows", "intermittent", "allow"})

@@ -142,7 +142,7 @@ def _steps_of_error(error: StatedError, generic: RemedyTemplate | None) -> Itera
 
     If the rule has no generic step, they apply only while the problem lasts.
     """
-    for step in error.known.meaning.press if error.known else ():
+    for step in error.known.meaning.fix if error.known else ():
         if generic is None:
             yield replace(step, lasting=True)
         else:

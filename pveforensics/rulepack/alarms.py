@@ -33,7 +33,7 @@ class AlarmWords(Struct, frozen=True):
     negations: tuple[str, ...] = ()
     terse: tuple[str, ...] = ()
     harmless: tuple[HarmlessPhrase, ...] = ()
-    everyday: tuple[HarmlessPhrase, ...] = ()
+    routine: tuple[HarmlessPhrase, ...] = ()
     weighty: tuple[str, ...] = ()
     light: tuple[str, ...] = ()
 
@@ -59,7 +59,7 @@ class AlarmWords(Struct, frozen=True):
         return weight
 
     def _is_routine(self, program: str, text: str) -> bool:
-        phrases = (each for each in self.everyday if not each.program or program in each.program)
+        phrases = (each for each in self.routine if not each.program or program in each.program)
         return any(compile_once(each.match, re.IGNORECASE).search(text) for each in phrases)
 
     def weigh_words(self, text: str, *, negations: bool = False) -> int:

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from msgspec import Struct, field
 
 from pveforensics.model import NO_FIELDS, Course, Criticality, FindingKind, GuestEffect, Headline, Remedy
+from pveforensics.rulepack.renamed_keys import STEP_KEYS
 
 WORDS = frozenset({"node", "nodes", "times", "guests", "vmid", "tool", "elsewhere", "ha_restriction"})
 """Every sentence can use these placeholders. For a single guest, `vmid` is its number and `tool` is `qm` or `pct`."""
@@ -261,6 +262,11 @@ class RemedyTemplate(Remedy, frozen=True):
     explained: bool | None = None
     """If set, the step is given only if the finding's error has (True) or lacks (False) a remedy of its own."""
 
+    @property
+    def key(self) -> str:
+        """The key that lists this remedy in a rule file."""
+        return STEP_KEYS[self.step]
+
 
 ERRORS_FILE = "errors.yaml"
 
@@ -274,7 +280,7 @@ class ErrorMeaning(Struct, frozen=True):
     sample: str
     because: str = ""
     general: bool = False
-    press: tuple[RemedyTemplate, ...] = ()
+    fix: tuple[RemedyTemplate, ...] = ()
     path: str = ""
     line: int = 0
 

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics.errors import RulePackError
 from pveforensics.rulepack.clauses import WORDS, placeholders, stray_braces
+from pveforensics.rulepack.renamed_keys import RENAMED_KEYS
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping
 
 _SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86_400.0}
@@ -48,23 +49,40 @@ Table = Mapping[str, Parser | Required]
 
 
 def parse_mapping(table: Table, data: Any, origin: YamlPlace) -> dict[str, Any]:
-    """Return the parsed values of the keys that are present.
+    """Return the parsed values of the keys that are present, under their current names.
 
     They are parsed in the order of the table, so that an error in a key is reported before errors that it causes in
     others.
     """
     if not isinstance(data, YamlMapping):
         raise origin.expected("a mapping", data)
+    written = find_written_keys(table, data, origin)
     for key in data:
-        if key not in table:
+        if key not in written.values():
             raise replace(origin, line=data.lines[key], key=key).error("unknown key" + suggest_word(key, table))
     for key, field in table.items():
-        if isinstance(field, Required) and key not in data:
+        if isinstance(field, Required) and key not in written:
             raise replace(origin, line=data.line, key=key).error("this key is required")
-    parsers = {
-        key: field.parse if isinstance(field, Required) else field for key, field in table.items() if key in data
-    }
-    return {key: parse(data[key], replace(origin, line=data.lines[key], key=key)) for key, parse in parsers.items()}
+    values = {}
+    for name, field in table.items():
+        if name in written:
+            key = written[name]
+            parse = field.parse if isinstance(field, Required) else field
+            values[name] = parse(data[key], replace(origin, line=data.lines[key], key=key))
+    return values
+
+
+def find_written_keys(table: Table, data: YamlMapping, origin: YamlPlace) -> dict[str, str]:
+    """Return the name under which a mapping has each key of the table. Raises RulePackError if it has both names."""
+    written = {key: key for key in data if key in table}
+    for older, current in RENAMED_KEYS.items():
+        if older not in data or current not in table:
+            continue
+        if current in data:
+            problem = f"this is the older name of '{current}', which is also present; use only '{current}'"
+            raise replace(origin, line=data.lines[older], key=older).error(problem)
+        written[current] = older
+    return written
 
 
 def suggest_word(word: str, known: Mapping[str, Any] | frozenset[str] | tuple[str, ...]) -> str:

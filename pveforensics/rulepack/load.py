@@ -39,6 +39,7 @@ from pveforensics.rulepack.clauses import (
     placeholders,
 )
 from pveforensics.rulepack.fields import Parser, Required, Table, YamlPlace
+from pveforensics.rulepack.renamed_keys import STEP_KEYS
 from pveforensics.rulepack.required_literals import NoLiteralError, required_literals
 from pveforensics.rulepack.short_forms import find_short_forms
 from pveforensics.rulepack.signatures import LONGEST_ENDING, SampleLine, Signature
@@ -61,16 +62,18 @@ def load_signatures(folders: Sequence[Path]) -> tuple[Signature, ...]:
 def parse_signature(data: Any, origin: YamlPlace) -> Signature:
     """Parse a signature, which is the pattern of one known log message. Raises RulePackError.
 
-    `everyday` marks which of its lines are routine, and `storm` has its lines counted per minute, so a storm cannot be
+    `routine` marks which of its lines are routine, and `storm` has its lines counted per minute, so a storm cannot be
     routine for only some line endings. Two things are derived from the expression: the literal texts that the log scan
     searches for (`anchors`), and variants that match the message without its tag or its end (`short_forms`).
     """
     values = fields.parse_mapping(_SIGNATURE, data, origin)
     for word in ("source", "since", "until", "versions"):  # These keys only document the signature.
         values.pop(word, None)
-    if values.get("everyday") and values.get("storm"):
+    values["everyday"] = values.pop("routine", None)
+    if values["everyday"] and values.get("storm"):
+        key = fields.find_written_keys(_SIGNATURE, data, origin)["routine"]
         problem = "the value must be true or false, because all lines of a storm are counted together"
-        raise replace(origin, line=data.lines["everyday"], key="everyday").error(problem)
+        raise replace(origin, line=data.lines[key], key=key).error(problem)
     try:
         anchors = required_literals(values["match"])
     except (re.error, NoLiteralError, UnicodeEncodeError) as error:
@@ -83,7 +86,7 @@ def parse_signature(data: Any, origin: YamlPlace) -> Signature:
 
 
 def _parse_routine_suffix(value: Any, origin: YamlPlace) -> str | None:
-    """Parse the key `everyday` of a message pattern, which says which of the matching log lines are routine.
+    """Parse the key `routine` of a message pattern, which says which of the matching log lines are routine.
 
     A string means the lines that end with it, and is returned as it is. `true` means all lines and gives the empty
     suffix. `false` means no line and gives None.
@@ -124,7 +127,7 @@ _SIGNATURE: Table = {
     "program": fields.parse_one_or_more(fields.parse_text),
     "pid": fields.parse_scalar,
     "severity": fields.parse_text,
-    "everyday": _parse_routine_suffix,
+    "routine": _parse_routine_suffix,
     "unused_because": fields.parse_text,
     **dict.fromkeys(("quoting", "general", "storm", "timeline", "guard", "tagged", "extends"), fields.parse_flag),
     **dict.fromkeys(("since", "until", "versions"), fields.parse_scalar),
@@ -198,15 +201,16 @@ def _criticality(value: Any, origin: YamlPlace) -> Criticality:
 # --- parts -----------------------------------------------------------------------------------
 
 
-def _remedies(word: str) -> Callable[[Any, YamlPlace], tuple[RemedyTemplate, ...]]:
-    """Return a parser for the remedies under the key `word`, such as `look`. Each is a sentence or a mapping."""
+def _remedies(step: str) -> Callable[[Any, YamlPlace], tuple[RemedyTemplate, ...]]:
+    """Return a parser for the remedies of one of the `STEP_KEYS`. Each is a sentence or a mapping."""
 
     def parse(value: Any, origin: YamlPlace) -> RemedyTemplate:
         if isinstance(value, str):
-            return RemedyTemplate(fields.parse_sentence(value, origin), word)
+            return RemedyTemplate(fields.parse_sentence(value, origin), step)
         values = fields.parse_mapping(_REMEDY, value, origin)
         return RemedyTemplate(
-            step=word,
+            step=step,
+            haste=values.pop("urgency", ""),
             node=values.pop("on", ""),
             lasting=(during := values.pop("while", "")) == "lasting",
             while_down=during == "down",
@@ -258,7 +262,7 @@ _REMEDY: Table = {
     "while": fields.parse_one_of(("lasting", "down", "offline", "same_boot")),
     "pve": fields.parse_text,
     **dict.fromkeys(("acts", "forbids"), fields.parse_list(fields.parse_text)),
-    "haste": fields.parse_one_of(HASTES),
+    "urgency": fields.parse_one_of(HASTES),
     "follows_check": fields.parse_flag,
     "requires": _requirement,
     "explained": fields.parse_flag,
@@ -275,7 +279,7 @@ _ERROR_MEANING: Table = {
     "match": Required(fields.parse_expression),
     "because": fields.parse_sentence,
     "general": fields.parse_flag,
-    "press": _remedies("press"),
+    "fix": _remedies("press"),
 }
 
 
@@ -456,7 +460,6 @@ def _phrases(value: Any, origin: YamlPlace) -> dict[str, dict[str, str]]:
     return phrases
 
 
-_REMEDY_STEPS = ("look", "hold", "press", "later")
 _APPLIES: Table = {"because": Required(fields.parse_text), "when": Required(parse_clause)}
 _RULE: Table = {
     "find": Required(parse_steps),
@@ -474,7 +477,7 @@ _RULE: Table = {
     "merge": _merge,
     **dict.fromkeys(("start", "end"), parse_edge),
     "causes": lambda value, origin: (fields.parse_identifier if isinstance(value, str) else _hypotheses)(value, origin),
-    **{word: _remedies(word) for word in _REMEDY_STEPS},
+    **{key: _remedies(step) for step, key in STEP_KEYS.items()},
     "headline": _headline,
     "error": _error_source,
     "course": lambda value, origin: Course(fields.parse_one_of(tuple(Course))(value, origin)),
@@ -506,7 +509,7 @@ def parse_rule(data: Any, origin: YamlPlace) -> Rule:
         for name in values.get(key, ()):
             if name not in names:
                 raise replace(origin, line=data.lines[key], key=key).error(f"'{name}' is not a step of this rule")
-    remedies = tuple(remedy for word in _REMEDY_STEPS for remedy in values.pop(word, ()))
+    remedies = tuple(remedy for key in STEP_KEYS.values() for remedy in values.pop(key, ()))
     return Rule(class_=values.pop("class"), remedies=remedies, path=origin.path, line=origin.line, **values)
 
 

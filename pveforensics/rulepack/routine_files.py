@@ -17,7 +17,7 @@ ROUTINE_FILE = "routine.yaml"
 
 _OWN_KEYS: dict[str, Parser] = {
     "when": fields.parse_text,
-    "look": fields.parse_one_or_more(fields.parse_text),
+    "diagnose": fields.parse_one_or_more(fields.parse_text),
     "unless": fields.parse_expression,
     "match": fields.parse_one_or_more(fields.parse_text),
 }
@@ -42,13 +42,12 @@ def _parse_routine(data: Any, origin: YamlPlace) -> RoutineMessage:
     if not isinstance(data, YamlMapping):
         raise origin.expected("a mapping", data)
     own = {
-        key: parse(data.pop(key), replace(origin, line=data.lines[key], key=key))
-        for key, parse in _OWN_KEYS.items()
-        if key in data
+        name: _OWN_KEYS[name](data.pop(key), replace(origin, line=data.lines[key], key=key))
+        for name, key in fields.find_written_keys(_OWN_KEYS, data, origin).items()
     }
     if "match" in own:
         data["match"] = "|".join(own.pop("match"))
     if "kind" not in data:
         data["kind"] = "routine"
         data.lines["kind"] = data.line
-    return RoutineMessage(parse_signature(data, origin), **own)
+    return RoutineMessage(parse_signature(data, origin), look=own.pop("diagnose", ()), **own)

@@ -116,7 +116,7 @@ _WORDS: Table = {
     "negations": _NAMES,
     "terse": _NAMES,
     "harmless": fields.parse_list(_phrase(_PHRASE)),
-    "everyday": fields.parse_list(_phrase({**_PHRASE, "program": _NAMES})),
+    "routine": fields.parse_list(_phrase({**_PHRASE, "program": _NAMES})),
     "weighty": _NAMES,
     "light": _NAMES,
 }

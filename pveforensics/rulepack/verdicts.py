@@ -147,7 +147,7 @@ def _parse_verdict(data: Any, origin: YamlPlace, looks: Mapping[str, LookEntry])
     verdict = LineVerdict(values.pop("verdict"))
     if (verdict is LineVerdict.DEPENDS) != ("when" in values):
         raise origin.error("when: this key is required for the verdict depends, and not allowed for any other")
-    look = _looks_by_name(values.pop("look", ()), looks, origin)
+    look = _looks_by_name(values.pop("diagnose", ()), looks, origin)
     return VerdictEntry(verdict, look=look, path=origin.path, line=origin.line, **values)
 
 
@@ -159,7 +159,7 @@ def find_looks(message: RoutineMessage, looks: Sequence[LookEntry]) -> tuple[Loo
 def _looks_by_name(names: Sequence[str], looks: Mapping[str, LookEntry], origin: YamlPlace) -> tuple[LookEntry, ...]:
     for name in names:
         if name not in looks:
-            raise origin.error(f"look: '{name}' is not in {LOOKS_FILE}{fields.suggest_word(name, looks)}")
+            raise origin.error(f"diagnose: '{name}' is not in {LOOKS_FILE}{fields.suggest_word(name, looks)}")
     return tuple(looks[name] for name in names)
 
 
@@ -171,7 +171,7 @@ _LOOK: Table = {
 
 _VERDICT: Table = {
     "verdict": Required(fields.parse_one_of(("trouble", "depends", "harmless"))),
-    **dict.fromkeys(("kinds", "signatures", "look", "rules"), fields.parse_one_or_more(fields.parse_text)),
+    **dict.fromkeys(("kinds", "signatures", "diagnose", "rules"), fields.parse_one_or_more(fields.parse_text)),
     "where": parse_field_tests,
     **dict.fromkeys(("means", "when", "no_rule_because"), fields.parse_text),
 }

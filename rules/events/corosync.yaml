@@ -126,7 +126,7 @@
   kind: totem_retransmit
   says: Corosync requested the retransmission of missing messages. Frequent retransmits indicate packet loss, an MTU mismatch or overload.
   program: [corosync]
-  everyday: true
+  routine: true
   match: '\[TOTEM *\] (?:orf_token_rtr )?Retransmit List: (?P<seqs>[0-9a-f]+(?: [0-9a-f]+)*)'
   storm: true
   versions: 'corosync 2.x - 3.x (''orf_token_rtr '' prefix seen when function_name logging is on)'
@@ -416,7 +416,7 @@
   says: The path MTU of a corosync link to a peer changed.
   program: [corosync]
   storm: true
-  everyday: true
+  routine: true
   match: '\[KNET *\] pmtud: PMTUD link change for host: (?P<node>\d+) link: (?P<link>\d+) from (?P<old>\d+) to (?P<new>\d+)'
   versions: libknet 1.x
   source: 'kronosnet/kronosnet:libknet/threads_pmtud.c'

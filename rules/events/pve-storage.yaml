@@ -541,7 +541,7 @@
     - 'Mar  4 02:14:31 alpha kernel: device-mapper: thin: 252:4: switching pool to read-only mode'
 - id: zed-scrub
   kind: storage.zed_event
-  everyday: true
+  routine: true
   says: A scrub of a ZFS pool started or finished.
   program: [zed]
   match: 'eid=(?P<eid>\d+) class=(?P<class>scrub_start|scrub_finish) pool=''?(?P<pool>[^''\s]+)'
@@ -558,7 +558,7 @@
     - 'Mar  4 02:14:31 alpha zed[20110]: eid=44 class=resilver_finish pool=''tank'' vdev=sdc1 vdev_state=ONLINE'
 - id: zed-device-removed
   kind: storage.zed_event
-  everyday: true
+  routine: true
   says: A device was removed from a ZFS pool because it was detached or replaced.
   program: [zed]
   match: 'eid=(?P<eid>\d+) class=(?P<class>vdev_remove) pool=''?(?P<pool>[^''\s]+)'

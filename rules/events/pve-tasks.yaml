@@ -50,7 +50,7 @@
   kind: task.start
   says: A task started.
   program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh, pvecm]
-  everyday: true
+  routine: true
   match: '<(?P<actor>[^>\s]+)> starting task (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):)'
   versions: PVE 2-9
   source: 'proxmox/pve-common:src/PVE/RESTEnvironment.pm'
@@ -74,7 +74,7 @@
   quoting: true
   says: A task ended and logged its exit status.
   program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh, pvecm]
-  everyday: ': OK'
+  routine: ': OK'
   match: '<(?P<actor>[^>\s]+)> end task (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):) (?P<status>OK|WARNINGS: \d+|unexpected status|.{3,})'
   versions: PVE 2-9
   source: 'proxmox/pve-common:src/PVE/RESTEnvironment.pm'
@@ -227,7 +227,7 @@
   kind: backup.guest_start
   says: The backup of a guest started. The guest is locked while the backup is running.
   program: [vzdump, pvescheduler, pvedaemon, pvesh]
-  everyday: true
+  routine: true
   match: 'INFO: Starting Backup of VM (?P<vmid>\d+) \((?P<gtype>qemu|lxc|openvz)\)'
   versions: PVE 3-9
   source: 'proxmox/pve-manager:PVE/VZDump.pm'
@@ -243,7 +243,7 @@
   kind: backup.guest_end
   says: The backup of a guest finished.
   program: [vzdump, pvescheduler, pvedaemon, pvesh]
-  everyday: true
+  routine: true
   match: 'INFO: Finished Backup of VM (?P<vmid>\d+) \((?P<duration>\d+:\d\d:\d\d)\)'
   versions: PVE 3-9
   source: 'proxmox/pve-manager:PVE/VZDump.pm'
@@ -275,7 +275,7 @@
     - 'Mar  4 02:14:31 alpha pvescheduler[28817]: INFO: Starting Backup of VM 101 (qemu)'
 - id: vzdump-job-end
   kind: backup.job_end
-  everyday: essfully
+  routine: essfully
   says: A backup job ended.
   program: [vzdump, pvescheduler, pvedaemon, pvesh]
   match: '(?:INFO: Backup job finished (?P<result>successfully|with errors)|ERROR: Backup job failed - (?P<reason>.+))'

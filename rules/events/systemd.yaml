@@ -541,7 +541,7 @@
   versions: systemd 249 and later; earlier versions omit the unit name
   source: 'systemd/systemd:src/core/job.c'
   severity: info
-  everyday: true
+  routine: true
   samples:
     - line: 'Mar  4 02:14:31 alpha systemd[1]: Started pveproxy.service - PVE API Proxy Server.'
       fields:
@@ -590,7 +590,7 @@
   versions: description only in Debian 9-11; unit name and description in Debian 12-13
   source: 'systemd/systemd:src/core/job.c'
   severity: info
-  everyday: true
+  routine: true
   samples:
     - line: 'Mar  4 02:14:31 alpha systemd[1]: Stopping pve-ha-lrm.service - PVE Local HA Resource Manager Daemon...'
       fields:
@@ -661,7 +661,7 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: mnt-pve-nas.mount: Mounting timed out. Terminating.'
 - id: sd-mount-changed
   kind: storage.mount_changed
-  everyday: true
+  routine: true
   says: A file system under /mnt, /media or /srv was mounted or unmounted.
   program: [systemd]
   pid: '1'

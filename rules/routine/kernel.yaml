@@ -125,7 +125,7 @@
   match: '^pci \S+: (?:VF BAR \d+|BAR \d+|ROM|bridge window).*(?:no space for|failed to assign|can''t assign|can''t claim).*'
   says: The kernel could not place an address range of a PCI device. It often succeeds in a later pass.
   when: It is harmless if the device works. Otherwise, enable "Above 4G Decoding" in the firmware.
-  look: [pci]
+  diagnose: [pci]
   source: Linux, drivers/pci/setup-res.c
   samples: ['kernel: pci 0000:05:00.0: BAR 7: failed to assign [mem size 0x00100000 64bit]']
 
@@ -151,7 +151,7 @@
   match: '^Disabling lock debugging due to kernel taint'
   says: The kernel turned off a debugging feature because it is tainted.
   when: It is harmless at boot, where the ZFS modules cause it. At any other time, read the preceding lines, because a kernel error also taints the kernel.
-  look: [kernel-log]
+  diagnose: [kernel-log]
   source: Linux, kernel/panic.c
   samples: ['kernel: Disabling lock debugging due to kernel taint']
 
@@ -165,7 +165,7 @@
     - '^hpet\d*: [Ll]ost \d+ (?:RTC|rtc) interrupts'
   says: An interrupt or a kernel job took longer than usual. The kernel adapted to it.
   when: A few lines for each boot are normal. Frequent lines together with stalls indicate overload.
-  look: [load]
+  diagnose: [load]
   source: Linux, kernel/events and kernel/time
   samples: ['kernel: perf: interrupt took too long (2514 > 2500), lowering kernel.perf_event_max_sample_rate to 79500']
 

@@ -68,7 +68,7 @@
     - '^Stopping (?:VM|CT) \d+ \(timeout = \d+ seconds\)'
   says: The node shut down its guests, as it does before a reboot or on a bulk shutdown.
   when: It is harmless if the shutdown was planned.
-  look: [boots]
+  diagnose: [boots]
   source: pve-manager, PVE/API2/Nodes.pm
   samples: ['pve-guests[9100]: all VMs and CTs stopped']
 
@@ -78,7 +78,7 @@
   tagged: true
   says: The QEMU process of a VM exited and closed its connection to qmeventd. Every stop, migration and backup of a stopped VM logs this.
   when: It is harmless if the VM was meant to stop. The line does not show why the process exited.
-  look: [guests, oom]
+  diagnose: [guests, oom]
   source: qemu-server, qmeventd/qmeventd.c
   samples: ['qmeventd[820]: read: Connection reset by peer']
 
@@ -105,7 +105,7 @@
     - '^handle_request_update: (?:Could not read RRD file|stat \(\S+\) failed).*'
   says: A statistics sample was not stored, because it was not newer than the previous one or its file was unreadable. Only the graphs are affected.
   when: A few lines are harmless. If they continue, check whether the clock was set back or the root file system is full.
-  look: [time, space]
+  diagnose: [time, space]
   source: rrdtool, rrd_daemon.c
   samples: ['rrdcached[1100]: handle_request_update: Could not read RRD file.']
 
@@ -154,7 +154,7 @@
   match: 'apparmor="DENIED" operation="\w+".*'
   says: AppArmor blocked an operation. In containers, this is usually a mount that systemd requests to isolate a service.
   when: It is harmless if the container and its services work. If a service in a container does not start, check whether it needs the nesting feature.
-  look: [kernel-log]
+  diagnose: [kernel-log]
   source: Linux, security/apparmor
   samples:
     - 'kernel: audit: type=1400 audit(1773450000.300:44): apparmor="DENIED" operation="mount" class="mount" info="failed flags match" error=-13 profile="lxc-310_</var/lib/lxc>" name="/" pid=4300 comm="(ogrotate)" flags="rw, rslave"'
@@ -210,7 +210,7 @@
   match: '^kvm: SMP vm created on host with unstable TSC'
   says: A VM with several vCPUs started on a node whose TSC (CPU clock counter) is not reliable.
   when: It is harmless if the clocks of the guests are correct.
-  look: [time]
+  diagnose: [time]
   source: Linux, arch/x86/kvm/x86.c
   samples: ['kernel: kvm: SMP vm created on host with unstable TSC; guest TSC will not be reliable']
 
@@ -231,7 +231,7 @@
     - 'error writing ''1'' to ''/sys/bus/pci/devices/[^/]+/reset'': Inappropriate ioctl.*'
   says: A passthrough device has no reset function, so the VM starts without resetting it.
   when: It is harmless if the device works in the VM.
-  look: [pci]
+  diagnose: [pci]
   source: qemu-server, PVE/QemuServer/PCI.pm
   samples: ['qm[7100]: failed to reset PCI device ''0000:41:00.0'', but trying to continue as not all devices need a reset']
 
@@ -310,7 +310,7 @@
     - '^E: Failed to fetch https://enterprise\.proxmox\.com/\S+ +401.*'
   says: The package list could not be refreshed. The usual cause is an enterprise repository that is enabled without a subscription.
   when: Guests are not affected, but the node receives no updates from the failing repository. It is harmless if that repository is not needed.
-  look: [failed-tasks]
+  diagnose: [failed-tasks]
   source: pve-manager, PVE/API2/APT.pm
   samples: ['apt.systemd.daily[8100]: E: Failed to fetch https://enterprise.proxmox.com/debian/pve/dists/bookworm/InRelease  401  Unauthorized']
 
@@ -329,7 +329,7 @@
     - '^unable to get PID for CT \d+ \(not running\?\)'
   says: A guest was queried while it was stopped, usually just as it started or stopped.
   when: It is harmless if the guest was meant to be stopped at that time. The line does not show why it was not running.
-  look: [guests]
+  diagnose: [guests]
   source: qemu-server and pve-container
   samples: ['pvestatd[1290]: unable to get PID for CT 310 (not running?)']
 
@@ -340,7 +340,7 @@
     - '^Argument "[^"]*" isn''t numeric in .*at \S+ line \d+'
   says: Perl warned about a missing or unexpected value. The program continued.
   when: It is harmless if the operation succeeded. If it repeats, check for a preceding error and for package updates.
-  look: [versions]
+  diagnose: [versions]
   source: Perl
   samples: ['pvestatd[1290]: Use of uninitialized value $used in addition (+) at /usr/share/perl5/PVE/Storage/Plugin.pm line 512.']
 
@@ -349,7 +349,7 @@
   match: '^detected empty handle$'
   says: A client closed its connection before the web server had finished with it.
   when: An isolated line is harmless. Many of them indicate that API calls take too long.
-  look: [proxy-log]
+  diagnose: [proxy-log]
   source: pve-http-server, PVE/APIServer/AnyEvent.pm
   samples: ['pveproxy[4411]: detected empty handle']
 
@@ -358,7 +358,7 @@
   general: true
   says: A login with a Linux account was rejected.
   when: An isolated line is usually a mistyped password. Many lines from one address indicate a misconfigured client or an attack.
-  look: [logins]
+  diagnose: [logins]
   source: Linux-PAM
   samples: ['pvedaemon[1501]: pam_unix(proxmox-ve-auth:auth): authentication failure; logname= uid=0 euid=0 tty= ruser= rhost=::ffff:192.0.2.77  user=root']
 
@@ -367,7 +367,7 @@
   match: 'warning: host doesn''t support requested feature: CPUID'
   says: The CPU type of a VM includes a feature that the CPU of the node lacks.
   when: It is harmless if the VM starts. Otherwise, select a CPU type that all nodes support.
-  look: [failed-tasks]
+  diagnose: [failed-tasks]
   source: QEMU, target/i386/cpu.c
   samples: ['QEMU[4410]: kvm: warning: host doesn''t support requested feature: CPUID.80000001H:ECX.sse4a [bit 6]']
 

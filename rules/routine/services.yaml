@@ -42,7 +42,7 @@
     - 'Timeout before authentication for .*'
   says: An SSH client did not log in. Typing errors, monitoring checks and scans from the internet cause this.
   when: It does not affect operation, unless the address belongs to another node. Many attempts from unknown addresses mean that the SSH port is exposed.
-  look: [firewall]
+  diagnose: [firewall]
   source: OpenSSH
   samples: ['sshd[5200]: Failed password for invalid user test from 203.0.113.40 port 50110 ssh2', 'sshd[5200]: error: kex_exchange_identification: Connection closed by remote host']
   not: ['sshd[900]: fatal: Cannot bind any address.']
@@ -82,7 +82,7 @@
     - '^warning: hash:/etc/aliases (?:is unavailable|lookup error).*'
   says: The node could not deliver a mail message.
   when: Guests are not affected. It is harmless only if you do not rely on mail for alerts about failed backups, disks and fencing.
-  look: [notifications]
+  diagnose: [notifications]
   source: Postfix
   samples: ['postfix/smtp[6100]: connect to mx.example.net[2001:db8::25]:25: Network is unreachable']
 
@@ -103,7 +103,7 @@
   match: '^Received KoD RATE from '
   says: One NTP server asked the node to send fewer requests.
   when: It is harmless if the node is synchronized with another server.
-  look: [time]
+  diagnose: [time]
   source: chrony
   samples: ['chronyd[702]: Received KoD RATE from 192.0.2.125']
 
@@ -128,7 +128,7 @@
   match: 'error: unknown filesystem'
   says: A GRUB tool examined a disk with a file system that it cannot read, such as a disk of a guest.
   when: It is harmless if the update of the boot loader finished successfully.
-  look: [boot-loader]
+  diagnose: [boot-loader]
   source: GRUB
   samples: ['grub-mount[9900]: error: unknown filesystem.']
 
@@ -137,7 +137,7 @@
   match: '^/usr/sbin/ksmtuned: line \d+: \[: [\d.]+e\+\d+: integer expression expected'
   says: The ksmtuned script could not compare a large memory size.
   when: Guests keep running, but KSM may not merge pages. It is harmless if the node has enough free memory.
-  look: [memory]
+  diagnose: [memory]
   source: ksm-control-daemon
   samples: ['ksmtuned[840]: /usr/sbin/ksmtuned: line 112: [: 2.41e+09: integer expression expected']
 

@@ -14,7 +14,7 @@
   unless: 'Realloc|Uncorr|Pending|Spin_Retry|End-to-End|Bad_Bl|Fail_C|Helium'
   says: The normalized value of a SMART attribute changed. "Prefailure" is the type of the attribute and not a prediction.
   when: Small changes in both directions are normal, especially in error rates. Check the disk if a value keeps falling toward its threshold.
-  look: [smart]
+  diagnose: [smart]
   source: smartmontools, smartd.cpp
   samples: ['smartd[760]: Device: /dev/sdc [SAT], SMART Prefailure Attribute: 1 Raw_Read_Error_Rate changed from 79 to 80']
   not: ['smartd[760]: Device: /dev/sdc [SAT], SMART Prefailure Attribute: 5 Reallocated_Sector_Ct changed from 100 to 92']
@@ -53,7 +53,7 @@
   match: '^Device: /dev/nvme\S+, (?:number of Error Log entries increased from|NVMe error count increased from \d+ to \d+ \(0 new).*'
   says: The error log of an NVMe drive has new entries. Many drives add one at every boot for a command that they do not support.
   when: It is harmless if the count rises only at boot and the drive reports no media errors.
-  look: [smart, kernel-log]
+  diagnose: [smart, kernel-log]
   source: smartmontools, smartd.cpp
   samples: ['smartd[760]: Device: /dev/nvme1, NVMe error count increased from 40 to 42 (0 new, 2 ignored, 0 unknown)']
 
@@ -71,7 +71,7 @@
   match: ['^no pools available to import$', '^No zvols found, nothing to do', '^Testing \d+ zvol links', '^All zvol links are now present']
   says: At boot, the node searched for ZFS pools and volumes that were not yet active.
   when: It is harmless if the node has no ZFS pools, or if all of them are imported.
-  look: [pools]
+  diagnose: [pools]
   source: OpenZFS
   samples: ['zpool[720]: no pools available to import']
 
@@ -110,7 +110,7 @@
   match: 'ext4_multi_mount_protect:\d+: MMP interval \d+ higher than expected, please wait'
   says: Before mounting a container volume, ext4 waited to verify that no other node uses it.
   when: It is harmless if the container starts within about a minute. It is expected after an unclean stop.
-  look: [guests]
+  diagnose: [guests]
   source: Linux, fs/ext4/mmp.c
   samples: ['kernel: EXT4-fs warning (device dm-9): ext4_multi_mount_protect:328: MMP interval 42 higher than expected, please wait.']
 
@@ -135,7 +135,7 @@
   unless: 'device error'
   says: The kernel detected a disk or a controller and listed its properties.
   when: It is expected at boot and when a disk or LUN is added. At any other time, it can follow a reset or a lost connection of the disk.
-  look: [kernel-log]
+  diagnose: [kernel-log]
   source: Linux, drivers/scsi, ata and nvme
   samples: ['kernel: sd 3:0:0:0: [sdd] Write cache: enabled, read cache: enabled, doesn''t support DPO or FUA', 'kernel: nvme nvme1: missing or invalid SUBNQN field.']
   not: ['kernel: sd 3:0:0:0: [sdd] 0 512-byte logical blocks: (0 B/0 B)', 'kernel: sd 3:0:0:0: [sdd] Write Protect is on', 'kernel: scsi host6: uas_eh_device_reset_handler FAILED', 'kernel: ata2.00: configured for UDMA/133 (device error ignored)']
@@ -148,7 +148,7 @@
     - 'Read log 0x\w+ page 0x\w+ failed, Emask 0x1$'
   says: A disk did not respond to a query for an optional feature, so the kernel uses a default.
   when: It is harmless when the disk is detected, especially for USB disks and virtual media. Check the disk if I/O errors accompany it.
-  look: [kernel-log]
+  diagnose: [kernel-log]
   source: Linux, drivers/scsi, ata and nvme
   samples: ['kernel: sd 8:0:0:0: [sdf] No Caching mode page found']
 
@@ -157,7 +157,7 @@
   match: ': failed to resume link \(SControl 0\)'
   says: The kernel could not activate a SATA port.
   when: It is harmless at boot if no disk is connected to that port.
-  look: [disks]
+  diagnose: [disks]
   source: Linux, drivers/ata
   samples: ['kernel: ata6: failed to resume link (SControl 0)']
 
@@ -187,7 +187,7 @@
   match: ['^CIFS: Attempting to mount ', 'No dialect specified on mount\. Default has changed.*', '^CIFS: enabling force[ug]id mount option']
   says: The node began to mount an SMB share. The line does not show the result.
   when: One line for each mount is normal. If it repeats every 10 seconds, the mount is failing.
-  look: [storages]
+  diagnose: [storages]
   source: Linux, fs/smb/client
   samples: ['kernel: CIFS: Attempting to mount //192.0.2.40/backup']
 
@@ -207,7 +207,7 @@
   match: ['failed to get (?:udev|sysfs|sgio) uid', 'spurious uevent, path already in pathvec']
   says: The multipathd daemon could not yet identify a new block device, or was notified of it twice.
   when: It is harmless for local disks, and for SAN paths that appear in their map afterward.
-  look: [paths]
+  diagnose: [paths]
   source: multipath-tools
   samples: ['multipathd[600]: sdk: failed to get udev uid: No data available']
 
@@ -247,7 +247,7 @@
     - 'unable to find a keyring on /etc/pve/priv/ceph\.client\.\S+: \(13\) Permission denied'
   says: The service that uploads Ceph crash reports started, or tried a keyring that it may not read.
   when: Storage is not affected. It is harmless unless it repeats, which means that a crash report is waiting for its upload.
-  look: [ceph]
+  diagnose: [ceph]
   source: Ceph, ceph-crash
   samples:
     - 'ceph-crash[780]: INFO:ceph-crash:monitoring path /var/lib/ceph/crash, delay 600s'
@@ -267,7 +267,7 @@
     - '^Alternate GPT is invalid, using primary GPT'
   says: The backup copy of a partition table is not at the end of its disk. This follows when a disk is enlarged or an image is written to a larger one.
   when: It is harmless if the disk belongs to a guest and was enlarged or imported. Otherwise, check the partition table of that disk.
-  look: [disks]
+  diagnose: [disks]
   source: Linux, block/partitions/efi.c
   samples: ['kernel: GPT:Primary header thinks Alt. header is not at the end of the disk.']
 

@@ -43,7 +43,7 @@
   general: true
   says: A systemd unit was stopped.
   when: It is harmless during a shutdown, a logout, a package update or any other intended stop.
-  look: [failed-units]
+  diagnose: [failed-units]
   source: systemd, job.c
   samples: ['systemd[1]: fstrim.timer: Deactivated successfully.']
 
@@ -162,7 +162,7 @@
   match: '^Failed to find module ''[\w-]+'''
   says: A module that is listed in /etc/modules or modules-load.d does not exist for this kernel.
   when: It is harmless if the module was merged into another one, as vfio_virqfd was in kernel 6.2. A missing third-party driver, such as a DKMS module, has to be rebuilt.
-  look: [versions]
+  diagnose: [versions]
   source: systemd, modules-load.c
   samples: ['systemd-modules-load[420]: Failed to find module ''vfio_virqfd''']
 

@@ -5,15 +5,15 @@
   when: >-
     Single retransmits are normal. They indicate a problem from about 5 a minute or 20 in ten minutes, or together with
     a late token.
-  look: [links, nic-errors]
+  diagnose: [links, nic-errors]
   rules: [retransmit-storm]
 - kinds: [totem_token_warning, totem_token_lost, totem_failed_to_receive]
   verdict: trouble
-  look: [links, nic-errors, load]
+  diagnose: [links, nic-errors, load]
   rules: [token-late]
 - kinds: [totem_process_pause, corosync_sched_miss]
   verdict: trouble
-  look: [load]
+  diagnose: [load]
   rules: [corosync-paused]
 - kinds: [totem_membership_changed]
   where: {left: {not: ""}}
@@ -22,14 +22,14 @@
   when: >-
     It is expected if the nodes that left were shut down or restarted corosync. Otherwise, they crashed or lost their
     connection.
-  look: [quorum, corosync-log]
+  diagnose: [quorum, corosync-log]
   rules: [node-cut-off]
 - kinds: [totem_membership_changed]
   where: {joined: ""}
   means: Corosync formed a new membership with the same nodes as before.
   verdict: depends
   when: A single one is harmless. Repeated memberships without a joining or leaving node indicate packet loss or delays.
-  look: [links, corosync-log]
+  diagnose: [links, corosync-log]
   rules: [token-late]
 - kinds: [totem_membership_changed]
   means: Corosync formed a new membership that includes the nodes that are listed as joined.
@@ -39,153 +39,153 @@
   when: >-
     It is expected if these nodes were shut down or restarted corosync. Otherwise, they crashed or lost their
     connection.
-  look: [quorum, corosync-log]
+  diagnose: [quorum, corosync-log]
   rules: [node-cut-off]
 - kinds: [totem_leave_not_received]
   verdict: trouble
-  look: [quorum, links]
+  diagnose: [quorum, links]
   rules: [node-cut-off]
 - kinds: [totem_flush_discard, knet_source_not_reachable]
   verdict: depends
   when: It is harmless while a node joins or leaves. If it continues, the links or the membership are unstable.
-  look: [links]
+  diagnose: [links]
 - kinds: [totem_cannot_form_cluster, net.firewall_drops_corosync]
   verdict: trouble
-  look: [links, firewall]
+  diagnose: [links, firewall]
 - kinds: [totem_message_malformed]
   verdict: trouble
-  look: [links, nic-errors]
+  diagnose: [links, nic-errors]
   rules: [damaged-packets]
 - kinds: [corosync_auth_failure]
   verdict: trouble
-  look: [corosync-key, links]
+  diagnose: [corosync-key, links]
   rules: [corosync-key-differs]
 - kinds: [network_interface_down, ring_faulty]
   verdict: trouble
-  look: [addresses, interfaces]
+  diagnose: [addresses, interfaces]
   rules: [link-disconnected, flapping-link]
 - kinds: [knet_link_down]
   verdict: depends
   when: >-
     It is expected if the peer was shut down or restarted corosync at that time. Otherwise, the link or the peer failed.
-  look: [links, nic-errors]
+  diagnose: [links, nic-errors]
   rules: [flapping-link]
 - kinds: [knet_no_active_links]
   verdict: depends
   when: >-
     It is expected right after corosync starts and after the peer was shut down. Otherwise, this node lost all
     connectivity to the peer.
-  look: [links, quorum]
+  diagnose: [links, quorum]
   rules: [node-cut-off]
 - kinds: [knet_active_links]
   verdict: depends
   when: >-
     It is harmless if the number equals the number of configured links. A lower number means that a link is down or not
     up yet.
-  look: [links]
+  diagnose: [links]
 - kinds: [knet_pmtud_link_change]
   verdict: depends
   when: >-
     It is normal when a link comes up, where the MTU rises from a minimal value. A falling or frequently changing MTU
     indicates a network problem.
-  look: [nic-errors]
+  diagnose: [nic-errors]
   rules: [path-mtu]
 - kinds: [knet_mtu_changed]
   verdict: depends
   when: >-
     It is normal after corosync starts or a link comes up. A falling or frequently changing MTU indicates a network
     problem.
-  look: [nic-errors]
+  diagnose: [nic-errors]
   rules: [path-mtu]
 - kinds: [knet_mtu_misconfigured, knet_pmtud_aborted]
   verdict: trouble
-  look: [nic-errors, links]
+  diagnose: [nic-errors, links]
   rules: [path-mtu]
 - kinds: [knet_packet_rejected]
   verdict: depends
   when: >-
     It is harmless if the sender was removed from the cluster. If the sender is a member, it uses an address that
     corosync.conf does not list.
-  look: [corosync-conf]
+  diagnose: [corosync-conf]
 - kinds: [knet_other_interface]
   verdict: depends
   when: >-
     It is normal in a full mesh network. In other networks, it indicates asymmetric routing or two interfaces in one
     subnet.
-  look: [links, addresses]
+  diagnose: [links, addresses]
 - kinds: [corosync_quorum_lost]
   verdict: trouble
-  look: [quorum, links]
+  diagnose: [quorum, links]
   rules: [lost-quorum]
 - kinds: [quorum_wait_for_all]
   verdict: depends
   when: It is expected while the nodes are starting. If a node stays offline, the cluster does not become quorate.
-  look: [quorum]
+  diagnose: [quorum]
 - kinds: [qdevice_waiting]
   verdict: depends
   when: It is normal during a membership change if the QDevice responds soon afterward.
-  look: [qdevice]
+  diagnose: [qdevice]
 - kinds: [corosync_address_kept, corosync_config_error]
   verdict: trouble
-  look: [corosync-conf, corosync-log]
+  diagnose: [corosync-conf, corosync-log]
 - kinds: [corosync_config_warning]
   verdict: trouble
-  look: [corosync-conf, corosync-log]
+  diagnose: [corosync-conf, corosync-log]
   no_rule_because: No check covers settings that wait for a restart of corosync.
 - kinds: [corosync_config_version_mismatch, pmxcfs_corosync_conf_conflict, pmxcfs_corosync_reload_failed]
   verdict: trouble
-  look: [corosync-version, corosync-log]
+  diagnose: [corosync-version, corosync-log]
 - kinds: [qdevice_lost, qdevice_server_timeout, qdevice_connect_failed, qdevice_disconnected, qdevice_tls_failure]
   verdict: trouble
-  look: [qdevice, quorum]
+  diagnose: [qdevice, quorum]
   rules: [qdevice-lost]
 - kinds: [qdevice_corosync_lost]
   verdict: depends
   when: It is expected when corosync is stopped or restarted. Otherwise, corosync failed.
-  look: [cluster-services, qdevice]
+  diagnose: [cluster-services, qdevice]
 - kinds: [qnetd_client_timeout]
   verdict: depends
   when: It is expected if that node was shut down. Otherwise, the node or its connection to the QDevice server failed.
-  look: [qnetd, qdevice]
+  diagnose: [qnetd, qdevice]
 - kinds: [qnetd_not_running]
   verdict: depends
   when: It is expected on a cluster node. On the QDevice server, it means that the service is down.
-  look: [qnetd]
+  diagnose: [qnetd]
 - kinds: [corosync_killed_by_peer]
   verdict: depends
   when: >-
     It is expected if this node was removed from the cluster. Otherwise, the node is outside the cluster until corosync
     starts again.
-  look: [quorum, corosync-log]
+  diagnose: [quorum, corosync-log]
 - kinds: [corosync_already_running]
   verdict: depends
   when: It is harmless if the first instance is working, because the second one exits without affecting it.
-  look: [cluster-services]
+  diagnose: [cluster-services]
   no_rule_because: The running instance of corosync is not affected.
 - kinds: [corosync_fatal_exit, corosync_watchdog_stopped]
   verdict: trouble
-  look: [cluster-services, corosync-log]
+  diagnose: [cluster-services, corosync-log]
   rules: [corosync-crashed]
 - kinds: [corosync_storage_failure, host.disk_full, packages.no_space]
   verdict: trouble
-  look: [space]
+  diagnose: [space]
   rules: [file-system-full]
 - kinds: [corosync_realtime_unavailable]
   verdict: depends
   when: It has no effect while the node has spare CPU time and memory. Under high load, corosync can miss its token.
-  look: [load]
+  diagnose: [load]
 - kinds: [corosync_ipc_denied, pmxcfs_ipc_rejected]
   verdict: depends
   when: >-
     It does not affect the cluster. It matters only if the rejected program, such as a monitoring agent, needs this
     access.
-  look: [corosync-log]
+  diagnose: [corosync-log]
   rules: [pmxcfs-rejected-client]
 - kinds: [pacemaker_peer_state]
   where: {state: lost}
   verdict: depends
   when: It is expected if that node was shut down. Otherwise, the node crashed or lost its connection.
-  look: [links]
+  diagnose: [links]
 - kinds:
     - corosync_transport_initialized
     - knet_link_configured
@@ -216,69 +216,69 @@
   verdict: harmless
 - kinds: [corosync_setup_failed, corosync_resource_failed, corosync_load_test]
   verdict: trouble
-  look: [cluster-services, corosync-log]
+  diagnose: [cluster-services, corosync-log]
 - kinds: [corosync_link_setup_failed]
   verdict: trouble
-  look: [links, addresses, corosync-conf]
+  diagnose: [links, addresses, corosync-conf]
 - kinds: [corosync_internal_error]
   verdict: trouble
-  look: [memory, corosync-log]
+  diagnose: [memory, corosync-log]
 - kinds: [corosync_quorum_option_ignored]
   verdict: trouble
-  look: [quorum, corosync-conf]
+  diagnose: [quorum, corosync-conf]
 - kinds: [corosync_incompatible_packet]
   verdict: trouble
-  look: [versions, corosync-conf]
+  diagnose: [versions, corosync-conf]
 - signatures: [voteq.not_distributed]
   verdict: depends
   when: Corosync does not repeat the message. It is harmless only if all nodes show the same votes and configuration version.
-  look: [quorum, corosync-conf]
+  diagnose: [quorum, corosync-conf]
 - kinds: [corosync_message_dropped]
   verdict: depends
   when: A single message has no lasting effect. If it repeats, the node is overloaded or the network damages packets.
-  look: [load, nic-errors, corosync-log]
+  diagnose: [load, nic-errors, corosync-log]
 - kinds: [corosync_client_failed]
   verdict: depends
   when: A single message is harmless while a node joins or leaves. If it repeats, writes to /etc/pve can hang or fail.
-  look: [cluster-services, load]
+  diagnose: [cluster-services, load]
 - kinds: [corosync_tuning_failed]
   verdict: depends
   when: It has no effect while the links are stable. It matters if corosync also logs retransmits or late tokens.
-  look: [links, corosync-log]
+  diagnose: [links, corosync-log]
 - kinds: [corosync_auxiliary_error]
   verdict: depends
   when: It does not affect the current membership or quorum. It matters if it repeats and you use that function.
-  look: [corosync-log, space]
+  diagnose: [corosync-log, space]
   no_rule_because: The membership and the quorum are not affected.
 - kinds: [corosync_cleanup_failed]
   verdict: depends
   when: It is harmless while corosync is stopped or restarted. Otherwise, corosync failed shortly before.
-  look: [cluster-services]
+  diagnose: [cluster-services]
   no_rule_because: It only follows a stop or a failure of corosync, which is reported itself.
 - kinds: [corosync_setting_deprecated]
   verdict: depends
   when: It is harmless in this version. Remove or replace the setting before the next major upgrade.
-  look: [corosync-conf]
+  diagnose: [corosync-conf]
 - kinds: [corosync_membership_forced, corosync_wait_for_all_canceled]
   verdict: depends
   when: It is acceptable only if an administrator intended it, for example during a test or a repair.
-  look: [quorum]
+  diagnose: [quorum]
   no_rule_because: It records a command, and any resulting loss of a member or of quorum is reported itself.
 - kinds: [corosync_clients_accepted]
   verdict: harmless
 - kinds: [qdevice_client_failed]
   verdict: depends
   when: It is expected only while corosync or corosync-qdevice is stopping. Otherwise, this node has no QDevice vote.
-  look: [qdevice, quorum, corosync-conf]
+  diagnose: [qdevice, quorum, corosync-conf]
 - kinds: [qdevice_heuristics_changed]
   verdict: depends
   when: A change to Pass is harmless. After a change to Fail, this node can lose the QDevice vote in a network split.
-  look: [qdevice]
+  diagnose: [qdevice]
 - kinds: [qnetd_failed, qnetd_client_refused]
   verdict: trouble
-  look: [qnetd, qdevice]
+  diagnose: [qnetd, qdevice]
 - kinds: [qnetd_connection_broken]
   verdict: depends
   when: It is expected if a node was reset or a port scanner connected. Otherwise, the connection to a node failed.
-  look: [qnetd]
+  diagnose: [qnetd]
   no_rule_because: A node that loses the QDevice reports that in its own log.

@@ -5,18 +5,18 @@
   when: >-
     It is expected after a crash or a reset, and when a snapshot of a running guest is mounted. On a file system of the
     node, it indicates an unclean shutdown.
-  look: [boots, kernel-log]
+  diagnose: [boots, kernel-log]
 - kinds: [filesystem_dirty]
   verdict: depends
   when: The flag stays set until fsck clears it, so it matters only if other messages also indicate an unclean shutdown.
-  look: [boots]
+  diagnose: [boots]
 - kinds: [storage.disk_error]
   where: {what: SATA link down}
   means: The kernel found no disk on a SATA port.
   verdict: depends
   when: >-
     The kernel logs this for every empty port, for example at boot. It is a fault only if a disk should be on that port.
-  look: [disks]
+  diagnose: [disks]
 - kinds: [storage.disk_error]
   where: {what: hard resetting link}
   means: The kernel reset a SATA link.
@@ -24,52 +24,52 @@
   when: >-
     An isolated reset can occur when a disk wakes up or is plugged in. It is a fault if it recurs or the disk also
     reports errors.
-  look: [kernel-log, smart]
+  diagnose: [kernel-log, smart]
   rules: [disk-errors]
 - kinds: [storage.disk_error, storage.disk_lost]
   where: {what: {contains: [disable, Synchronize Cache]}}
   verdict: depends
   when: It is expected only if the disk was unplugged intentionally. Otherwise, the disk or its connection failed.
-  look: [disks, kernel-log]
+  diagnose: [disks, kernel-log]
   rules: [disk-vanished]
 - kinds: [storage.disk_error, storage.disk_timeout, disk_io_error]
   verdict: trouble
-  look: [kernel-log, smart]
+  diagnose: [kernel-log, smart]
   rules: [disk-errors]
 - kinds: [storage.disk_lost]
   verdict: trouble
-  look: [disks, kernel-log]
+  diagnose: [disks, kernel-log]
   rules: [disk-vanished]
 - kinds: [filesystem_readonly, storage.fs_error, storage.fs_unrepaired, filesystem.not_mounted]
   verdict: trouble
-  look: [kernel-log, mounts]
+  diagnose: [kernel-log, mounts]
   rules: [filesystem-damaged]
 - signatures: [smartd-silent]
   verdict: depends
   when: It is expected if the disk was removed or does not support SMART. Otherwise, the disk is not responding.
-  look: [disks, smart]
+  diagnose: [disks, smart]
 - kinds: [disk.health_warning]
   verdict: trouble
-  look: [smart, disks]
+  diagnose: [smart, disks]
   rules: [disk-unhealthy]
 - kinds: [hardware.controller_error]
   verdict: trouble
-  look: [kernel-log, disks]
+  diagnose: [kernel-log, disks]
   rules: [disk-controller-fails]
 - signatures: [raid-controller-degraded, lvm-raid-disk-out]
   verdict: trouble
-  look: [kernel-log, disks]
+  diagnose: [kernel-log, disks]
   rules: [raid-degraded]
 - kinds: [storage.raid_degraded]
   verdict: trouble
-  look: [raid, disks]
+  diagnose: [raid, disks]
   rules: [raid-degraded]
 - kinds: [storage.device_too_small, storage.table_refused]
   verdict: trouble
-  look: [kernel-log, disks]
+  diagnose: [kernel-log, disks]
   rules: [disk-seen-too-small]
 - kinds: [storage.device_without_room]
   verdict: trouble
-  look: [kernel-log, disks]
+  diagnose: [kernel-log, disks]
 - kinds: [filesystem_clean, storage.device_resized, storage.disk_attached, storage.mount_changed]
   verdict: harmless

@@ -7,24 +7,24 @@
     - guest.hookscript_failed
     - guest.container_start_failed
   verdict: trouble
-  look: [failed-tasks, guests]
+  diagnose: [failed-tasks, guests]
   rules: [guest-start-failed]
 - kinds: [guest.container_mount_failed]
   verdict: trouble
-  look: [failed-tasks, guests]
+  diagnose: [failed-tasks, guests]
   rules: [container-mount-failed]
 - kinds: [guest.device_missing]
   verdict: trouble
-  look: [pci, failed-tasks]
+  diagnose: [pci, failed-tasks]
   rules: [guest-start-failed]
 - kinds: [guest.bridge_missing]
   verdict: trouble
-  look: [interfaces, network-conf]
+  diagnose: [interfaces, network-conf]
   rules: [guest-start-failed]
 - kinds: [guest.container_hook_said]
   verdict: depends
   when: It is harmless if the container started.
-  look: [failed-tasks]
+  diagnose: [failed-tasks]
 - kinds: [guest.qmp_error]
   where: {cmd: [guest-ping, guest-fsfreeze-freeze, guest-fsfreeze-status, guest-network-get-interfaces, guest-get-osinfo]}
   means: A command to the QEMU guest agent failed, usually because the agent did not respond.
@@ -32,31 +32,31 @@
   when: >-
     It is usually harmless if the agent is not installed or the guest is starting. Without the agent, a backup is only
     crash-consistent.
-  look: [guests]
+  diagnose: [guests]
 - kinds: [guest.agent_silent]
   verdict: depends
   when: >-
     It is usually harmless if the agent is not installed or the guest is starting. Without the agent, a backup is only
     crash-consistent.
-  look: [guests]
+  diagnose: [guests]
 - kinds: [guest.qmp_timeout, guest.qmp_error]
   verdict: depends
   when: >-
     An isolated message can occur while the VM starts, stops or is backed up. If it continues, the VM is hung, often
     because of its storage.
-  look: [guests, storages]
+  diagnose: [guests, storages]
   rules: [guest-not-answering]
 - kinds: [guest.files_held, guest.killed, guest.stop_failed]
   verdict: trouble
-  look: [guests, failed-tasks]
+  diagnose: [guests, failed-tasks]
 - kinds: [guest.cleanup_error]
   verdict: depends
   when: It is harmless if the VM stopped and starts again normally.
-  look: [guests]
+  diagnose: [guests]
 - kinds: [guest.process_ended, guest.cleanup]
   verdict: depends
   when: It is normal when the VM was shut down, stopped or migrated. It matters if nobody requested that.
-  look: [guests]
+  diagnose: [guests]
 - kinds: [guest.setting_ignored]
   verdict: trouble
-  look: [guest-configs]
+  diagnose: [guest-configs]

@@ -2,7 +2,7 @@
 
 - signatures: [st-rados-failed, st-rbd-output]
   verdict: trouble
-  look: [ceph, storage-keys, storage-conf]
+  diagnose: [ceph, storage-keys, storage-conf]
 - kinds:
     - storage.offline
     - storage.unreachable
@@ -12,93 +12,93 @@
     - storage.plugin_error
     - storage.mount_killed
   verdict: trouble
-  look: [storages, storage-conf]
+  diagnose: [storages, storage-conf]
   rules: [storage-offline]
 - kinds: [storage.pbs_error]
   verdict: trouble
-  look: [storages, storage-conf]
+  diagnose: [storages, storage-conf]
   rules: [backup-server-offline]
 - kinds: [storage.full]
   verdict: trouble
-  look: [storages, volume-groups]
+  diagnose: [storages, volume-groups]
 - kinds: [storage.deactivate_failed, task.disk_left, guest.volume_missing]
   verdict: trouble
-  look: [storages, failed-tasks]
+  diagnose: [storages, failed-tasks]
 - kinds: [config.setting_ignored]
   verdict: trouble
-  look: [journal]
+  diagnose: [journal]
 - kinds: [storage.type_unknown, guest.storage_disabled]
   verdict: trouble
-  look: [storage-conf]
+  diagnose: [storage-conf]
 - kinds: [guest.storage_not_on_node, guest.storage_undefined]
   verdict: trouble
-  look: [storage-conf]
+  diagnose: [storage-conf]
   rules: [volume-not-found]
 - kinds: [storage.nfs_down, storage.nfs_stale, storage.cifs_down]
   verdict: trouble
-  look: [storages, blocked]
+  diagnose: [storages, blocked]
   rules: [nas-not-responding]
 - kinds: [storage.iscsi_down, storage.iscsi_lost, storage.iscsi_connect_failed]
   verdict: trouble
-  look: [iscsi, paths]
+  diagnose: [iscsi, paths]
   rules: [iscsi-lost]
 - kinds: [storage.iscsi_first_retry]
   verdict: depends
   when: Isolated retries are harmless. Many of them indicate an overloaded target or a queue that is too short.
-  look: [iscsi]
+  diagnose: [iscsi]
 - kinds: [storage.iscsi_no_allocation_status]
   verdict: depends
   when: It is harmless unless reads or writes also fail, because QEMU then treats the blocks as allocated.
-  look: [iscsi]
+  diagnose: [iscsi]
 - kinds: [storage.paths_remaining]
   where: {count: "0"}
   means: A multipath device has no active path left.
   verdict: depends
   when: It is expected only if the LUN was deleted. Otherwise, all I/O to the device is blocked or fails.
-  look: [paths]
+  diagnose: [paths]
   rules: [san-lost]
 - kinds: [storage.paths_remaining]
   verdict: depends
   when: It is harmless if the number equals the number of configured paths. A lower number means that a path is down.
-  look: [paths]
+  diagnose: [paths]
   rules: [path-lost]
 - kinds: [storage.path_failed]
   verdict: depends
   when: >-
     It is expected if the LUN was deleted or the storage is under maintenance. Otherwise, the device has lost a path.
-  look: [paths]
+  diagnose: [paths]
   rules: [path-lost]
 - kinds: [storage.all_paths_down, storage.fc_lost]
   verdict: trouble
-  look: [paths, kernel-log]
+  diagnose: [paths, kernel-log]
   rules: [san-lost]
 - kinds: [storage.network_disk_lost]
   verdict: trouble
-  look: [kernel-log, storages]
+  diagnose: [kernel-log, storages]
   rules: [storage-offline]
 - kinds: [storage.copies_apart]
   verdict: trouble
-  look: [kernel-log, storages]
+  diagnose: [kernel-log, storages]
 - kinds: [storage.ceph_down]
   verdict: depends
   when: >-
     It is expected when a Ceph daemon or its node restarts, and the client then reconnects. If it continues, Ceph is
     unreachable.
-  look: [ceph]
+  diagnose: [ceph]
   rules: [ceph-unreachable]
 - kinds: [storage.ceph_osd]
   verdict: depends
   when: It also occurs in normal operation. It matters only if Ceph is unhealthy or a storage is offline at that time.
-  look: [ceph]
+  diagnose: [ceph]
 - kinds: [storage.ceph_osd_away, storage.ceph_daemon_down]
   verdict: depends
   when: It is expected while the daemon or its node is restarted intentionally. Otherwise, the daemon or its network failed.
-  look: [ceph, osds]
+  diagnose: [ceph, osds]
   rules: [ceph-unhealthy]
 - kinds: [storage.ceph_flags_of_part]
   verdict: depends
   when: It is expected during maintenance. A forgotten `noout` keeps Ceph from rebuilding the data of an OSD that fails.
-  look: [ceph, osds]
+  diagnose: [ceph, osds]
   rules: [ceph-told-not-to-heal]
 - kinds: [storage.ceph_health]
   where: {code: [OSDMAP_FLAGS, OSD_DOWN, OSD_HOST_DOWN, MON_DOWN, PG_DEGRADED]}
@@ -106,7 +106,7 @@
   when: >-
     It is expected during planned maintenance if it clears afterward. Otherwise, Ceph has lost redundancy or may not
     restore it.
-  look: [ceph, osds]
+  diagnose: [ceph, osds]
   rules: [ceph-unhealthy]
 - kinds:
     - storage.ceph_health
@@ -116,11 +116,11 @@
     - storage.ceph_mon_alone
     - storage.ceph_mon_damaged
   verdict: trouble
-  look: [ceph, osds]
+  diagnose: [ceph, osds]
   rules: [ceph-unhealthy]
 - kinds: [storage.ceph_mon_no_space]
   verdict: trouble
-  look: [space, ceph]
+  diagnose: [space, ceph]
 - kinds:
     - storage.nfs_up
     - storage.iscsi_up

@@ -5,100 +5,100 @@
   when: >-
     It is expected only while the node shuts down or corosync restarts. Otherwise, the node is cut off from the
     majority, and it will be fenced if HA is active on it.
-  look: [quorum, links]
+  diagnose: [quorum, links]
   rules: [lost-quorum]
 - kinds: [pmxcfs_left_group, pmxcfs_write_not_quorate]
   verdict: depends
   when: >-
     It is a normal consequence of a corosync restart or a loss of quorum. It matters if pmxcfs does not log "all data is
     up to date" afterward.
-  look: [quorum, corosync-log]
+  diagnose: [quorum, corosync-log]
   rules: [pmxcfs-blocked, etc-pve-read-only]
 - kinds: [pmxcfs_cpg_retry, pmxcfs_cpg_retried]
   verdict: depends
   when: >-
     A few retries are normal while nodes join or leave. If they continue, corosync is not delivering messages and writes
     to /etc/pve hang.
-  look: [links, corosync-log]
+  diagnose: [links, corosync-log]
   rules: [pmxcfs-blocked]
 - kinds: [pmxcfs_cpg_failed, pmxcfs_corosync_disconnected]
   verdict: depends
   when: >-
     It is expected while corosync is stopped or restarted, as during an upgrade or a shutdown. Otherwise, corosync
     failed or is blocked.
-  look: [cluster-services, corosync-log]
+  diagnose: [cluster-services, corosync-log]
   rules: [pmxcfs-without-corosync]
 - kinds: [pmxcfs_corosync_unreachable, pmxcfs_service_init_failed]
   verdict: depends
   when: >-
     It is normal for a few seconds at boot and while corosync restarts. If it continues, the node cannot join the
     cluster.
-  look: [cluster-services, corosync-log]
+  diagnose: [cluster-services, corosync-log]
 - kinds: [pmxcfs_internal_error, pmxcfs_data_divergence]
   verdict: trouble
-  look: [cluster-services, corosync-log]
+  diagnose: [cluster-services, corosync-log]
   rules: [pmxcfs-blocked]
 - kinds: [pmxcfs_version_error]
   verdict: trouble
-  look: [versions]
+  diagnose: [versions]
   rules: [pmxcfs-blocked, versions-differ]
 - signatures: [pmxcfs.lock]
   verdict: depends
   when: >-
     It is harmless if pmxcfs was started a second time while the first instance is working. Otherwise, /etc/pve is
     unavailable.
-  look: [cluster-services]
+  diagnose: [cluster-services]
   rules: [pmxcfs-not-running]
 - kinds: [node.name_unresolved]
   signatures: [pmxcfs.resolve_failed]
   verdict: trouble
-  look: [hosts, addresses]
+  diagnose: [hosts, addresses]
   rules: [node-name-unresolved]
 - kinds: [pmxcfs_start_failed, pmxcfs_not_mounted, etc_pve_transport_endpoint]
   verdict: trouble
-  look: [cluster-services, corosync-log]
+  diagnose: [cluster-services, corosync-log]
   rules: [pmxcfs-not-running]
 - kinds: [pmxcfs_db_error]
   verdict: trouble
-  look: [space, cluster-services]
+  diagnose: [space, cluster-services]
 - kinds: [pmxcfs_stopped]
   where: {rc: {not: ["0", ""]}}
   means: The pmxcfs service exited with an error, so /etc/pve is unavailable.
   verdict: trouble
-  look: [cluster-services, corosync-log]
+  diagnose: [cluster-services, corosync-log]
   rules: [pmxcfs-not-running]
 - kinds: [pmxcfs_duplicate_vmid]
   verdict: trouble
-  look: [guest-configs]
+  diagnose: [guest-configs]
 - signatures: [pmxcfs.rrd_directory]
   verdict: harmless
 - kinds: [rrd_file_unreadable, rrd_update_error]
   verdict: depends
   when: >-
     It affects only the graphs in the web interface. If it recurs, the statistics file is damaged or a clock is wrong.
-  look: [time, space]
+  diagnose: [time, space]
 - kinds: [pmxcfs_local_mode]
   verdict: depends
   when: >-
     It is acceptable only during a planned repair. Changes to /etc/pve in this mode can conflict with those of the
     cluster.
-  look: [quorum]
+  diagnose: [quorum]
 - kinds: [cluster_not_ready_error, quorum_wait_at_boot, guests_waiting_for_quorum]
   verdict: depends
   when: >-
     It is expected in the first minutes after a boot, until the node has joined the cluster. Later, it means that the
     node has no quorum.
-  look: [quorum, links]
+  diagnose: [quorum, links]
   rules: [start-without-quorum]
 - kinds: [cfs_lock_error, etc_pve_read_only]
   verdict: trouble
-  look: [quorum, corosync-log]
+  diagnose: [quorum, corosync-log]
 - kinds: [pmxcfs_ipc_failed]
   verdict: depends
   when: >-
     It is expected for a few seconds while pve-cluster restarts, or if the command was not run as root. Otherwise,
     pmxcfs is down or hung.
-  look: [cluster-services]
+  diagnose: [cluster-services]
   rules: [pmxcfs-not-running]
 - kinds:
     - pmxcfs_quorum_gained
@@ -125,48 +125,48 @@
   verdict: harmless
 - kinds: [pmxcfs_file_error]
   verdict: trouble
-  look: [space, corosync-version]
+  diagnose: [space, corosync-version]
 - kinds: [pmxcfs_sync_failed]
   verdict: trouble
-  look: [corosync-log, versions]
+  diagnose: [corosync-log, versions]
 - signatures: [pmxcfs.callback_failed]
   where: {call: qb_loop_poll_add}
   verdict: trouble
   means: The pmxcfs service disabled one of its connections to corosync. It stays disabled until pve-cluster is restarted.
-  look: [cluster-services, corosync-log]
+  diagnose: [cluster-services, corosync-log]
 - kinds: [pmxcfs_call_failed]
   verdict: depends
   when: It is expected while corosync is stopped or restarted. Otherwise, pmxcfs may be using outdated cluster data.
-  look: [cluster-services, corosync-conf]
+  diagnose: [cluster-services, corosync-conf]
 - kinds: [pmxcfs_dispatch_retry]
   verdict: depends
   when: A few retries are normal while nodes join or leave. If they continue, corosync is blocked.
-  look: [links, corosync-log]
+  diagnose: [links, corosync-log]
 - kinds: [pmxcfs_sync_overtaken]
   verdict: depends
   when: It is normal while nodes join or leave. It matters if pmxcfs does not log "all data is up to date" afterward.
-  look: [quorum, corosync-log]
+  diagnose: [quorum, corosync-log]
   no_rule_because: The synchronization starts again, and a blocked pmxcfs has a rule of its own.
 - kinds: [pmxcfs_older_protocol]
   verdict: trouble
-  look: [versions]
+  diagnose: [versions]
   no_rule_because: The line does not name the node with the older version.
 - kinds: [pmxcfs_status_error]
   verdict: depends
   when: A single message loses only one status update or log entry. If it repeats, compare the versions of the nodes.
-  look: [versions, corosync-log]
+  diagnose: [versions, corosync-log]
   no_rule_because: Only the status display and the cluster log are affected.
 - kinds: [pmxcfs_reply_failed]
   verdict: depends
   when: A single message is harmless. If it repeats, pmxcfs or its clients are responding too slowly.
-  look: [load, cluster-services]
+  diagnose: [load, cluster-services]
   no_rule_because: A client that needed the reply logs its own error.
 - kinds: [rrd_key_unknown]
   verdict: depends
   when: >-
     It affects only the graphs and is expected while some nodes run Proxmox VE 9 and this node runs an older pve-cluster.
     It ends when this node is upgraded.
-  look: [versions]
+  diagnose: [versions]
   no_rule_because: Only the graphs in the web interface are affected.
 - kinds: [pmxcfs_log_repeated]
   verdict: harmless

@@ -6,19 +6,19 @@
     - replication.target_missing
     - replication.base_removed_by_rollback
   verdict: trouble
-  look: [replication, snapshots]
+  diagnose: [replication, snapshots]
   rules: [replica-diverged]
 - kinds: [replication.target_full]
   verdict: trouble
-  look: [replication, datasets]
+  diagnose: [replication, datasets]
   rules: [target-full]
 - kinds: [replication.clock_problem]
   verdict: trouble
-  look: [time, replication]
+  diagnose: [time, replication]
 - kinds: [pvezsync.job_failed]
   signatures: [zsync-copy-failed]
   verdict: trouble
-  look: [zsync]
+  diagnose: [zsync]
 - kinds:
     - replication.job_failed
     - replication.scheduler_error
@@ -32,20 +32,20 @@
     - replication.migration_refused
     - replication.manual_run_refused
   verdict: trouble
-  look: [replication]
+  diagnose: [replication]
   rules: [job-failed]
 - kinds: [replication.snapshot_cleanup_failed, replication.scheduler_blocked, replication.guest_busy]
   verdict: depends
   when: It is harmless if the next run succeeds. If it recurs, replication is delayed or leaves snapshots behind.
-  look: [replication]
+  diagnose: [replication]
 - kinds: [pvezsync.job_overlap]
   verdict: depends
   when: It is harmless if the next run succeeds. If it recurs, the job is disabled, hung or slower than its schedule.
-  look: [zsync]
+  diagnose: [zsync]
 - kinds: [replication.migration_off_target]
   verdict: depends
   when: It is harmless if the migration was intended and the replication jobs still have the right targets afterward.
-  look: [replication]
+  diagnose: [replication]
 - kinds:
     - replication.run_ok
     - replication.run_start

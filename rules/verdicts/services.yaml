@@ -8,79 +8,79 @@
   when: >-
     It is harmless in the first ten minutes after a boot or as an isolated message. If it recurs, a storage or a guest
     is responding slowly.
-  look: [storages, load]
+  diagnose: [storages, load]
   rules: [slow-storage]
 - kinds: [service.status_error]
   verdict: trouble
-  look: [storages, cluster-services]
+  diagnose: [storages, cluster-services]
 - kinds: [auth.failure]
   verdict: depends
   when: >-
     An isolated failure is usually a mistyped password. Many failures from one address indicate an attack or a client
     with outdated credentials.
-  look: [logins]
+  diagnose: [logins]
 - kinds: [ssh_password_login]
   verdict: depends
   when: It is harmless if you know the user and the source address.
 - kinds: [service.daemon_already_running]
   verdict: depends
   when: It is harmless if the first instance is working, because the second one exits without affecting it.
-  look: [failed-units]
+  diagnose: [failed-units]
 - signatures: [daemon-port-taken]
   verdict: trouble
-  look: [ports]
+  diagnose: [ports]
 - kinds: [service.daemon_error]
   verdict: trouble
-  look: [failed-units, journal]
+  diagnose: [failed-units, journal]
 - kinds: [service.helper_error]
   verdict: trouble
-  look: [failed-units, journal]
+  diagnose: [failed-units, journal]
   rules: [daemon-reports-error]
 - kinds: [service.proxy_client_gone, service.proxy_client_problem, service.ev_error]
   verdict: depends
   when: >-
     Isolated messages are harmless, for example after a browser was closed. About ten a minute indicate hanging API
     calls.
-  look: [proxy-log]
+  diagnose: [proxy-log]
 - kinds: [service.proxy_error]
   verdict: trouble
-  look: [proxy-log, space]
+  diagnose: [proxy-log, space]
 - kinds: [service.proxy_certificate]
   verdict: depends
   when: It is harmless while the node creates or joins a cluster. Otherwise, the web interface is unavailable.
-  look: [certificate, cluster-services]
+  diagnose: [certificate, cluster-services]
 - kinds: [cert.mismatch, cert.renew_failed]
   verdict: trouble
-  look: [certificate, cluster-services]
+  diagnose: [certificate, cluster-services]
 - kinds: [cert.tls_error, web.peer_unreachable]
   verdict: depends
   when: >-
     It is expected while the other node or server is restarting. Otherwise, it is unreachable or its certificate is not
     accepted.
-  look: [quorum, proxy-log]
+  diagnose: [quorum, proxy-log]
 - kinds: [service.firewall_status]
   verdict: depends
   when: >-
     An isolated message is harmless, for example while pve-cluster restarts. If it continues, changes to the firewall
     rules are delayed.
-  look: [firewall, cluster-services]
+  diagnose: [firewall, cluster-services]
 - kinds: [service.firewall_not_applied]
   verdict: trouble
-  look: [firewall]
+  diagnose: [firewall]
 - kinds: [service.module_broken]
   verdict: trouble
-  look: [packages, versions]
+  diagnose: [packages, versions]
   rules: [perl-modules-broken]
 - kinds: [packages.failed, packages.refused]
   verdict: trouble
-  look: [packages, apt-log]
+  diagnose: [packages, apt-log]
   rules: [broken-upgrade]
 - kinds: [service.worker]
   where: {killed: {not: ""}}
   means: A Proxmox VE daemon terminated one of its worker processes.
   verdict: depends
   when: It is expected while the daemon stops or restarts.
-  look: [proxy-log]
+  diagnose: [proxy-log]
 - kinds:
     - auth.success
     - service.daemon_start
@@ -95,8 +95,8 @@
 - kinds: [mail.undelivered]
   verdict: depends
   when: Guests are not affected. It is harmless only if you do not rely on mail for alerts about failed backups, disks and fencing.
-  look: [notifications]
+  diagnose: [notifications]
 - kinds: [packages.refresh_failed]
   verdict: depends
   when: Guests are not affected, but the node receives no updates from the failing repository. It is harmless if that repository is not needed.
-  look: [failed-tasks]
+  diagnose: [failed-tasks]

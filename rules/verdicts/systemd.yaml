@@ -9,60 +9,60 @@
   means: A process of a service was terminated by SIGTERM.
   verdict: depends
   when: It is expected if the service was being stopped. Otherwise, another process terminated it.
-  look: [failed-units]
+  diagnose: [failed-units]
 - kinds: [service.kill_requested]
   verdict: depends
   when: It is expected if an administrator or a script ended the service on purpose. The service gets no time to clean up.
-  look: [failed-units, journal]
+  diagnose: [failed-units, journal]
 - kinds: [service_failed]
   verdict: trouble
-  look: [cluster-services, corosync-log]
+  diagnose: [cluster-services, corosync-log]
   rules: [daemon-crashed]
 - kinds: [service.exited, service.ordering_cycle]
   verdict: trouble
-  look: [failed-units, journal]
+  diagnose: [failed-units, journal]
 - kinds: [service.failed, service.start_failed, service.dependency_failed, service.timeout]
   verdict: trouble
-  look: [failed-units, journal]
+  diagnose: [failed-units, journal]
   rules: [daemon-crashed, base-service-failed]
 - kinds: [service.restart_gave_up]
   verdict: trouble
-  look: [failed-units, journal]
+  diagnose: [failed-units, journal]
   rules: [daemon-start-limit]
 - kinds: [service.restart_scheduled, service.restarted]
   verdict: depends
   when: >-
     It is normal for a unit that is designed to exit and restart, such as a login prompt. Otherwise, the service had
     failed.
-  look: [failed-units, journal]
+  diagnose: [failed-units, journal]
 - kinds: [service.unit_stuck]
   verdict: trouble
-  look: [blocked, failed-units]
+  diagnose: [blocked, failed-units]
 - kinds: [boot.root_missing, boot.emergency_mode]
   verdict: trouble
-  look: [failed-units, disks]
+  diagnose: [failed-units, disks]
 - kinds: [boot.loader_failed]
   verdict: trouble
-  look: [boot-loader, disks]
+  diagnose: [boot-loader, disks]
 - kinds: [boot.rescue_mode, power_button_pressed]
   verdict: depends
   when: It is harmless if an administrator intended it. The guests of the node do not keep running.
-  look: [boots]
+  diagnose: [boots]
 - kinds: [clock_set_typed]
   verdict: depends
   when: It is harmless if the correction was small. A large step can disturb HA, Ceph and replication.
-  look: [time]
+  diagnose: [time]
   rules: [clock-stepped]
 - kinds: [journal_unclean]
   verdict: trouble
-  look: [boots]
+  diagnose: [boots]
   rules: [boot-without-shutdown]
 - kinds: [logloss.rate_limited, log_rate_limited, log_lost]
   verdict: depends
   when: >-
     It does not affect the node, but the log is incomplete at this point. A flood of messages can itself indicate a
     fault.
-  look: [dropped]
+  diagnose: [dropped]
 - kinds:
     - boot_started
     - boot_cmdline

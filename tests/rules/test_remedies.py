@@ -105,7 +105,7 @@ def test_the_commands_of_whatif_follow_the_rules_for_remedies(key):
 
 def test_the_remedies_of_known_errors_have_the_safeguards_of_a_rule():
     # A remedy of an error lasts as long as the step that it replaces.
-    remedies = [replace(remedy, lasting=True) for meaning in error_meanings() for remedy in meaning.press]
+    remedies = [replace(remedy, lasting=True) for meaning in error_meanings() for remedy in meaning.fix]
     assert [problem for remedy in remedies for problem in safety_problems(remedy)] == []
 
 

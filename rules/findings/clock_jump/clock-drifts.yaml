@@ -19,16 +19,16 @@ find:
   - {as: off, state: clock.off, where: {drift: {not: ""}}, on: same}
 start: off.start
 end: off.end
-look:
+diagnose:
   - text: "Check the clock and the time synchronization on {node}"
     on: "{node}"
     command: "timedatectl; chronyc tracking"
     expect: "`System clock synchronized: yes`, and a `System time` offset of a few milliseconds at most."
-hold:
+avoid:
   - text: "Do not step the clock of a node where HA is active. A forward step of one minute can trigger its watchdog"
     forbids: ["chronyc makestep"]
-press: []
-later:
+fix: []
+prevent:
   - text: "Configure the same time servers on {node} as on the other nodes, and check that they are reachable"
 why: |
   An unsynchronized clock drifts further each day, until the HA status reports the node's services as dead and its

@@ -32,16 +32,16 @@ causes:
   - name: unknown
     cause: unknown
     prior: 0.0
-look:
+diagnose:
   - text: "Check the clock and the time synchronization on {node}"
     on: "{node}"
     command: "timedatectl; chronyc tracking"
     expect: "`System clock synchronized: yes`, and a `System time` offset of a few milliseconds at most."
-hold:
+avoid:
   - text: "Do not step the clock of a node where HA is active. A forward step of one minute can trigger its watchdog"
     forbids: ["chronyc makestep"]
-press: []
-later:
+fix: []
+prevent:
   - text: "Configure the same time servers on all nodes"
 why: |
   The HA status reports services as dead if their clock is 30 seconds behind. Tickets from a node that is five minutes

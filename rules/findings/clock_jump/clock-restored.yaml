@@ -16,15 +16,15 @@ per: node
 merge: 10m
 find:
   - {as: restored, event: time.stepped, on: same}
-look:
+diagnose:
   - text: "Compare the hardware clock of {node} with its system clock"
     on: "{node}"
     command: "timedatectl"
     expect: "`RTC time` and `Universal time` are the same, and `System clock synchronized: yes`."
-hold:
+avoid:
   - text: "Do not rely on the timestamps of {node} between a boot and the first time synchronization"
-press: []
-later:
+fix: []
+prevent:
   - text: "Replace the mainboard battery if the clock is wrong after every power-off"
     follows_check: true
 why: |

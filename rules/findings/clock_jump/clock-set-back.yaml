@@ -16,16 +16,16 @@ per: node
 find:
   - {as: back, state: clock.set_back, on: same}
   - {as: known, absence: {state: [clock.stepped, clock.off], on: same}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the clock and the time synchronization on {node}"
     on: "{node}"
     command: "timedatectl; chronyc tracking"
     expect: "`System clock synchronized: yes`, and a `System time` offset of a few milliseconds at most."
-hold:
+avoid:
   - text: "Do not step the clock of a node where HA is active. A forward step of one minute can trigger its watchdog"
     forbids: ["chronyc makestep"]
-press: []
-later:
+fix: []
+prevent:
   - text: "Wait until the clock passes the time of the last stored statistics. The graphs then resume automatically"
 why: |
   rrdcached rejects values that are older than the last stored one, so graphs are not updated until the clock catches

@@ -54,7 +54,7 @@ causes:
       - {weight: 2.0, because: "corosync reported a scheduling pause within two minutes of the jump", event: [corosync_sched_miss], on: same, between: [step.start - 2m, step.end + 2m]}
     decided_by: "whether the machine was suspended, paused by its hypervisor, or live-migrated"
   - {name: unknown, cause: unknown, prior: 1.0, decided_by: "the log of the time service (`journalctl -u chrony -u systemd-timesyncd`)"}
-look:
+diagnose:
   - text: "Check whether the time service stepped the clock"
     on: "{node}"
     command: "journalctl -u chrony -u systemd-timesyncd --until {step.end} -n 100 --no-pager"
@@ -62,11 +62,11 @@ look:
     on: "{node}"
     command: "timedatectl"
     expect: "`RTC in local TZ: no`."
-hold:
+avoid:
   - text: "Do not step the clock of a node where HA is active. A forward step of one minute can trigger its watchdog"
     forbids: ["chronyc makestep"]
-press: []
-later:
+fix: []
+prevent:
   - text: "Allow chrony to step the clock only at startup (`makestep 1 3` in /etc/chrony/chrony.conf)"
 why: |
   watchdog-mux uses the wall clock. After a forward step, the last update of a client can appear more than 60 seconds

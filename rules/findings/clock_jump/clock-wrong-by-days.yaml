@@ -19,14 +19,14 @@ find:
       - {event: [clock_stepped, clock_wrong], where: {seconds: {above: 86400}}, on: same}
       - {event: [clock_stepped, clock_wrong], where: {seconds: {below: -86400}}, on: same}
   - {as: known, absence: {any: [{event: time.stepped, on: same, between: [wrong.start - 1h, wrong.start]}, {state: clock.stepped, where: {size: {above: 86400}, at_boot: {not: "yes"}}, on: same}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Compare the hardware clock of {node} with its system clock"
     on: "{node}"
     command: "timedatectl"
     expect: "`RTC time` and `Universal time` are the same, and `System clock synchronized: yes`."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Replace the CMOS battery of {node} if its clock is wrong again after a power-off"
 why: |
   A node boots with the time of its hardware clock. Until the time service corrects it, certificates and tickets can be

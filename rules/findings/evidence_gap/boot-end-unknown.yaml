@@ -15,12 +15,12 @@ find:
   - {as: unexplained, absence: {event: [watchdog_expired, watchdog_client_died], on: same, between: [end.start - 2m, end.start + 1m]}, coverage: best_effort}
 start: end.start
 end: end.end
-look:
+diagnose:
   - text: "Save the journal of the previous boot of {node}, and list its boots"
     on: "{node}"
     command: "journalctl --until {end.end} -n 5000 -o short-iso-precise | gzip > /root/before-the-boot.txt.gz; journalctl --list-boots"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A filtered or incomplete log can lack the shutdown messages even if the shutdown was clean.
 not_to_confuse: []

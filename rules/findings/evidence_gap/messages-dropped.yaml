@@ -11,13 +11,13 @@ per: node
 merge: 1h
 find:
   - {as: drop, event: [log_rate_limited, log_lost], on: same}
-look:
+diagnose:
   - text: "Check which unit exceeded the rate limit, and how many messages were dropped"
     on: "{node}"
     command: "journalctl -t systemd-journald --since {drop.at} --no-pager | head"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Reduce the log volume of the affected unit, or raise `RateLimitBurst` in /etc/systemd/journald.conf"
 why: |
   While messages are being dropped, an event can occur without leaving a log line.

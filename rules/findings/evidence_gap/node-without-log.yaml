@@ -12,13 +12,13 @@ per: node
 find:
   - {as: gap, state: node.no_log, where: {logs: none}, on: same}
   - {as: server, absence: {state: node.backup_server, on: same}, coverage: best_effort}
-look:
+diagnose:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Most problems of a node are recorded only in its own system log.
 not_to_confuse: []

@@ -14,15 +14,15 @@ per: node
 merge: 10m
 find:
   - {as: dispute, state: node.quorum_contradiction, where: {by: [votes, dump, "its own votes"]}, on: same}
-look:
+diagnose:
   - text: "Check the votes on {node}, and compare the corosync configuration version on all nodes"
     on: "{node}"
     command: "pvecm status; grep config_version /etc/pve/corosync.conf /etc/corosync/corosync.conf"
     expect: "both files have the same `config_version` on every node."
-hold:
+avoid:
   - text: "Do not change votes until all nodes agree on the members and the configuration version"
     forbids: ["pvecm expected"]
-press:
+fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

@@ -17,13 +17,13 @@ per: node
 find:
   - {as: job, state: job.unfinished, on: same}
 jobs: "{job.fields.jobid}"
-look:
+diagnose:
   - text: "Check whether the job is still running, and save its log before the next run overwrites it"
     on: "{node}"
     command: "pvesr status; cp /var/log/pve/replicate/{job.fields.jobid} /root/"
     expect: "`OK` if the job has succeeded since. `SYNCING` means that it is still running, and a `FailCount` above 0 means that it failed."
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   An interrupted run can leave the replicas of a guest's disks at different points in time.
 not_to_confuse:

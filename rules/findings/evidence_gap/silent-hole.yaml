@@ -12,13 +12,13 @@ check: "Gaps in the logs"
 per: node
 find:
   - {as: gap, state: node.no_log, where: {logs: [daemons, silent]}, on: same}
-look:
+diagnose:
   - text: "Check whether the journal on {node} has entries for that period"
     on: "{node}"
     command: "journalctl --since {gap.start} --until {gap.end} --no-pager | head"
     expect: "entries from that period. Collect them and run the analysis again. Empty output means that nothing was logged or the entries were deleted."
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Checks that depend on the absence of a message cannot be evaluated for a gap in the log.
 not_to_confuse: []

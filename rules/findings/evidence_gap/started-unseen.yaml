@@ -16,12 +16,12 @@ find:
   - {as: unexplained, absence: {state: node.ended, on: same, between: [run.start - 1h, run.start + 10m]}, coverage: best_effort}
   - {as: unheard, absence: {state: node.unreachable, where: {meanwhile: restarted}, on: same, between: [run.start, run.start]}, coverage: best_effort}
 end: run.start
-look:
+diagnose:
   - text: "Save the journal of the previous boot of {node}, whose last lines distinguish a reboot from a reset"
     on: "{node}"
     command: "journalctl --until {run.start} -n 5000 -o short-iso-precise | gzip > /root/before-the-boot.txt.gz; journalctl --list-boots"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   The uptime shows when a node booted, but not why.
 not_to_confuse:

@@ -17,14 +17,14 @@ find:
   - {as: expiry, state: node.watchdog_expiring, where: {outcome: quoted}, on: same}
   - {as: unexplained, absence: {state: node.expired_undated, on: same}, coverage: best_effort}
 causes: lock-loss
-look:
+diagnose:
   - text: "List the boots of {node} to find the time of the reset"
     on: "{node}"
     command: "journalctl --list-boots"
-hold:
+avoid:
   - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
     while: offline
-press:
+fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

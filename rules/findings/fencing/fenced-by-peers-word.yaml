@@ -65,14 +65,14 @@ causes:
     cause: unknown
     prior: 0.5
     decided_by: "the node's own journal for that boot and the BMC's event log"
-look:
+diagnose:
   - text: "Review the journal of {node} up to the time of the fence"
     on: "{node}"
     command: "journalctl --until {claim.end} -n 300 --no-pager"
-hold:
+avoid:
   - text: "Do not migrate guests back to {node} until you have verified its network"
     while: offline
-press:
+fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

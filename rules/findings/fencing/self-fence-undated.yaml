@@ -18,7 +18,7 @@ find:
 start: reset.start
 end: reset.end
 causes: lock-loss
-look:
+diagnose:
   - text: "Export the journal of {node} with full timestamps"
     on: "{node}"
     command: "journalctl --since '30 days ago' -o short-iso --no-pager"
@@ -26,8 +26,8 @@ look:
     on: "{node}"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. Any other state means the fault persists."
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A node with active HA services must keep renewing its lock in pmxcfs (/etc/pve). If it fails to do so for 60
   seconds, its watchdog resets it.

@@ -43,7 +43,7 @@ find:
 start: reset.end
 proof: [expired, exit, lock, alive, claim, end]
 causes: lock-loss
-look:
+diagnose:
   - text: "[[Review the journal of {linked.node} just before the reset to see whether links, quorum, the HA lock or load failed first]]"
     cause: unknown
     on: "{node}"
@@ -62,17 +62,17 @@ look:
     on: "{node}"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. Any other state means the fault persists."
-hold:
+avoid:
   - text: "Do not start guests manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
     while: offline
     caution: "Run `ha-manager status` to see the recovery state of each guest."
-press:
+fix:
   - text: "[[Reduce the memory assigned to the guests of {node}, which ran short of memory from {memory.start}, before you start them there again]]"
   - text: "[[Fix the network fault before you migrate guests back to {linked.node}]]"
     cause: network
   - text: "[[Find out what stalled the cluster services on {hang.node}, such as a slow root disk, swapping or a stopped process, before you migrate guests back]]"
     follows_check: true
-later:
+prevent:
   - text: "[[If corosync on {one_link.node} has only one link, add a redundant link on a separate NIC and switch]]"
     goal: "redundant link"
     cause: network

@@ -26,15 +26,15 @@ merge: 2m
 start: expiry.at
 end: end.start
 causes: lock-loss
-look:
+diagnose:
   - text: "Check whether {node} has booted again"
     on: "{node}"
     command: "journalctl --list-boots"
     expect: "a boot that began after {expiry.at}. If the node does not respond, power it on and watch its console."
-hold:
+avoid:
   - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
     while: offline
-press:
+fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

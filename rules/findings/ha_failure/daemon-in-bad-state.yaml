@@ -26,13 +26,13 @@ find:
       - {state: ha.flagged, where: {role: master, status: {contains: "time drift"}}, on: same}
   - {as: unexplained, absence: {state: [ha.dead, ha.lost_agent_lock, node.unreachable, node.inquorate, node.stopping, node.fence_claimed, service.stopped, service.hung], on: same}, coverage: best_effort}
   - {as: clocks, absence: {state: clock.off, on: any}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the quorum, the clock and the journal of the HA services"
     on: "{node}"
     command: "pvecm status; timedatectl; journalctl -u pve-ha-lrm -u pve-ha-crm -n 50 --no-pager"
-hold:
+avoid:
   - text: "Do not kill the HA services, because an armed watchdog then resets the node"
-press: []
+fix: []
 why: |
   A working LRM is listed as `active` or `idle`. In `wait_for_agent_lock` and `lost_agent_lock` it does not manage its
   guests. `detected time drift!` means that the status has a timestamp in the future.

@@ -23,13 +23,13 @@ find:
 causes:
   - {name: configuration, cause: configuration, prior: 3.0, decided_by: "the `crs:` line in /etc/pve/datacenter.cfg"}
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the line of Manager.pm that the error names"}
-look:
+diagnose:
   - text: "Check the scheduler setting and the state of the HA master"
     on: "any node"
     command: "grep -n '^crs:' /etc/pve/datacenter.cfg; ha-manager status"
     expect: "no `crs:` line, or one with a value such as `ha=static`. The master is `active`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Remove the empty `crs:` line from datacenter.cfg"
     on: "any node"
     command: "grep -qx 'crs: *' /etc/pve/datacenter.cfg && pvesh set /cluster/options --delete crs"

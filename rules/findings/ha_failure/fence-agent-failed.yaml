@@ -18,13 +18,13 @@ merge: 1h
 find:
   - {as: failed, event: ha_fence_agent_failed, on: same}
   - {as: others_remain, absence: {event: ha_fencing_failed, on: same, between: [failed.start, failed.end + 10m]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the HA state of the nodes and the configured fence devices"
     on: "any node"
     command: "ha-manager status --verbose && cat /etc/pve/ha/fence.cfg"
-hold:
+avoid:
   - text: "Do not start the guests of the unresponsive node elsewhere until you have confirmed that it is powered off"
-press:
+fix:
   - text: "Fix the address, credentials or agent of the fence device in /etc/pve/ha/fence.cfg"
 why: |
   HA tries the fence devices of a node in order. A device that fails delays the recovery of the guests of that node.

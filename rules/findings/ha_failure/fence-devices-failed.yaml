@@ -16,13 +16,13 @@ per: node
 merge: 1h
 find:
   - {as: failed, event: ha_fencing_failed, on: same}
-look:
+diagnose:
   - text: "Check the HA state of {failed.fields.node} and the configured fence devices"
     on: "any node"
     command: "ha-manager status --verbose && cat /etc/pve/ha/fence.cfg"
-hold:
+avoid:
   - text: "Do not start the guests of {failed.fields.node} on another node until you have confirmed that it is powered off"
-press:
+fix:
   - text: "Power off {failed.fields.node} manually through its BMC or on site"
     while: lasting
 why: |

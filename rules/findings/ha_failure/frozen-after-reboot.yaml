@@ -27,12 +27,12 @@ find:
   - {as: frozen, state: guest.frozen, where: {basis: reboot}, on: same}
   - {as: agent, state: service.down, where: {unit: pve-ha-lrm}, on: same, between: [frozen.start, frozen.start + 1h], optional: true, pick: last}
 guests: "{frozen.fields.guest}"
-look:
+diagnose:
   - text: "Check that the HA agent on {node} is running and that the cluster has an active HA master"
     on: "{node}"
     command: "systemctl status pve-ha-lrm --no-pager; ha-manager status"
     expect: "the service is `active (running)`, and neither the master nor the LRM of {node} has an old timestamp."
-press:
+fix:
   - text: "Start pve-ha-lrm on {node} once the node has quorum, so that HA can unfreeze and start {guests}"
     on: "{node}"
     command: "systemctl start pve-ha-lrm"

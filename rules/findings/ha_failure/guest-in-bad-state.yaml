@@ -28,13 +28,13 @@ find:
         - {event: [ha_service_recovery_failed, ha_disarmed], on: any}
     coverage: best_effort
 guests: "{row.fields.guest}"
-look:
+diagnose:
   - text: "Check whether the state persists, and review the journal of the HA manager on the master node"
     on: "any node"
     command: "ha-manager status; journalctl -u pve-ha-crm -n 50 --no-pager"
-hold:
+avoid:
   - text: "Do not start these guests manually on another node. A guest that runs twice can corrupt its disks"
-press: []
+fix: []
 why: |
   In `fence`, HA waits until the guest's node is fenced. In `recovery`, it is looking for a node that may run the guest.
   In `freeze`, it waits for the LRM of the guest's node to return. Each state normally lasts a few minutes at most.

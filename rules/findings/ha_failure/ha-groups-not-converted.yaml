@@ -23,15 +23,15 @@ find:
   - {as: last, event: ha_group_migration_aborted, on: any, between: [attempts.start, attempts.end + 30d], pick: last}
   - {as: open, absence: {event: ha_group_migration_ended, where: {result: successful}, on: any, between: [attempts.start, attempts.end + 30d]}, coverage: best_effort}
 proof: [last]
-look:
+diagnose:
   - text: "Check the state of each node in HA"
     on: "any node"
     command: "ha-manager status"
     expect: "every `lrm` is `active` or `idle`, and none is in maintenance mode."
-hold:
+avoid:
   - text: "Do not delete /etc/pve/ha/groups.cfg, because HA would lose the node preferences of its guests"
-press: []
-later:
+fix: []
+prevent:
   - text: "Upgrade all nodes to Proxmox VE 9, bring them online and end their maintenance mode. HA then converts the groups automatically"
 why: |
   Proxmox VE 9 replaces HA groups with rules. HA converts them only while every node is upgraded, online and out of

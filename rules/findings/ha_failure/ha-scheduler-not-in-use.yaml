@@ -19,16 +19,16 @@ per: node
 merge: 10m
 find:
   - {as: fallback, threshold: {event: ha_scheduler_fallback, on: same}, count: 3, in_excerpt: 1, within: 10m}
-look:
+diagnose:
   - text: "Check that pvestatd, which publishes the usage data for the scheduler, is running"
     on: "each node"
     command: "systemctl status pvestatd --no-pager"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Restart pvestatd on the node whose usage information is missing"
     where: {reason: {contains: usage information}}
     while: lasting
-later:
+prevent:
   - text: "Update pve-ha-manager and libpve-rs-perl on all nodes, or select another scheduler in the datacenter options"
     where: {reason: {contains: not available}}
 why: |

@@ -51,9 +51,9 @@ causes:
       - {weight: 5.0, stated: true, because: "the service is disabled or masked", state: ha.dead, where: {startup: [disabled, masked]}, on: same}
     decided_by: "the output of `systemctl is-enabled pve-ha-lrm` on the node"
   - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the journal of pve-ha-lrm on the node"}
-look: []
-hold: []
-press: []
+diagnose: []
+avoid: []
+fix: []
 why: |
   `old timestamp - dead?` means that the status of the LRM is more than 30 seconds old. The HA manager depends on the
   LRM to start, stop and migrate the guests of a node.

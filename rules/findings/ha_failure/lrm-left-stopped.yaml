@@ -25,12 +25,12 @@ merge: {within: 1h, on: same}
 find:
   - {as: stall, state: ha.restart_stalled, where: {stage: start}, on: same}
 guests: "{stall.fields.guests}"
-look:
+diagnose:
   - text: "Check why pve-ha-lrm on {node} is not running"
     on: "{node}"
     command: "systemctl status pve-ha-lrm --no-pager; ha-manager status"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Start pve-ha-lrm on {node} once any work on the cluster network is finished and the node has quorum"
     on: "{node}"
     command: "systemctl start pve-ha-lrm"

@@ -25,15 +25,15 @@ merge: {within: 1h, on: same}
 find:
   - {as: stall, state: ha.restart_stalled, where: {stage: exit}, on: same}
 guests: "{stall.fields.guests}"
-look:
+diagnose:
   - text: "Check whether pve-ha-lrm on {node} is waiting for a task, such as a migration"
     on: "{node}"
     command: "systemctl status pve-ha-lrm --no-pager; ha-manager status"
     expect: "the LRM of {node} is `active` or `idle`. In `restart mode`, it waits for any task that is listed among its processes."
-hold:
+avoid:
   - text: "Do not kill pve-ha-lrm, because its armed watchdog then resets {node}"
     forbids: ["systemctl restart pve-ha-lrm", "systemctl kill pve-ha-lrm"]
-press:
+fix:
   - text: "If no task is running, set the HA resources of {node} to `ignored` and migrate its guests before you reboot the node"
     follows_check: true
     while: lasting

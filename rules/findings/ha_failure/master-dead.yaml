@@ -30,13 +30,13 @@ find:
         - {state: guest.stuck, where: {ha: queued}, on: any}
         - {state: [node.unreachable, node.inquorate, node.stopping], on: any, between: [row.start - 2m, row.start + 5m]}
     coverage: best_effort
-look:
+diagnose:
   - text: "Check on each node that the HA manager (pve-ha-crm) is running"
     on: "every node"
     command: "systemctl status pve-ha-crm --no-pager; journalctl -u pve-ha-crm -n 50 --no-pager"
-hold:
+avoid:
   - text: "Do not kill a hung pve-ha-crm, because an armed watchdog then resets its node"
-press:
+fix:
   - text: "Start pve-ha-crm on each node where it is stopped"
     follows_check: true
 why: |

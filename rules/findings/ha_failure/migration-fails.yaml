@@ -20,13 +20,13 @@ find:
   - {as: fail, event: ha_migration_failed, on: same}
   - {as: place, state: guest.placement, where: {guest: "{fail.fields.sid}", about: disk, verdict: start_fails}, on: any, optional: true}
 guests: "{fail.fields.sid}"
-look:
+diagnose:
   - text: "Check why the last migration failed"
     on: "the node of {guests}"
     command: "pvenode task list --errors 1 --vmid {vmid} --limit 10"
     expect: "the list includes the failed `qmigrate` or `vzmigrate` task. Run `pvenode task log` with its UPID to see the error."
-hold: []
-press:
+avoid: []
+fix:
   - text: "If HA keeps retrying, remove the target node from the HA rule or group of {guests} (Datacenter > HA)"
     follows_check: true
 why: |

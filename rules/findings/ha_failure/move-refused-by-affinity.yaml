@@ -20,12 +20,12 @@ find:
 guests: "{refused.fields.sid}"
 causes:
   - {name: configuration, cause: configuration, prior: 3.0, decided_by: "the rules in /etc/pve/ha/rules.cfg"}
-look:
+diagnose:
   - text: "Check which rule separates the two guests"
     on: "any node"
     command: "ha-manager rules config"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Select another target node for {guests}, or first move {refused.fields.other} away from {refused.fields.target}"
 why: |
   A negative resource affinity rule keeps its guests on separate nodes. HA enforces it for manual migrations too. If the

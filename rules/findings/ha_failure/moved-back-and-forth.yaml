@@ -30,15 +30,15 @@ find:
   - {as: span, threshold: {event: crm_service_state_changed, where: {sid: "{first.fields.sid}", to: [migrate, relocate, started]}, on: any, between: [first.at, move.end + 5m]}, count: 4, within: 10m}
 end: span.end
 guests: "{first.fields.sid}"
-look:
+diagnose:
   - text: "Check where the HA guests are running and whether a migration is in progress"
     on: "any node"
     command: "ha-manager status"
     expect: "no service is in the `migrate` state."
-hold:
+avoid:
   - text: "Do not migrate {guests} manually while HA is migrating it"
-press: []
-later:
+fix: []
+prevent:
   - text: "Check the HA rules and node priorities for conflicts"
 why: |
   Each migration uses network bandwidth and memory on both nodes. It also pauses a VM briefly and restarts a container.

@@ -28,15 +28,15 @@ find:
   - {as: span, threshold: {event: crm_service_state_changed, where: {sid: "{first.fields.sid}", to: [migrate, relocate, started]}, on: any, between: [first.at, move.end + 5m]}, count: 4, within: 10m}
 end: span.end
 guests: "{first.fields.sid}"
-look:
+diagnose:
   - text: "Check where the HA guests are running and whether a migration is in progress"
     on: "any node"
     command: "ha-manager status"
     expect: "no service is in the `migrate` state."
-hold:
+avoid:
   - text: "Do not migrate {guests} manually while HA is migrating it"
-press: []
-later:
+fix: []
+prevent:
   - text: "Raise `ha-auto-rebalance-threshold`, `ha-auto-rebalance-margin` or `ha-auto-rebalance-hold-duration` in the `crs` option of /etc/pve/datacenter.cfg, or set `ha-auto-rebalance=0` there"
 why: |
   Each migration uses network bandwidth and memory on both nodes. It also pauses a VM briefly and restarts a container.

@@ -19,13 +19,13 @@ confidence: 0.9
 per: node
 find:
   - {as: kept, state: node.kept_fenced, on: same}
-look:
+diagnose:
   - text: "Check the HA state of each node"
     on: "any node"
     command: "ha-manager status --verbose | grep -A8 node_status"
     expect: "every node is `online`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Restart pve-ha-lrm on {node} to release its lock, so that HA can complete the fencing"
     on: "{node}"
     command: "systemctl restart pve-ha-lrm"

@@ -25,11 +25,11 @@ find:
   - {as: stuck, state: guest.stuck, where: {ha: disarmed}, on: same}
   - {as: unplanned, state: node.unreachable, where: {manner: vanished}, on: same, between: [stuck.start, stuck.start]}
 guests: "{stuck.fields.guest}"
-look:
+diagnose:
   - text: "Check on the console or the BMC of {node} whether it is still running {guests}"
-hold:
+avoid:
   - text: "Do not arm HA or start {guests} on another node while {node} may be running. A disarmed node does not fence itself"
-press:
+fix:
   - text: "Bring {node} back into the cluster, or confirm that it is powered off. Then arm HA again with `ha-manager crm-command arm-ha`"
     follows_check: true
     while: lasting

@@ -25,13 +25,13 @@ merge: {within: 1h, on: any}
 find:
   - {as: stuck, state: guest.stuck, where: {ha: queued, lacks_quorum: "yes"}, on: same}
 guests: "{stuck.fields.guest}"
-look:
+diagnose:
   - text: "Check that HA has processed {guests} after quorum has returned"
     on: "any node"
     command: "ha-manager status"
     expect: "the output shows `quorum OK` and an active master, and no service is queued."
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A service is queued from when it is added to HA until the master processes it. Only a node with quorum can be the master.
 not_to_confuse:

@@ -25,17 +25,17 @@ find:
   - {as: twice, state: guest.doubled, where: {by: recovery}, on: same}
   - {as: expiry, event: [watchdog_expired, watchdog_client_died], on: other, between: [twice.start - 5m, twice.start], pick: last, optional: true}
 guests: "{twice.fields.guest}"
-look:
+diagnose:
   - text: "Check which watchdog {twice.fields.other} uses and whether it is configured to reset the node"
     on: "{twice.fields.other}"
     command: "cat /etc/default/pve-ha-manager; grep -r . /etc/modprobe.d/ | grep -i -e watchdog -e wdt"
-hold:
+avoid:
   - text: "Do not rely on the disks of {guests} or delete its older backups until its file systems and databases have been checked"
-    haste: doubtful
-press:
+    urgency: doubtful
+fix:
   - text: "Check the file systems and databases of {guests}. If they are damaged, restore the last backup from before {twice.start} to a new VMID"
-    haste: doubtful
-later:
+    urgency: doubtful
+prevent:
   - text: "Configure the watchdog of {twice.fields.other} to reset the node (`action=power_cycle` or `action=reset` for an IPMI watchdog), and test it"
 why: |
   HA waits for the lock of a lost node to expire and assumes that the watchdog has reset the node by then. A watchdog

@@ -24,15 +24,15 @@ find:
   - {as: twice, state: guest.doubled, where: {by: forced_unseen}, on: same}
 end: twice.start
 guests: "{twice.fields.guest}"
-look:
+diagnose:
   - text: "Check that no guest is running on two nodes"
     on: "every node"
     command: "qm list; pct list"
-hold:
+avoid:
   - text: "Do not stop a guest until you have seen it running on two nodes"
-press:
+fix:
   - text: "If a guest did run on two nodes, check its file systems and databases before you delete older backups"
-    haste: doubtful
+    urgency: doubtful
 why: |
   HA considers a node fenced once it holds the lock of that node. After `pvecm expected`, each partition has its own
   copy of the locks, so both sides recover the guests of the other side while those are still running.

@@ -28,13 +28,13 @@ per: node
 find:
   - {as: twice, state: guest.doubled, where: {by: forced}, on: same}
 guests: "{twice.fields.guest}"
-look: []
-hold:
+diagnose: []
+avoid:
   - text: "Do not delete older backups of a guest that ran twice until its file systems and databases have been checked"
-    haste: doubtful
-press:
+    urgency: doubtful
+fix:
   - text: "Check the file systems and databases of each guest that ran twice. If they are damaged, restore a backup from before the split-brain to a new VMID"
-    haste: doubtful
+    urgency: doubtful
 why: |
   HA considers a node fenced once it holds the lock of that node. After `pvecm expected`, each partition has its own
   copy of the locks, so both sides recover the guests of the other side while those are still running.

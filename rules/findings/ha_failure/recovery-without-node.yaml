@@ -29,7 +29,7 @@ causes:
       - {weight: 1.0, because: "another node's HA manager was on standby", state: crm.slave, on: any, between: [failed.at - 10m, failed.at]}
     decided_by: "the nodes that /etc/pve/ha/groups.cfg or rules.cfg allows for the guest"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the files in /etc/pve/ha/ and the nodes that were online at that time"}
-look:
+diagnose:
   - text: "Check whether a restricted HA group limits the nodes for {guests}"
     on: "any node"
     command: "ha-manager groupconfig"
@@ -40,10 +40,10 @@ look:
     command: "ha-manager rules config"
     pve: "9"
     where: {limit.fields.about: ""}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Bring an allowed node back online, or allow another node that has the disks of {guests}"
-    haste: off
+    urgency: off
 why: |
   HA keeps the service in the recovery state and retries in every cycle. The guest stays down until an allowed node is
   online.

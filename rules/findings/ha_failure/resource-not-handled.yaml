@@ -22,13 +22,13 @@ find:
       - {event: ha_resource_error, where: {aborted: {not: ""}}, on: same}
   - {as: not_in_error, absence: {state: guest.error, on: any, between: [error.start, error.end + 1m]}, coverage: best_effort}
 guests: "{error.fields.sid}"
-look:
+diagnose:
   - text: "Compare the state and node of each HA resource with the location of its configuration"
     on: "{node}"
     command: "ha-manager status; find /etc/pve/nodes -name '[0-9]*.conf'"
     expect: "every resource is in its requested state, on the node that holds its configuration."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Review the HA journal of {node} around the quoted error, and check that all nodes run the same version of pve-ha-manager"
 why: |
   HA acts only on resources whose configuration and state are consistent. A single error right after a guest was moved or

@@ -22,16 +22,16 @@ find:
   - {as: fails, threshold: {event: [ha_unexpected_error, crm_state_read_failed, lrm_state_read_failed], where: {empty_in: ""}, on: same}, count: 3, in_excerpt: 2, within: 5m}
   - {as: quorate, absence: {state: node.inquorate, on: same, between: [fails.start - 1m, fails.end]}, coverage: best_effort}
   - {as: mounted, absence: {state: service.blocked, where: {unit: pve-cluster, how: refused}, on: same, between: [fails.start, fails.end]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Review the journal of the HA services"
     on: "{node}"
     command: "journalctl -u pve-ha-crm -u pve-ha-lrm --since {fails.start} --no-pager | head -n 60"
   - text: "Check that the HA configuration and status files are readable"
     on: "{node}"
     command: "ha-manager status; ls -l /etc/pve/ha"
-hold:
+avoid:
   - text: "Do not delete anything in /etc/pve/ha until you have backed it up"
-press: []
+fix: []
 why: |
   The HA services work in cycles of a few seconds. A single failed cycle is harmless, but guests are not managed while
   every cycle fails.

@@ -32,14 +32,14 @@ causes:
       - {weight: 2.5, because: "a volume, storage, device or bridge was reported missing or offline shortly before", event: [guest.volume_missing, guest.storage_not_on_node, guest.device_missing, guest.bridge_missing, storage.offline], on: any, between: [error.at - 30m, error.at + 5s]}
     decided_by: "the task log of the last start (`qmstart` or `hastart`)"
   - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the task log of the last start, stop or migration of the guest, and the CRM log on the HA master"}
-look:
+diagnose:
   - text: "Check which task of {guests} failed"
     on: "the node of {guests}"
     command: "pvenode task list --errors 1 --vmid {vmid} --limit 10"
     expect: "the list includes the failed start or stop. Run `pvenode task log` with its UPID to see the error."
     while: lasting
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   HA does not act on a service in the error state. It refuses every requested state except `disabled` and does not
   recover the guest if its node fails. A guest whose stop failed can still be running.

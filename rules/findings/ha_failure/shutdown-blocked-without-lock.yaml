@@ -25,13 +25,13 @@ find:
         - {state: ha.lost_agent_lock, where: {regained: "yes"}, on: same, between: [blocked.start, blocked.start]}
         - {state: node.watchdog_expiring, on: same, between: [blocked.start - 1m, blocked.start + 3m]}
     coverage: best_effort
-look:
+diagnose:
   - text: "Check how the previous boot ended, and whether the node had quorum"
     on: "{node}"
     command: "journalctl --since {blocked.start} -n 100 --no-pager"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Before you shut down the whole cluster, stop the HA guests and then pve-ha-lrm on all nodes while the cluster has quorum"
 why: |
   An LRM without its lock can neither stop nor migrate its guests, and it no longer updates the watchdog.

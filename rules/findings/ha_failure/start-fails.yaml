@@ -37,20 +37,20 @@ causes:
       - {weight: 2.5, because: "a storage was offline or unresponsive at that time", event: [storage.offline, storage.unreachable, storage.nfs_down, zfs_pool_suspended], on: any, between: [fail.at - 10m, fail.at + 10s]}
     decided_by: "the output of `pvesm status` on that node"
   - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the task log of the start (`qmstart`, `vzstart`) on that node"}
-look:
+diagnose:
   - text: "Check why the start failed"
     on: "{fail.node}"
     command: "pvenode task list --errors 1 --vmid {vmid} --limit 10"
     expect: "the list includes the failed start. Run `pvenode task log` with its UPID to see the error."
-hold:
+avoid:
   - while: down
     text: "Do not copy or move the disks of {guests} while HA is still trying to start it"
-press:
+fix:
   - while: down
     text: "[[Remove drive {image.fields.disk} from {guests}, because its image is on local storage and may be missing on other nodes]]"
     on: "the node of {guests}"
     command: "qm set {vmid} --delete {image.fields.disk}"
-    haste: off
+    urgency: off
 why: |
   HA relocates a guest that fails to start until the relocation limit is reached. It then puts the guest into the error
   state.

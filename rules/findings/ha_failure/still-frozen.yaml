@@ -25,14 +25,14 @@ find:
   - {as: frozen, state: guest.frozen, where: {basis: master}, on: same}
   - {as: unexplained, absence: {state: ha.restart_stalled, on: same, between: [frozen.start, frozen.start + 2m]}, coverage: best_effort}
 guests: "{frozen.fields.guest}"
-look:
+diagnose:
   - text: "Check that {node} is online and that its HA agent is running"
     on: "{node}"
     command: "systemctl status pve-ha-lrm --no-pager; ha-manager status"
     expect: "the service is `active (running)`, and no HA service is in the freeze state."
-hold:
+avoid:
   - text: "Do not start {guests} manually on another node until you have confirmed that {node} is powered off"
-press:
+fix:
   - text: "Start pve-ha-lrm on {node} if it is stopped and the node has quorum, so that HA can unfreeze {guests}"
     on: "{node}"
     command: "systemctl start pve-ha-lrm"

@@ -18,14 +18,14 @@ merge: 15m
 guests: "{stop.fields.sid}"
 find:
   - {as: stop, event: ha_service_stop_failed, on: same}
-look:
+diagnose:
   - text: "Check why the stop failed"
     on: "{node}"
     command: "pvenode task list --errors 1 --vmid {vmid} --limit 10"
     expect: "the list includes the failed stop. Run `pvenode task log` with its UPID to see the error."
-hold:
+avoid:
   - text: "Do not start {guests} on another node while it is still running, because two instances would write to the same disk"
-press: []
+fix: []
 why: |
   A guest keeps running if it ignores the shutdown request or its disk I/O is blocked. Operations that wait for the
   guest, such as a reboot of its node, are delayed too.

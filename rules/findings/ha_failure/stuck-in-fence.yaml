@@ -24,21 +24,21 @@ find:
   - {as: stuck, state: guest.stuck, where: {ha: fence}, on: same}
   - {as: master, state: service.down, where: {unit: pve-ha-crm}, on: any, between: [stuck.start, stuck.start + 3m], optional: true}
 guests: "{stuck.fields.guest}"
-look:
+diagnose:
   - text: "Check that the cluster has quorum and an active HA master"
     on: "any node"
     command: "ha-manager status"
     expect: "the output shows `quorum OK` and an active master. HA then resumes the recovery automatically."
-hold:
+avoid:
   - text: "Do not start {guests} manually on another node until you have confirmed that {node} is powered off"
-press:
+fix:
   - text: "Bring enough nodes online to restore quorum, so that HA can recover {guests}"
     where: {lacks_quorum: "yes"}
-    haste: off
+    urgency: off
   - text: "Start pve-ha-crm on each quorate node where it is not running, so that an HA master can recover {guests}"
     where: {lacks_quorum: "no"}
     follows_check: true
-    haste: off
+    urgency: off
 why: |
   A service stays in the fence state until the HA master acquires the lock of the lost node. Only a master in a quorate
   partition can acquire that lock.

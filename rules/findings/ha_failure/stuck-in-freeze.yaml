@@ -25,13 +25,13 @@ merge: {within: 1h, on: same}
 find:
   - {as: stuck, state: guest.stuck, where: {ha: freeze}, on: same}
 guests: "{stuck.fields.guest}"
-look:
+diagnose:
   - text: "Check on the console or the BMC of {node} whether it is powered off or hung during shutdown or boot"
-hold:
+avoid:
   - text: "Do not start {guests} manually on another node until you have confirmed that {node} is powered off"
-press:
+fix:
   - text: "Start {node}, so that HA can resume managing {guests} there"
-    haste: off
+    urgency: off
 why: |
   HA expects a reboot to be brief. It freezes the services of the node and waits for the node without a time limit.
 not_to_confuse:

@@ -24,13 +24,13 @@ merge: {within: 1h, on: any}
 find:
   - {as: stuck, state: guest.stuck, where: {ha: queued, lacks_quorum: "no"}, on: same}
 guests: "{stuck.fields.guest}"
-look:
+diagnose:
   - text: "Check the status and the journal of pve-ha-crm on every node"
     on: "every node"
     command: "systemctl status pve-ha-crm --no-pager; journalctl -u pve-ha-crm -n 50 --no-pager"
     where: {watchdog: ""}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Fix the error in the journal of pve-ha-crm, then start the service on every node, so that a master is elected within about two minutes"
     on: "every node"
     command: "systemctl reset-failed pve-ha-crm && systemctl start pve-ha-crm"

@@ -25,7 +25,7 @@ confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: ha_failure}}
 guests: ["vm:{error.fields.vm}", "ct:{error.fields.ct}"]
-look:
+diagnose:
   - text: "Check the state of the HA manager and its resources"
     on: "{node}"
     command: "ha-manager status"

@@ -29,14 +29,14 @@ find:
   - {as: mux, state: service.down, where: {unit: watchdog-mux, ended: [crash, unknown]}, on: same, between: [unfed.start - 5s, unfed.start], optional: true}
 phrases:
   mux.fields.ended: {crash: crashed, unknown: was killed}
-look:
+diagnose:
   - text: "Check that watchdog-mux and the HA services are running"
     on: "{node}"
     command: "systemctl status watchdog-mux pve-ha-lrm pve-ha-crm --no-pager"
     expect: "all three services are `active (running)`."
-hold:
+avoid:
   - text: "Do not restart watchdog-mux while {node} has HA guests, because that resets the node"
-press:
+fix:
   - text: "Migrate the guests off {node} while it is still running"
     while: lasting
 why: |

@@ -30,14 +30,14 @@ find:
         - {event: [watchdog_expired, watchdog_client_died], on: same, between: [late.start, last.start]}
     coverage: best_effort
 end: late.start
-look:
+diagnose:
   - text: "Check whether {node} was reset, and that its HA services are running"
     on: "{node}"
     command: "uptime -s; systemctl status pve-cluster watchdog-mux pve-ha-lrm pve-ha-crm --no-pager"
     expect: "the boot time is earlier than the warning, and all services are `active (running)`."
-hold:
+avoid:
   - text: "Do not restart watchdog-mux while {node} has HA guests, because that resets the node"
-press: []
+fix: []
 why: |
   The LRM updates the watchdog only while it holds its lock in /etc/pve. The watchdog expires 60 s after the last update.
 not_to_confuse:

@@ -20,10 +20,10 @@ per: node
 merge: {within: 0s, by: [missing, nodes, suitable]}
 find:
   - {as: place, state: guest.placement, where: {about: device, verdict: start_fails}, on: same}
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Add {place.fields.missing} to {place.fields.nodes}, or restrict {guests} to {place.fields.suitable} with {ha_restriction}"
 why: |
   HA does not check devices or bridges when it selects a node. The start fails on a node that lacks one of them.

@@ -22,13 +22,13 @@ per: node
 find:
   - {as: place, state: guest.placement, where: {verdict: wrong_data, about: disk}, on: same}
 storages: "{place.fields.storage}"
-look:
+diagnose:
   - text: "Compare the disks of {guests} on these nodes"
     on: "{place.fields.home} and {place.fields.nodes}"
     command: "zfs list -Hp -o name,used,written,creation | grep -E -- '-{vmid}-disk-'"
-hold:
+avoid:
   - text: "Do not shut down {place.fields.home} until this is fixed, because HA could start {guests} from the wrong disk without any error"
-press:
+fix:
   - text: "Rename the leftover disks of {guests} on {place.fields.nodes} with the prefix `old-`"
     follows_check: true
     caution: "Do this only on nodes where the guest is not running. Otherwise, the guest loses its active disk."

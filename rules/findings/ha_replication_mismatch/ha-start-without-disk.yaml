@@ -37,10 +37,10 @@ find:
       - {event: ha_service_start_failed, where: {sid: "{start.fields.guest}"}, on: same, between: [start.start, start.end + 1m]}
   - {as: moved, absence: {event: ha_service_recovered, where: {sid: "{start.fields.guest}", to: "{start.node}"}, on: any, between: [start.start - 1h, start.start + 5s]}, coverage: best_effort}
 guests: "{start.fields.guest}"
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "If {guests} uses local storage, replicate it to the other nodes, or restrict it to the nodes that have its disks with {ha_restriction}"
     where: {reason: {contains: [logical volume, dataset, zvol, local, pool, not available]}}
 why: |

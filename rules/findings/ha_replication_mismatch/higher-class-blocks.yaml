@@ -20,13 +20,13 @@ per: node
 merge: 0s
 find:
   - {as: place, state: guest.placement, where: {lower: {not: ""}}, on: same}
-look:
+diagnose:
   - text: "Check the allowed nodes and their priorities for {guests}"
     on: "any node"
     command: "cat /etc/pve/ha/groups.cfg /etc/pve/ha/rules.cfg"
     expect: "one of the two files lists the nodes and priorities. The other file may be missing, depending on the version."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Assign the same priority to all nodes that can run {guests}, and exclude the other nodes with a strict rule or a restricted group"
 why: |
   HA selects a node with a lower priority only if no node with a higher priority is online. A failed start does not

@@ -25,20 +25,20 @@ merge: 0s
 find:
   - {as: place, state: guest.placement, where: {about: image, verdict: start_fails}, on: same}
 storages: "{place.fields.storage}"
-look:
+diagnose:
   - text: "Check which drive or option of {guests} uses the local file"
     on: "{place.fields.home}"
     command: "{tool} config {vmid}"
     expect: "no drive or option refers to a file on local storage. A common leftover is an installation ISO in `ide2`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Remove drive {place.fields.disk} with the local image from {guests}, then start the guest again"
     on: "the node of {guests}"
     command: "qm set {place.fields.vmid} --delete {place.fields.disk}"
     while: lasting
     where: {moved_there: "yes", row: "14"}
-    haste: off
-later:
+    urgency: off
+prevent:
   - text: "Detach the local file from {guests}, or move it to a storage that all nodes can access"
 why: |
   A guest does not start if a configured image or script is missing. This is a common reason for a failed recovery when

@@ -20,14 +20,14 @@ per: node
 find:
   - {as: place, state: guest.placement, where: {about: memory}, on: same}
 storages: "{place.fields.storage}"
-look:
+diagnose:
   - text: "Check whether {guests} is still hibernated"
     on: "{place.fields.home}"
     command: "qm config {vmid} | grep -E '^(lock|vmstate)'"
     expect: "the output is empty, which means that the VM has been resumed."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Resume {guests} on {place.fields.home} if it should be running, because HA cannot resume it on another node"
 why: |
   The memory of a hibernated VM is saved in a separate volume. That volume is replicated only if it is on ZFS and a

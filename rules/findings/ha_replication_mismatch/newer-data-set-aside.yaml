@@ -21,14 +21,14 @@ per: node
 find:
   - {as: back, state: guest.restored, where: {saved: ["yes", likely]}, on: same}
 jobs: "{back.fields.jobid}"
-look:
+diagnose:
   - text: "Check whether {back.fields.guest} needs any of the newer data in {back.fields.saved_in}"
     on: "{back.fields.node_before}"
     command: "zfs list -o name,written,creation | grep -E -- 'WRITTEN|-{vmid}-disk-'"
     expect: "`WRITTEN` is the amount of data that was written to the renamed volume after the last sync."
-hold:
+avoid:
   - text: "Do not destroy {back.fields.saved_in} on {back.fields.node_before} until you have copied the data that {back.fields.guest} needs"
-press: []
+fix: []
 why: |
   After a recovery, replication reverses its direction and replaces the disks on the old node. A volume that was renamed
   before that run keeps the data that was written between the last sync and the failure.

@@ -17,14 +17,14 @@ per: node
 find:
   - {as: back, state: guest.restored, where: {overwritten: "yes", saved: "no"}, on: same}
 jobs: "{back.fields.jobid}"
-look:
+diagnose:
   - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries from shortly before {back.fields.node_before} was lost"
   - text: "Check whether a snapshot or backup from that period still exists"
     on: "{back.fields.node_before}"
     command: "zfs list -t snapshot -o name,creation | grep -- -{vmid}-disk-"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Shorten the replication interval to reduce the data loss in the next failover"
 why: |
   After a recovery, the replication job reverses its direction automatically. Its first run overwrites the disks on the

@@ -23,13 +23,13 @@ merge: 0s
 find:
   - {as: place, state: guest.placement, where: {verdict: start_fails, about: disk}, on: same}
 storages: "{place.fields.storage}"
-look:
+diagnose:
   - text: "Check which replication jobs exist and when they last synced"
     on: "{place.fields.home}"
     command: "pvesr list; pvesr status"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Replicate {guests} to the other nodes, or restrict it to the nodes that have its disks with {ha_restriction}"
 why: |
   After fencing, HA selects a node by priority and load without checking storage or replication. If a disk is missing

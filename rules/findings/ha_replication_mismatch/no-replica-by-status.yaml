@@ -27,13 +27,13 @@ per: node
 merge: 0s
 find:
   - {as: guest, state: guest.unreplicated, on: same}
-look:
+diagnose:
   - text: "Check which storages are shared, which replication jobs exist, and where HA may start {guests}"
     on: "{node}"
     command: "cat /etc/pve/storage.cfg; pvesr list; ha-manager config"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Replicate {guests} to the other nodes, or move the disks to shared storage"
 why: |
   An HA recovery moves only the configuration of a guest. Its disks must be on shared storage or replicated to the new

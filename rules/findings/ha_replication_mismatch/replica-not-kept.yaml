@@ -23,14 +23,14 @@ merge: 0s
 find:
   - {as: place, state: guest.placement, where: {verdict: stale, row: "5"}, on: same}
 storages: "{place.fields.storage}"
-look:
+diagnose:
   - text: "Check the age of the replica and whether its job is disabled"
     on: "{place.fields.home}"
     command: "pvesr list; pvesr status"
     expect: "the job is enabled and `LastSync` is recent. `LastSync` is the time of the data in the replica."
-hold:
+avoid:
   - text: "Do not reboot {place.fields.home} until the replica is current, because HA could start {guests} from outdated data"
-press:
+fix:
   - text: "Fix the error in the log of the replication job, or enable the job if it is disabled"
     requires: replica-unchanged
 why: |

@@ -20,14 +20,14 @@ merge: 1h
 find:
   - {as: twice, state: guest.doubled, where: {by: ""}, on: same}
 guests: "{twice.fields.guest}"
-look: []
-hold:
+diagnose: []
+avoid:
   - text: "Disable all replication jobs of {twice.fields.guest} (see `pvesr list`), and do not start another instance until you know which data is correct"
-    haste: overwritten
+    urgency: overwritten
     forbids: ["pvesr enable {vmid}-0", "pvesr enable {vmid}-1", "pvesr schedule-now {vmid}-0", "pvesr schedule-now {vmid}-1", "migrate {vmid}"]
-press:
+fix:
   - text: "Check the file systems and databases on shared disks. If they are damaged, restore the last backup from before {twice.start} to a new VMID. Back up replicated disks on both nodes before you choose one"
-    haste: doubtful
+    urgency: doubtful
 why: |
   The directory of a guest's configuration in /etc/pve determines the node that owns the guest. If that file is moved
   while the old node is still running, manually or after quorum was forced, two instances can write to the same disk.

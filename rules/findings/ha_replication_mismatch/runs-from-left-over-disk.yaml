@@ -20,19 +20,19 @@ per: node
 find:
   - {as: old, state: guest.left_over, on: same}
 guests: "{old.fields.guest}"
-look:
+diagnose:
   - text: "Check the age of the disk that {old.fields.guest} is using"
     on: "{old.fields.node_after}"
     command: "zfs list -Hp -t snapshot -o name,creation | grep -- -{old.fields.vmid}-disk-; lvs -o name,lv_time | grep -- -{old.fields.vmid}-disk-"
     expect: "the newest snapshot, or the creation time of the volume, indicates the age of the data."
-hold:
+avoid:
   - text: "Do not delete either disk of {old.fields.guest}, because {old.fields.node_before} has the data up to the failure and {old.fields.node_after} has the data written since"
-    haste: overwritten
-press:
+    urgency: overwritten
+fix:
   - text: "Shut down {old.fields.guest} before it writes more data, then start it on {old.fields.node_before} from its current disk"
     caution: "Move only the configuration file in /etc/pve/nodes. Do not migrate the guest, because a migration copies the outdated disk."
-    haste: overwritten
-later:
+    urgency: overwritten
+prevent:
   - text: "Replicate {old.fields.guest} to the nodes on which HA may start it, or restrict it to its node with {ha_restriction}"
 why: |
   HA does not verify the contents of a disk. A volume of the same name left by an old replication job or migration lets

@@ -27,10 +27,10 @@ find:
   - {as: disk, absence: {state: task.failed, where: {guest: "{start.fields.guest}", reason: {contains: ["bridge '", ":iso/", ":snippets/"]}}, on: same, between: [start.start, start.start]}, coverage: best_effort}
   - {as: moved, event: ha_service_recovered, where: {sid: "{start.fields.guest}", to: "{start.node}"}, on: any, between: [start.start - 1h, start.start + 5s]}
 guests: "{start.fields.guest}"
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Restrict {guests} to the nodes that have its disk with {ha_restriction}, or replicate the disk, so that the next outage of {moved.fields.from} does not have the same effect"
 why: |
   HA selects a recovery node by load and priority, not by storage. With the default shutdown policy `conditional`, HA

@@ -21,13 +21,13 @@ confidence: 0.85
 per: node
 find:
   - {as: place, state: guest.placement, where: {about: device, verdict: wrong_data}, on: same}
-look:
+diagnose:
   - text: "Compare the PCI devices of the nodes"
     on: "{place.fields.home} and {place.fields.nodes}"
     command: "lspci -nn"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Use a resource mapping (Datacenter > Resource Mappings) instead of the PCI address, or restrict {guests} to {place.fields.suitable} with {ha_restriction}"
 why: |
   PCI passthrough takes whichever device has the configured address. On another node, that can be a NIC or disk

@@ -17,11 +17,11 @@ find:
 causes:
   - {name: hardware, cause: hardware, prior: 0.5, asks_for: bmc_log, decided_by: "the BMC's event log for that minute"}
   - {name: operator, cause: operator, prior: -0.5, decided_by: "whether the NMI button was pressed or an NMI was sent from the BMC"}
-look:
+diagnose:
   - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Update the firmware of {node} and its expansion cards"
 why: |
   An NMI can come from memory, a PCIe device or a command sent through the BMC. The kernel usually continues, but the

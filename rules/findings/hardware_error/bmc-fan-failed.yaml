@@ -15,10 +15,10 @@ per: node
 merge: 1h
 find:
   - {as: record, state: node.bmc_record, where: {what: fan}, on: same}
-look:
+diagnose:
   - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the fans of {node}, and replace any that have failed"
 why: |
   Without enough airflow, the CPUs are throttled first. If the temperature keeps rising, the hardware powers itself off.

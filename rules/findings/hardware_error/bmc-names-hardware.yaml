@@ -21,10 +21,10 @@ per: node
 merge: 1h
 find:
   - {as: record, state: node.bmc_record, where: {what: [hardware, thermal]}, on: same}
-look:
+diagnose:
   - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Migrate the guests away from {node}, then test its memory, CPUs and fans"
     standalone: "Shut down the guests of {node}, then test its memory, CPUs and fans"
 why: |

@@ -19,10 +19,10 @@ per: node
 merge: 1h
 find:
   - {as: record, event: bmc_event, where: {event: {contains: [power supply, fan, redundancy, temperature, voltage, memory, processor, drive]}}, on: same}
-look:
+diagnose:
   - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the sensor of the component that the BMC names, and replace the component if it has failed. Power supplies and fans are usually hot-swappable"
 why: |
   A server with redundant power supplies or fans keeps running after one fails, but a second failure can take it down.

@@ -18,13 +18,13 @@ per: node
 merge: 1h
 find:
   - {as: part, state: device.failing, where: {kind: iommu, phase: ""}, on: same}
-look:
+diagnose:
   - text: "Identify the device and its driver"
     on: "{node}"
     command: "lspci -nnk"
     allow: {program: "pciutils is installed with Proxmox VE"}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Update the firmware of the node and the device. For a passthrough device, assign all devices in its IOMMU group to the same guest"
 why: |
   A device whose memory accesses are blocked can malfunction, which may stall its disks or network traffic.

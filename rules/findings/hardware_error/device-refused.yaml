@@ -18,13 +18,13 @@ per: node
 merge: 1h
 find:
   - {as: part, state: device.failing, where: {kind: refused}, on: same}
-look:
+diagnose:
   - text: "Identify the device and its driver"
     on: "{node}"
     command: "lspci -nnk"
     allow: {program: "pciutils is installed with Proxmox VE"}
-hold: []
-press:
+avoid: []
+fix:
   - text: "If the fault began with an update, select the previous kernel in the boot menu. Otherwise, update the firmware of the device"
     follows_check: true
 why: |

@@ -18,13 +18,13 @@ per: node
 merge: 1h
 find:
   - {as: part, state: device.failing, where: {kind: controller, phase: "", how: {not: few}}, on: same}
-look:
+diagnose:
   - text: "Check that all disks on the controller are present"
     on: "{node}"
     command: "lsblk -o NAME,HCTL,TRAN,MODEL,SERIAL; journalctl _TRANSPORT=kernel --since {part.start} --no-pager | head -n 100"
-hold:
+avoid:
   - text: "Do not replace any disk until you have checked the controller"
-press:
+fix:
   - text: "Check the cooling of the controller, reseat it and its cables, and update its firmware. Replace it if the errors continue"
 why: |
   A controller failure can stall all attached disks at once. Pools may be suspended, guests may hang, and a node with

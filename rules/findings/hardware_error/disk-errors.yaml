@@ -23,7 +23,7 @@ find:
   - {as: smart, state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [failing, sectors, self_test, errors]}, on: same, between: [disk.start - 30d, disk.start - 1m], optional: true}
 guests: "{disk.fields.guests}"
 impact: {effect: unknown, text: "Stored on the disk that had errors"}
-look:
+diagnose:
   - text: "Check the state and the redundancy of pool {disk.fields.pool}"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {disk.fields.pool}"
@@ -49,9 +49,9 @@ look:
     command: "timeout -k 5 20 zpool status -LP {disk.fields.pool}"
     where: {path: "", port: "", pool: {not: ""}}
     expect: "the device path of each disk. Run `smartctl -x` on the one with errors to check its health."
-hold:
+avoid:
   - text: "Do not start a scrub or a full backup on a pool without redundancy until you have copied the most important data"
-press:
+fix:
   - text: "Copy the important data, then replace the disk, cable or slot, depending on the SMART counters"
     follows_check: true
 why: |

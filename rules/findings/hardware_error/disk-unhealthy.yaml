@@ -30,17 +30,17 @@ per: node
 merge: 1d
 find:
   - {as: disk, state: disk.unhealthy, on: same}
-look:
+diagnose:
   - text: "Check the SMART data of disk {disk.fields.dev}"
     on: "{node}"
     command: "smartctl -x {disk.fields.path}"
     where: {path: {not: ""}}
     expect: "no rising counts of pending, reallocated or uncorrectable sectors, and `Percentage Used` below 100. Otherwise, replace the disk."
-hold:
+avoid:
   - text: "Do not unplug a disk until you have identified it by its serial number"
-press:
+fix:
   - text: "Copy any data that is stored only on {disk.fields.dev}, then replace the disk. In a redundant pool, use the pool's replacement procedure"
-    haste: unprotected
+    urgency: unprotected
 why: |
   A disk with SMART warnings can work for months or fail at any time. Replacing it is safest while its pool still has
   redundancy.

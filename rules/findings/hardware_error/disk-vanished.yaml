@@ -18,14 +18,14 @@ per: node
 merge: 1h
 find:
   - {as: disk, state: disk.failing, where: {remote: "", phase: "", together: "", lost: "yes"}, on: same}
-look:
+diagnose:
   - text: "List the disks on {node} with their serial numbers"
     on: "{node}"
     command: "lsblk -o NAME,SIZE,MODEL,SERIAL"
     expect: "all disks are listed, possibly under new names. A missing disk was removed or has lost its connection or power."
-hold:
+avoid:
   - text: "Do not discard the disk unless its SMART data (`smartctl -x`) shows a fault"
-press:
+fix:
   - text: "If the disk was not removed intentionally, reconnect it or change its cable or slot, and check that it rejoins its pool"
     follows_check: true
 why: |

@@ -19,13 +19,13 @@ check: "Disk errors on a shared controller"
 per: node
 find:
   - {as: part, state: controller.suspect, on: same}
-look:
+diagnose:
   - text: "List the disks by controller, and review the link errors"
     on: "{node}"
     command: "ls -l /dev/disk/by-path/; journalctl _TRANSPORT=kernel --no-pager | grep -E 'ata[0-9]+.*(exception|SError)' | tail -n 50"
-hold:
+avoid:
   - text: "Do not replace any disk until you have checked the controller"
-press:
+fix:
   - text: "Check the cables, cooling and power of the controller, or move the disks to another controller. Then check whether the errors continue"
 why: |
   Independent disks rarely fail together. Replacing them one by one does not fix a controller fault and puts the pool

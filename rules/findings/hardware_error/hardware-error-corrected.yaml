@@ -18,7 +18,7 @@ find:
   - {as: part, event: hardware.error_part, on: same, between: [error.start - 2s, error.start + 2s], optional: true}
   - {as: seldom, absence: {event: memory_error, where: {kind: CE}, count: 5, on: same, between: [error.start - 1d, error.start + 1d]}, coverage: best_effort}
   - {as: counters, snapshot: edac_counters, on: same, pick: last, optional: true}
-look:
+diagnose:
   - text: "Check the error counts of the memory modules"
     on: "{node}"
     command: "grep . /sys/devices/system/edac/mc/mc*/dimm*/dimm_ce_count /sys/devices/system/edac/mc/mc*/dimm*/dimm_label; dmidecode -t memory"
@@ -29,9 +29,9 @@ look:
     command: "dmidecode -t memory"
     where: {counters.fields.modules: {not: ""}}
     expect: "a `Locator` and a `Part Number` for each module. The manual of the mainboard maps channels to slots."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Replace the memory module if its errors continue"
 why: |
   ECC memory corrects single-bit errors automatically. Repeated errors in one module indicate that it is failing.

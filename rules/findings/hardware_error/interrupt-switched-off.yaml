@@ -18,13 +18,13 @@ per: node
 merge: 1h
 find:
   - {as: part, state: device.failing, where: {kind: interrupt}, on: same}
-look:
+diagnose:
   - text: "Check which devices share the interrupt"
     on: "{node}"
     command: "grep -w {part.fields.device} /proc/interrupts"
     expect: "the affected devices are listed at the end of the line."
-hold: []
-press:
+avoid: []
+fix:
   - text: "If a device on this interrupt is passed through, remove it from the guest or move it to another slot. Then reboot {node} in a maintenance window"
     follows_check: true
 why: |

@@ -15,16 +15,16 @@ merge: 1h
 find:
   - {as: error, event: [hardware_error, hardware.machine_check], on: same}
   - {as: grave, absence: {any: [{event: hardware.error_corrected, on: same, between: [error.start - 2s, error.start + 2s]}, {event: memory_error, where: {kind: CE}, on: same, between: [error.start - 2s, error.start + 2s]}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Review the hardware error messages to identify the component"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --since {error.start} --no-pager | grep -i 'hardware error' | head -n 100"
   - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Migrate the guests away from {node}, then test its memory, CPUs and fans"
     standalone: "Shut down the guests of {node}, then test its memory, CPUs and fans"
-later:
+prevent:
   - text: "Update the firmware and CPU microcode of {node}, which can fix known causes of machine checks"
 why: |
   A machine check reports an error that the hardware detected. An uncorrected error can cause a kernel panic or

@@ -23,7 +23,7 @@ find:
     count: 5
     within: 1d
   - {as: counters, snapshot: edac_counters, on: same, pick: last, optional: true}
-look:
+diagnose:
   - text: "Identify the memory module that has the errors"
     on: "{node}"
     command: "grep . /sys/devices/system/edac/mc/mc*/dimm*/dimm_[clu]*; dmidecode -t memory"
@@ -34,9 +34,9 @@ look:
     command: "dmidecode -t memory"
     where: {counters.fields.modules: {not: ""}}
     expect: "a `Locator` and a `Part Number` for each module. The manual of the mainboard maps channels to slots."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Replace the memory module before its errors become uncorrectable"
 why: |
   Frequent corrected errors in one module often precede its failure.

@@ -24,15 +24,15 @@ find:
       - all:
           - {snapshot: edac_counters, rows: {counter: ue, count: {above: 0}}, on: same}
           - {absence: {event: memory_error, where: {kind: {not: CE}}, on: same}, coverage: best_effort}
-look:
+diagnose:
   - text: "Find the slot and part number of {counters.fields.modules}"
     on: "{node}"
     command: "dmidecode -t memory"
     where: {counters.fields.modules: {not: ""}}
     expect: "a `Locator` and a `Part Number` for each module. The manual of the mainboard maps channels to slots."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Replace any memory module that has uncorrected errors or a rising count of corrected errors"
 why: |
   The counters cover the time since the last boot, so they also show errors that are older than the collected logs.

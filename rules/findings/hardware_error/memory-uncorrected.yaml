@@ -20,7 +20,7 @@ merge: 1h
 find:
   - {as: error, event: [memory_error, hardware.memory_failure], where: {kind: {not: CE}}, on: same}
   - {as: counters, snapshot: edac_counters, on: same, pick: last, optional: true}
-look:
+diagnose:
   - text: "Identify the memory module that has the errors"
     on: "{node}"
     command: "grep . /sys/devices/system/edac/mc/mc*/dimm*/dimm_{ce,ue}_count /sys/devices/system/edac/mc/mc*/dimm*/dimm_label; dmidecode -t memory"
@@ -31,9 +31,9 @@ look:
     command: "dmidecode -t memory"
     where: {counters.fields.modules: {not: ""}}
     expect: "a `Locator` and a `Part Number` for each module. The manual of the mainboard maps channels to slots."
-hold:
+avoid:
   - text: "Do not start more guests on {node}, because they may write corrupted data"
-press:
+fix:
   - text: "Migrate the guests away from {node}, then replace the memory module"
     standalone: "Shut down the guests of {node}, then replace the memory module"
 why: |

@@ -18,13 +18,13 @@ per: node
 merge: 1h
 find:
   - {as: part, state: device.failing, where: {kind: passed}, on: same}
-look:
+diagnose:
   - text: "Identify the device and the guest that it is assigned to"
     on: "{node}"
     command: "lspci -nnk; grep -r hostpci /etc/pve/qemu-server"
     allow: {program: "pciutils is installed with Proxmox VE"}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Shut down or migrate the guests of {node}, then power-cycle the node"
     standalone: "Shut down the guests of {node}, then power-cycle the node"
 why: |

@@ -20,13 +20,13 @@ criticality_when:
   - {to: low, because: "all errors were corrected", when: {state: device.failing, where: {kind: pcie, device: "{part.fields.device}", how: corrected, count: "{part.fields.count}"}, on: same, between: [part.start, part.start]}}
 find:
   - {as: part, state: device.failing, where: {kind: pcie, how: {not: few}}, on: same}
-look:
+diagnose:
   - text: "Identify the PCIe device and any devices connected through it"
     on: "{node}"
     command: "lspci -tv; lspci -s {part.fields.device} -v"
     allow: {program: "pciutils is installed with Proxmox VE"}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Reseat the device and its riser, try another slot, and update the firmware. If power management causes the errors, set the kernel option `pcie_aspm=off`"
 why: |
   Uncorrected PCIe errors can take a NIC, controller or NVMe drive offline, along with everything that depends on it.

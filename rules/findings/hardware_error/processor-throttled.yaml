@@ -23,14 +23,14 @@ find:
     within: 1h
 causes:
   - {name: heat, cause: thermal, prior: 1.0, decided_by: "the fans, air filters, room temperature and firmware power limits"}
-look:
+diagnose:
   - text: "Check the temperatures of {node}, and check its fans in the BMC"
     on: "{node}"
     command: "grep . /sys/class/thermal/thermal_zone*/temp"
     expect: "values below 90000 (90 °C). CPUs are typically throttled above that."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Clean the fans and air filters of {node}, and check the room temperature"
 why: |
   Throttling slows a node down under load, which can delay corosync and the HA services. If the temperature keeps

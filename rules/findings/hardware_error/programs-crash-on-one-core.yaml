@@ -19,14 +19,14 @@ check: "Crashes on a single CPU core"
 per: node
 find:
   - {as: core, state: processor.suspect, on: same}
-look:
+diagnose:
   - text: "List the crashed processes and the CPUs that they ran on"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --no-pager | grep 'likely on CPU'"
     expect: "no single core stands out. If nearly all lines name one core, suspect the CPU."
-hold:
+avoid:
   - text: "Do not trust data that {node} has written since the first crash until you have checked its file systems and backups"
-press:
+fix:
   - text: "Migrate the guests away from {node}, update its firmware and microcode, and test the CPU. Replace the CPU if the crashes continue"
     standalone: "Shut down the guests of {node}, update its firmware and microcode, and test the CPU. Replace the CPU if the crashes continue"
 why: |

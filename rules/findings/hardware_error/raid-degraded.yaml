@@ -23,16 +23,16 @@ per: node
 merge: 1h
 find:
   - {as: store, state: storage.degraded, where: {kind: [raid, btrfs]}, on: same}
-look:
+diagnose:
   - text: "Check which disk is missing and whether the array is rebuilding"
     on: "{node}"
     command: "cat /proc/mdstat; lsblk -o NAME,MODEL,SERIAL,SIZE"
     expect: "`[UU]` for a complete array. `[U_]` means that a disk is missing, and `recovery` means that a rebuild is in progress."
-hold:
+avoid:
   - text: "Do not unplug a disk until you have identified it by its serial number"
-press:
+fix:
   - text: "Replace the failed disk. For hardware RAID, rebuild the array with the controller's management tool"
-    haste: unprotected
+    urgency: unprotected
 why: |
   An array that has lost its redundancy does not survive another disk failure.
 not_to_confuse:

@@ -19,7 +19,7 @@ per: node
 merge: 1h
 find:
   - {as: disk, state: disk.failing_together, on: same}
-look:
+diagnose:
   - text: "Check which controller each disk is attached to"
     on: "{node}"
     command: "ls -l /dev/disk/by-path/; lsblk -o NAME,HCTL,TRAN,MODEL,SERIAL"
@@ -27,9 +27,9 @@ look:
   - text: "Review the first kernel messages about the errors"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --since {disk.start} --no-pager | head -n 100"
-hold:
+avoid:
   - text: "Do not replace any disk or start a rebuild until you have checked the shared components. The disks may be healthy"
-press:
+fix:
   - text: "Check the cables, backplane and power supply, and the temperature and firmware of the controller"
 why: |
   A failing controller, cable or power supply affects all of its disks, which can exceed the redundancy of a pool.

@@ -16,13 +16,13 @@ find:
   - {as: heat, event: thermal_shutdown, on: same}
 causes:
   - {name: thermal, cause: thermal, prior: 1.0, decided_by: "the fans, the room temperature and the BMC's event log"}
-look:
+diagnose:
   - text: "Check the temperatures of {node}, and check its fans in the BMC"
     on: "{node}"
     command: "grep . /sys/class/thermal/thermal_zone*/temp"
     expect: "values below 90000 (90 °C). CPUs are typically throttled above that."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the fans, air filters and room temperature of {node} before you start guests on it"
 why: |
   A thermal shutdown protects the hardware, but may not leave guests enough time to shut down cleanly.

@@ -24,7 +24,7 @@ severity_reason: "a device that reports errors can fail completely"
 confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: hardware_error}}
-look:
+diagnose:
   - text: "Check the health of the disk"
     on: "{node}"
     command: "smartctl -x /dev/{error.fields.disk}"

@@ -18,13 +18,13 @@ check: "USB disconnects on a shared hub"
 per: node
 find:
   - {as: hub, state: hub.suspect, on: same}
-look:
+diagnose:
   - text: "List the devices on the hub"
     on: "{node}"
     command: "grep . /sys/bus/usb/devices/{hub.fields.hub}*/product"
-hold:
+avoid:
   - text: "Do not replace any USB disk until you have checked the hub"
-press:
+fix:
   - text: "Connect the devices directly to the node, or use a powered hub. Then check whether the disconnects continue"
 why: |
   A disk that disconnects during a write can lose data. Independent devices rarely fail together.

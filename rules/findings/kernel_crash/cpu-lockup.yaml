@@ -44,14 +44,14 @@ causes:
       - {weight: 2.5, because: "the hardware reported errors or thermal throttling", event: [hardware_error, memory_error, hardware.machine_check, thermal_throttle], on: same, between: [stuck.start - 1h, stuck.start + 10m]}
     asks_for: bmc_log
     decided_by: "the BMC's event log"
-look:
+diagnose:
   - text: "Review the call traces to see where the CPUs were stuck"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --since {stuck.start} --no-pager | grep -A30 -i -E 'lockup|stall' | head -n 200"
     expect: "the same driver or file system in all traces if that component is at fault. Varying traces suggest an overloaded node or failing hardware."
-hold:
+avoid:
   - text: "Do not run important guests on {node} until the cause is known. With HA, a lockup of one minute resets the node"
-press:
+fix:
   - text: "Migrate guests away from {node} while it still responds"
     standalone: "Shut down the guests of {node} while it still responds"
     while: lasting

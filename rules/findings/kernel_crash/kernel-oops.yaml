@@ -25,23 +25,23 @@ causes:
     for:
       - {weight: 2.0, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check], on: same}
     decided_by: "the result of a memory test"
-look:
+diagnose:
   - text: "Review the oops, whose first lines name the function and the modules involved"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --since {oops.start} --no-pager | head -n 60"
   - text: "Check which kernel is running and which kernels are installed"
     on: "{node}"
     command: "uname -r; proxmox-boot-tool kernel list"
-hold:
+avoid:
   - text: "Do not start more guests on {node} until it has been rebooted, because an oops can leave kernel locks held"
     while: same_boot
     where: {rebooted: {not: "yes"}}
-press:
+fix:
   - text: "Migrate the guests away from {node}, then reboot it"
     standalone: "Shut down the guests of {node}, then reboot it"
     while: same_boot
     where: {rebooted: {not: "yes"}}
-later:
+prevent:
   - text: "If the fault began with a new kernel, boot the previous kernel once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`) and report the bug"
     where: {function: {not: sysrq_handle_crash}}
     follows_check: true

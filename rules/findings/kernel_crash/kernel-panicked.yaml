@@ -49,7 +49,7 @@ causes:
       - {weight: 2.0, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check], on: same, between: [panic.start - 1d, panic.start]}
     asks_for: bmc_log
     decided_by: "the BMC's event log and the result of a memory test"
-look:
+diagnose:
   - text: "Check who or what wrote to /proc/sysrq-trigger on {node}, or sent SysRq from its console"
     on: "{node}"
     where: {reason: {contains: sysrq}}
@@ -57,9 +57,9 @@ look:
     on: "{node}"
     command: "ls -l /var/lib/systemd/pstore /sys/fs/pstore"
     expect: "files named `dmesg-...` if a crash was recorded. Add them to the bundle."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "If the fault began with a new kernel, boot the previous kernel once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`) and report the bug"
     where: {reason: {not: "sysrq triggered crash"}}
     follows_check: true

@@ -24,7 +24,7 @@ severity_reason: "a kernel can become unstable after a fault"
 confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: kernel_crash}}
-look:
+diagnose:
   - text: "Read the kernel messages from the first error on"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {error.start}]] --no-pager | head -n 100"

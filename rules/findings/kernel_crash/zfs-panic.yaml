@@ -19,17 +19,17 @@ per: node
 merge: 10m
 find:
   - {as: panic, event: zfs_panic, on: same}
-look:
+diagnose:
   - text: "Review the panic message and the kernel messages before it"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --until {panic.end} -n 100 --no-pager"
-hold:
+avoid:
   - text: "Do not import the pool read-write if the panic recurs on import. Import it read-only and copy the data off first"
-press:
+fix:
   - text: "Migrate the guests away from {node}, then reboot it to release any threads that hang on the pool"
     standalone: "Shut down the guests of {node}, then reboot it to release any threads that hang on the pool"
     while: same_boot
-later:
+prevent:
   - text: "If the fault began with a new kernel, boot the previous kernel once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`) and report the bug"
     follows_check: true
 why: |

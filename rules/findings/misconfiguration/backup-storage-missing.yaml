@@ -18,11 +18,11 @@ per: node
 find:
   - {as: risk, state: config.backup, where: {what: no_storage}, on: same}
 storages: "{risk.fields.storage}"
-look: []
-hold: []
-press:
+diagnose: []
+avoid: []
+fix:
   - text: "Enable or define storage {risk.fields.storage}, or select another storage for the backup job"
-    haste: unprotected
+    urgency: unprotected
 why: |
   A backup job fails on every run while its target storage is unusable, so the latest backup keeps getting older.
 not_to_confuse:

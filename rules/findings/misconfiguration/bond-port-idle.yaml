@@ -20,13 +20,13 @@ confidence: 0.93
 per: node
 find:
   - {as: bond, snapshot: bonding, where: {idle: {not: ""}}, on: same}
-look:
+diagnose:
   - text: "Check the state and the LACP partner of each bond port"
     on: "{node}"
     command: "grep -r . /proc/net/bonding/"
     expect: "every port is up. With LACP, all ports show the same `Aggregator ID` and a `Partner Mac Address` that is not all zeros."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Add the switch ports to one LACP group, or check the cable of the port that has no link"
 why: |
   A bond keeps working on its remaining ports, so the fault often goes unnoticed. If the last port fails, the node loses

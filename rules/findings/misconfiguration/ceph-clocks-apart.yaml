@@ -18,16 +18,16 @@ per: node
 merge: {within: 1d, on: any, edges: gap}
 find:
   - {as: skew, state: ceph.skewed, where: {closed_by: ""}, on: same}
-look:
+diagnose:
   - text: "Check the clock skew of the monitors and the time source of each node"
     on: "every node"
     command: "timeout -k 5 20 ceph time-sync-status; chronyc tracking"
     expect: "the `skew` of every monitor is below 0.05 seconds."
-hold:
+avoid:
   - text: "Do not step the clock of a node where HA is active. A forward step of one minute can trigger its watchdog"
     forbids: ["chronyc makestep"]
-press: []
-later:
+fix: []
+prevent:
   - text: "Configure the same time servers on all nodes, and check that they are reachable"
 why: |
   Ceph monitors grant each other short leases based on their own clocks. With too much skew, monitors drop out of the

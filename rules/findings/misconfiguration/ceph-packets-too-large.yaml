@@ -25,17 +25,17 @@ find:
   - {as: silent, event: storage.ceph_osd_unheard, on: same}
   - {as: mtu, state: node.mtu_refused, where: {peers: {has: "{silent.fields.addr}"}}, on: same, between: [silent.start, silent.start]}
   - {as: all_up, absence: {state: node.ended, on: any, between: [silent.start - 1m, silent.start]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Test which packet size passes. A payload of 8972 bytes tests MTU 9000, and 1472 bytes tests MTU 1500"
     on: "{mtu.node}"
     command: "ping -M do -c 2 -s 8972 {silent.fields.addr}; ping -M do -c 2 -s 1472 {silent.fields.addr}; ip link"
     expect: "both pings receive replies. If only the second does, the network path does not pass jumbo frames."
-hold:
+avoid:
   - text: "Do not restart any more nodes or OSDs. Existing connections may still work, but new ones can fail"
-press:
+fix:
   - text: "Allow MTU 9000 on every switch port, or set the MTU of the Ceph NICs, bonds and bridges to 1500 on all nodes, including in /etc/network/interfaces"
     while: lasting
-later:
+prevent:
   - text: "Test every MTU change with `ping -M do` between all nodes, then reboot one node under supervision"
 why: |
   TCP connections negotiate their packet size when they are established. An MTU mismatch therefore often appears only

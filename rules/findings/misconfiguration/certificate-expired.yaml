@@ -17,12 +17,12 @@ confidence: 0.95
 per: node
 find:
   - {as: cert, state: certificate.expired, on: same}
-look:
+diagnose:
   - text: "Check that pve-cluster is running and why the certificate was not renewed"
     on: "{node}"
     command: "systemctl status pve-cluster --no-pager; journalctl -t pveupdate -n 20 --no-pager"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Regenerate the certificate of {node} and restart pveproxy"
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"

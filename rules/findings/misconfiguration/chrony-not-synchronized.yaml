@@ -21,13 +21,13 @@ per: node
 find:
   - {as: clock, snapshot: chrony_tracking, where: {synchronized: "no"}, rows: {name: leap}, on: same}
   - {as: servers, snapshot: chrony_sources, where: {responding: [none, unlisted]}, on: same, optional: true}
-look:
+diagnose:
   - text: "Check whether chrony can reach its time servers"
     on: "{node}"
     command: "chronyc -n sources"
     expect: "one server is marked `^*`, which means that the clock is synchronized to it."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Configure reachable time servers in /etc/chrony/chrony.conf, and check that DNS works and UDP port 123 is allowed"
     caution: "Migrate HA guests off the node first. A large offset is corrected in one step, and a step of one minute can reset a node that runs HA guests."
     follows_check: true

@@ -18,16 +18,16 @@ confidence: 0.9
 per: node
 find:
   - {as: clock, snapshot: chrony_tracking, where: {offset_s: {above: 1}}, rows: {name: offset}, on: same}
-look:
+diagnose:
   - text: "Check that the offset is shrinking"
     on: "{node}"
     command: "chronyc tracking"
     expect: "`System time` is closer to 0 on each run. By default, chrony corrects up to 5 seconds per minute."
-hold:
+avoid:
   - text: "Do not step the clock while HA is active on the node, because a step of one minute can reset it"
     forbids: ["chronyc makestep"]
-press: []
-later:
+fix: []
+prevent:
   - text: "Check the hardware clock and any other service that sets the time if the offset returns"
 why: |
   After its first updates, chrony corrects an offset gradually. Until it has finished, the clock remains wrong. Ceph

@@ -19,14 +19,14 @@ merge: 1h
 find:
   - {as: local, event: pmxcfs_local_mode, on: same}
   - {as: ended, absence: {any: [{event: pmxcfs_started_by_hand, on: same, between: [local.start, local.start + 1d]}, {event: service.started, where: {desc: {contains: cluster filesystem}}, on: same, between: [local.start, local.start + 1d]}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check whether pmxcfs is still running in local mode"
     on: "{node}"
     command: "ps -eo pid,args | grep pmxcfs"
     expect: "`/usr/bin/pmxcfs` is running without `-l`."
-hold:
+avoid:
   - text: "Do not start guests with shared disks on this node, because they may also be running on another node"
-press:
+fix:
   - text: "Stop the local pmxcfs process (`killall pmxcfs`), then start pve-cluster"
     on: "{node}"
     command: "systemctl start pve-cluster"

@@ -18,13 +18,13 @@ per: node
 merge: 7d
 find:
   - {as: line, event: config.setting_ignored, on: same}
-look:
+diagnose:
   - text: "Check line {line.fields.line} of {line.fields.file} and the lines around it"
     on: "{node}"
     command: "grep -n . {line.fields.file}"
     expect: "each setting is indented, and no blank line separates it from the heading of its section."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Correct the line. If a storage plugin defines the setting, restart the service that logged the message, so that it loads the plugin"
 why: |
   The storage, job or resource is used without the setting. A blank line ends a section, so all settings below it are

@@ -18,16 +18,16 @@ confidence: 0.9
 per: node
 find:
   - {as: risk, state: config.tree, where: {what: older}, on: same}
-look:
+diagnose:
   - text: "Check whether the node has rejoined the cluster, which updates its copy of /etc/pve automatically"
     on: "{node}"
     command: "pvecm status; cat /etc/pve/.version"
     expect: "the output shows `Quorate: Yes`. The node then has the current cluster configuration."
-hold:
+avoid:
   - text: "Do not force quorum on {node} with `pvecm expected 1`, because it would use its outdated configuration"
     forbids: ["pvecm expected 1"]
-press: []
-later:
+fix: []
+prevent:
   - text: "Restore the corosync connection of {node} so that it receives the newer configuration"
 why: |
   A node without quorum receives no updates to /etc/pve. It still lists guests that have since moved to other nodes, and

@@ -18,10 +18,10 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.migration, on: same}
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Move migration traffic to a network that corosync does not use (Datacenter > Options > Migration Settings)"
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"

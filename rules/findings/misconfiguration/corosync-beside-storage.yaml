@@ -18,10 +18,10 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: [config.network, config.ceph], where: {what: [all_links, one_of_several], present: "yes"}, on: same}
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Move storage and backup traffic to a network that corosync does not use"
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"

@@ -20,7 +20,7 @@ merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.copies, where: {what: older}, on: same}
   - {as: running, snapshot: corosync_runtime, rows: {setting: config_version}, on: same, pick: last, optional: true}
-look:
+diagnose:
   - text: "Check whether the configuration versions still differ"
     on: "{risk.node}"
     command: "grep config_version /etc/corosync/corosync.conf /etc/pve/corosync.conf; corosync-cmapctl totem.config_version"
@@ -31,9 +31,9 @@ look:
     command: "diff /etc/corosync/corosync.conf /etc/pve/corosync.conf"
     where: {running.fields.config_version: {not: ""}}
     expect: "no output, which means that the files are identical."
-hold:
+avoid:
   - text: "Do not restart corosync on {risk.node} before both files match, because it would start with the outdated configuration"
-press:
+fix:
   - text: "Increase `config_version` in /etc/pve/corosync.conf by one on a quorate node, which distributes the file to all reachable nodes"
     requires:
       text: "Check that corosync accepts the configuration in /etc/pve"

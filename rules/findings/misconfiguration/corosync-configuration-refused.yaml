@@ -26,7 +26,7 @@ find:
   - {as: runs, absence: {state: service.down, where: {unit: corosync}, on: same, between: [refused.start - 2m, refused.end + 2m]}, coverage: best_effort}
   - {as: address, event: corosync_address_kept, on: same, between: [refused.start - 10s, refused.end + 10s], pick: first, optional: true}
   - {as: running, snapshot: corosync_runtime, rows: {setting: config_version}, on: same, pick: last, optional: true}
-look:
+diagnose:
   - text: "Compare the local corosync.conf with the one in /etc/pve"
     on: "{node}"
     command: "grep config_version /etc/corosync/corosync.conf /etc/pve/corosync.conf; corosync-cmapctl totem.config_version"
@@ -37,9 +37,9 @@ look:
     command: "diff /etc/corosync/corosync.conf /etc/pve/corosync.conf"
     where: {running.fields.config_version: {not: ""}}
     expect: "no output, which means that the files are identical."
-hold:
+avoid:
   - text: "Do not restart corosync on other nodes before both files match, because it may fail to start there"
-press:
+fix:
   - text: "Correct /etc/pve/corosync.conf on a quorate node and increase `config_version` by one, which distributes the file to all reachable nodes"
     caution: "Edit a copy, test it with `corosync -t -c` and its path, and only then move it into place. A syntax error can stop corosync on all nodes."
 why: |

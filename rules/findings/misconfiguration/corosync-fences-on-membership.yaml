@@ -20,13 +20,13 @@ confidence: 0.9
 per: node
 find:
   - {as: own, state: package.installed, where: {package: corosync, version: {versions: ["3.0", "3.1.5-pve2"]}}, on: same}
-look:
+diagnose:
   - text: "Check the package versions on each node"
     on: "each node"
     command: "pveversion -v | grep -E 'corosync|libknet|pve-cluster'"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Schedule a maintenance window. Stop pve-ha-lrm on all nodes, then pve-ha-crm on all nodes, upgrade one node at a time, and start both services again"
     caution: "The upgrade causes membership changes, so no watchdog may be armed. HA does not protect any guests during this time."
 why: |

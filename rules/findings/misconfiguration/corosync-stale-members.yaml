@@ -14,13 +14,13 @@ find:
   - {as: own, state: package.installed, where: {package: corosync, version: {versions: ["3.0", "3.1.10-pve3"]}}, on: same}
   - {as: trouble, state: service.blocked, where: {unit: pve-cluster, how: stuck}, on: any}
   - {as: mismatch, event: [corosync_config_version_mismatch, corosync_killed_by_peer, corosync_fatal_exit], on: any, between: [trouble.start - 10m, trouble.end]}
-look:
+diagnose:
   - text: "Check which nodes joined and left at that time"
     on: "{trouble.node}"
     command: "journalctl -u corosync[[ --until {trouble.end}]] -n 500 --no-pager | grep -E 'Sync (joined|left)|config version'"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Upgrade corosync in a maintenance window, one node at a time in HA maintenance mode, and wait for quorum after each node"
     caution: "The upgrade restarts corosync. A node with an armed watchdog resets if corosync is down for 60 seconds."
 why: |

@@ -11,14 +11,14 @@ per: node
 find:
   - {as: risk, state: config.mounts, where: {present: "yes"}, on: same}
 storages: "{risk.fields.storage}"
-look:
+diagnose:
   - text: "Check that the file system of the storage is mounted"
     on: "{risk.node}"
     command: "findmnt -D"
     expect: "the path of {risk.fields.storage} appears in the last column. If it does not, mount it before you set `is_mountpoint`, which would take the storage offline."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "If the file system is mounted, mark the storage as a mount point (`pvesm set` with `--is_mountpoint yes`)"
     follows_check: true
 why: |

@@ -17,14 +17,14 @@ per: node
 merge: 7d
 find:
   - {as: mail, event: mail.undelivered, where: {reason: {lacks: "said: 4"}}, on: same}
-look:
+diagnose:
   - text: "Check whether mail is waiting in the queue"
     on: "{node}"
     command: "postqueue -p"
     expect: "the queue is empty."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Rebuild the alias database, without which local mail is not delivered"
     on: "{node}"
     command: "newaliases"

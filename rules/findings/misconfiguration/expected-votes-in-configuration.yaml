@@ -18,13 +18,13 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.flags, where: {what: expected_votes}, on: same}
-look:
+diagnose:
   - text: "Check the current number of expected votes"
     on: "any node"
     command: "pvecm status"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Remove `expected_votes` from /etc/pve/corosync.conf and increase `config_version` by one, so that corosync calculates the value from the node list"
     caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |

@@ -22,13 +22,13 @@ merge: 1h
 find:
   - {as: status, state: node.quorum_contradiction, where: {by: corosync.conf}, on: same}
   - {as: lowered, state: config.expected, where: {shown: "{status.fields.shown}"}, on: same, optional: true}
-look:
+diagnose:
   - text: "Check the expected votes and the members on {node}"
     on: "{node}"
     command: "pvecm status"
-hold:
+avoid:
   - text: "Do not manually start guests that may still be running on the missing nodes"
-press:
+fix:
   - text: "Bring the missing nodes back online, or remove permanently failed nodes from the cluster, instead of keeping the lowered value"
     caution: "If HA has recovered a replicated guest from a missing node, disable its replication job first. Otherwise, the job overwrites the newer data on that node."
 why: |

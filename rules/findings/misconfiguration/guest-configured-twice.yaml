@@ -17,14 +17,14 @@ per: node
 merge: {within: 1d, on: any}
 find:
   - {as: twice, event: pmxcfs_duplicate_vmid, on: same}
-look:
+diagnose:
   - text: "List the configuration files of the guest"
     on: "any node"
     command: "ls -l /etc/pve/nodes/*/*/{twice.fields.vmid}.conf"
     expect: "only one file is listed. If there are two, compare their disks and modification times."
-hold:
+avoid:
   - text: "Do not start guest {twice.fields.vmid} on any node until one of the two configurations is removed"
-press:
+fix:
   - text: "Move the unused configuration from /etc/pve to a directory under /root"
     follows_check: true
     caution: "Do not delete any disks. Both configurations may refer to the only copy."

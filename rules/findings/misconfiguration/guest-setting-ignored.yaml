@@ -13,12 +13,12 @@ merge: 7d
 find:
   - {as: line, event: guest.setting_ignored, on: same}
 guests: "{line.fields.gtype}:{line.fields.vmid}"
-look:
+diagnose:
   - text: "Check the guest configuration for the invalid line"
     on: "{node}"
     command: "grep -n . /etc/pve/nodes/{node}/*/{line.fields.vmid}.conf"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Correct the invalid line according to the Proxmox VE manual, or delete it"
 why: |
   Proxmox VE skips an invalid line and starts the guest without that setting, disk or device.

@@ -13,13 +13,13 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.backup, where: {what: none}, on: same}
-look:
+diagnose:
   - text: "List the guests that no backup job covers"
     on: "any node"
     command: "pvesh get /cluster/backup-info/not-backed-up"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Add these guests to a backup job (Datacenter > Backup), preferably one that selects all guests and excludes exceptions by ID"
 why: |
   Replication and HA do not replace backups, because replication also copies damaged data. After replicas diverge or are

@@ -13,10 +13,10 @@ confidence: 0.95
 per: node
 find:
   - {as: risk, state: config.unwatched, on: same}
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Add the guests that need failover to HA (Datacenter > HA), each with its current state as the requested state"
 why: |
   HA recovers only the guests that are configured as HA resources. Other guests stay down until their node returns or an

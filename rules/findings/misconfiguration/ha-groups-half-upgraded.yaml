@@ -11,13 +11,13 @@ confidence: 0.85
 per: node
 find:
   - {as: risk, state: config.rules, where: {what: half_upgraded}, on: same}
-look:
+diagnose:
   - text: "Check the Proxmox VE version of each node"
     on: "each node"
     command: "pveversion"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Upgrade all nodes to Proxmox VE 9, bring them online and end their maintenance mode. HA then converts the groups to rules automatically"
 why: |
   HA groups remain in effect until all nodes run Proxmox VE 9. Rules that are added before then may be ignored or

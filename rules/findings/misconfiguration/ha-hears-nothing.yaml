@@ -20,14 +20,14 @@ merge: 1d
 find:
   - {as: silent, state: ha.silent, on: same}
   - {as: unexplained, absence: {any: [{state: node.unreachable, on: same}, {state: node.ended, on: same}, {state: node.missed, on: same}, {state: node.fence_claimed, on: same}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check that {node} is online and that pve-ha-lrm is running"
     on: "{node}"
     command: "uptime -s; systemctl status pve-ha-lrm --no-pager"
     expect: "the service is `active (running)`. `disabled` or `inactive (dead)` means that it was disabled or stopped."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "If the HA services of {node} are disabled and it should run HA guests, enable and start `pve-ha-lrm` and `pve-ha-crm`"
     follows_check: true
 why: |

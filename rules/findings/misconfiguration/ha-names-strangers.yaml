@@ -17,10 +17,10 @@ confidence: 0.9
 per: node
 find:
   - {as: risk, state: config.groups, on: same}
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Correct or remove {risk.fields.strangers} in HA group or rule {risk.fields.what}, and make sure that each strict rule or restricted group lists more than one node"
 why: |
   Renamed, removed or mistyped nodes remain in HA groups and rules. The missing failover targets often go unnoticed

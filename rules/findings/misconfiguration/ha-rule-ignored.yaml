@@ -18,15 +18,15 @@ confidence: 0.85
 per: node
 find:
   - {as: risk, state: config.rules, where: {what: {not: half_upgraded}}, on: same}
-look:
+diagnose:
   - text: "Check which rules HA ignores"
     on: "any node"
     command: "ha-manager rules config"
     pve: "9"
     expect: "no rule is marked `ignored (conflicts)`."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Change or remove the conflicting rule"
 why: |
   HA ignores conflicting rules and only logs a message. It can then place guests on unexpected nodes.

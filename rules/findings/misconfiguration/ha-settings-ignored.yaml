@@ -17,12 +17,12 @@ merge: 1h
 find:
   - {as: ignored, event: ha_settings_ignored, on: same}
   - {as: mounted, absence: {state: service.blocked, where: {unit: pve-cluster, how: refused}, on: same, between: [ignored.start, ignored.end]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the `ha:` and `crs:` lines of the datacenter options"
     on: "{node}"
     command: "cat /etc/pve/datacenter.cfg"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Correct the HA settings in /etc/pve/datacenter.cfg before you shut down a node"
 why: |
   HA reads its shutdown policy and scheduler from datacenter.cfg. If it cannot, it uses the policy `conditional` and the

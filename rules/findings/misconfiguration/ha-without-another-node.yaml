@@ -21,14 +21,14 @@ per: node
 merge: 0s
 find:
   - {as: place, state: guest.placement, where: {about: nodes}, on: same}
-look:
+diagnose:
   - text: "Check on which nodes HA may run {guests}"
     on: "any node"
     command: "cat /etc/pve/ha/groups.cfg /etc/pve/ha/rules.cfg"
     expect: "only one of the two files exists, depending on the Proxmox VE version."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Allow at least one more node that has access to the disks of {guests}"
 why: |
   If the only permitted node fails, the guest stays in the recovery state until that node returns. HA then adds the risk

@@ -14,14 +14,14 @@ merge: {within: 30d, on: any}
 find:
   - {as: seen, event: knet_other_interface, on: same}
   - {as: own, state: package.installed, where: {package: [libknet1, libknet1t64], version: {versions: ["1.29", "1.30-pve2"]}}, on: same}
-look:
+diagnose:
   - text: "Check the package versions on each node"
     on: "each node"
     command: "pveversion -v | grep -E 'corosync|libknet'"
-hold:
+avoid:
   - text: "Do not change cables or addresses because of these messages"
-press: []
-later:
+fix: []
+prevent:
   - text: "Upgrade libknet1 to 1.30-pve2 or later in a maintenance window, one node at a time in HA maintenance mode, and wait for quorum after each node"
     caution: "The upgrade restarts corosync. A node with an armed watchdog resets if corosync is down for 60 seconds."
 why: |

@@ -23,13 +23,13 @@ find:
     any:
       - {state: service.down, where: {unit: corosync, ended: crash}, on: same}
       - {state: [link.down, node.network_trouble], on: same}
-look:
+diagnose:
   - text: "Check the package versions on each node"
     on: "each node"
     command: "pveversion -v | grep -E 'corosync|libknet'"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Upgrade corosync and libknet in a maintenance window, one node at a time in HA maintenance mode, and wait for quorum after each node"
     caution: "The upgrade restarts corosync. A node with an armed watchdog resets if corosync is down for 60 seconds."
 why: |

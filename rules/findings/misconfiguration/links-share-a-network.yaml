@@ -14,10 +14,10 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.paths, where: {what: one_network}, on: same}
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Move one link to a separate NIC, switch and network. First remove the link from /etc/pve/corosync.conf: its `ringX_addr` of every node and its `interface` section. Then add it with the new addresses in a second edit. Increase `config_version` by one each time"
     caution: "Corosync refuses to change the address of an existing link. Proceed only if `corosync-cfgtool -n` shows the remaining link as connected on every node. Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |

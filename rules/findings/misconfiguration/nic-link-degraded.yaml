@@ -21,13 +21,13 @@ confidence: 0.9
 per: node
 find:
   - {as: nic, snapshot: link_settings, where: {degraded: [speed, duplex, both]}, rows: {name: [speed, duplex]}, on: same}
-look:
+diagnose:
   - text: "Check which link modes {nic.fields.iface} and its switch port advertise"
     on: "{node}"
     command: "ethtool {nic.fields.iface}"
     expect: "`Speed` is the highest speed that both sides support, `Duplex` is `Full`, and `Auto-negotiation` is `on`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Enable auto-negotiation on {nic.fields.iface} and its switch port, and replace the cable if the link does not improve"
     caution: "This interrupts the link. If it is the only corosync link of a node with active HA, the node can be fenced."
 why: |

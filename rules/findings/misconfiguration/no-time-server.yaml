@@ -19,14 +19,14 @@ merge: 1d
 find:
   - {as: silence, threshold: {event: time.unsynchronised, where: {server: {not: ""}}, on: same}, count: 5, within: 30m}
   - {as: answered, absence: {any: [{event: clock_synchronized, on: same, between: [silence.end, silence.end + 1d]}, {state: [node.network_trouble, node.unreachable, node.inquorate], on: same, between: [silence.start - 5m, silence.end]}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the clock and the configured time servers"
     on: "{node}"
     command: "timedatectl; chronyc -n sources || timedatectl timesync-status"
     expect: "one server is marked `^*`, which means that the clock is synchronized to it."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Allow UDP port 123 through the firewall, or configure time servers in the local network"
 why: |
   Unsynchronized clocks can drift by seconds per day, and a later correction can make the clock jump. Ceph warns at a

@@ -14,10 +14,10 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.links, where: {what: one_link}, on: same}
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"
     caution: "Set `ring1_addr` for every node in a copy of /etc/pve/corosync.conf and increment `config_version`. Check the copy before you move it into place, because a typo can stop corosync on all nodes."

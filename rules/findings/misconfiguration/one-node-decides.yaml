@@ -18,14 +18,14 @@ confidence: 0.97
 per: node
 find:
   - {as: risk, state: config.votes, where: {what: decisive}, on: same}
-look:
+diagnose:
   - text: "Check the votes of each node"
     on: "any node"
     command: "pvecm nodes; pvecm status"
-hold:
+avoid:
   - text: "Do not reboot {risk.node} without preparation. The other nodes would lose quorum, and those with active HA guests would be fenced"
-press: []
-later:
+fix: []
+prevent:
   - text: "Set `quorum_votes` to 1 for every node in /etc/pve/corosync.conf and increase `config_version` by one"
     caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |

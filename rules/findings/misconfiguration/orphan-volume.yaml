@@ -15,13 +15,13 @@ merge: 0s
 find:
   - {as: lost, state: volume.orphan, where: {ha: "no"}, on: same}
 guests: "{lost.fields.guest}"
-look:
+diagnose:
   - text: "Check the age of the volume on {lost.fields.target} and whether it has been written to"
     on: "{lost.fields.target}"
     command: "zfs list -o name,used,written,creation {lost.fields.volume}"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "If the volume is not needed, rename it on {lost.fields.target} with the prefix `old-`, and destroy it a few weeks later"
     follows_check: true
     caution: "Do this only on {lost.fields.target}, where the guest is not running."

@@ -14,13 +14,13 @@ per: node
 merge: 7d
 find:
   - {as: update, event: packages.refresh_failed, on: same}
-look:
+diagnose:
   - text: "Find the failed update, whose task log names the repository"
     on: "{node}"
     command: "pvenode task list --typefilter aptupdate --errors 1 --limit 5"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Correct the failing repository (Updates > Repositories), or add a subscription if it is an enterprise repository"
 why: |
   `apt-get update` fails if any repository is unreachable or denies access.

@@ -18,7 +18,7 @@ confidence: 0.95
 per: node
 find:
   - {as: lack, state: packages.broken, where: {how: missing}, on: same}
-look:
+diagnose:
   - text: "Check the state of these packages and whether they were removed"
     on: "{node}"
     command: "dpkg --audit; grep -B3 -A3 -E 'Remove|Purge' /var/log/apt/history.log | tail -n 40"
@@ -26,9 +26,9 @@ look:
     on: "{node}"
     command: "apt-get -s install -f"
     expect: "no package is listed under `will be REMOVED`. The command is then safe to run without `-s`."
-hold:
+avoid:
   - text: "Do not reboot {node} before these packages are installed correctly"
-press:
+fix:
   - text: "Migrate the guests off {node}, then complete the interrupted installation"
     on: "{node}"
     caution: "This can restart corosync and the HA services. A node with an armed watchdog resets if they are down for 60 seconds."

@@ -18,17 +18,17 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.flags, where: {what: against_qdevice}, on: same}
-look:
+diagnose:
   - text: "Check whether corosync currently uses the QDevice"
     on: "any node"
     command: "pvecm status"
     expect: "`Flags` includes `Qdevice` only if it does."
-hold:
+avoid:
   - text: "Do not reboot a node or restart corosync until corosync.conf is corrected"
-press:
+fix:
   - text: "Remove {risk.fields.options} from /etc/pve/corosync.conf and increase `config_version` by one"
     caution: "Edit a copy, compare it with the original, and then move it into place. On a node where corosync no longer starts, make the same change in /etc/corosync/corosync.conf."
-later:
+prevent:
   - text: "If the QDevice still does not vote after that change, restart corosync and corosync-qdevice on one node at a time"
     caution: "First stop pve-ha-lrm and then pve-ha-crm on all nodes, so that a loss of quorum fences no node. Start them again afterward."
 why: |

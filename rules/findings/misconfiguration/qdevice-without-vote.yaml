@@ -21,7 +21,7 @@ find:
   - {as: risk, state: config.votes, where: {what: silent_qdevice}, on: same}
   - {as: server, event: qnetd_not_running, on: any, optional: true}
   - {as: status, snapshot: qdevice_status, on: same, pick: last, optional: true}
-look:
+diagnose:
   - text: "Check that {node} can reach the QDevice host"
     on: "{node}"
     command: "corosync-qdevice-tool -sv"
@@ -32,9 +32,9 @@ look:
     command: "ping -c 3 {status.fields.server}"
     where: {status.fields.state: [Connecting, Connect failed]}
     expect: "three replies. If they arrive, check corosync-qnetd on that host and the firewall for its port (5403 by default)."
-hold:
+avoid:
   - text: "Do not reboot a node while the QDevice is not voting, because the remaining nodes may lose quorum"
-press:
+fix:
   - text: "Restore the QDevice host or the network path to it, and start corosync-qnetd there if it is stopped"
 why: |
   The QDevice breaks the tie in a cluster with an even number of nodes. Without its vote, the cluster loses quorum when

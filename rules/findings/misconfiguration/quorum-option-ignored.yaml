@@ -17,13 +17,13 @@ per: node
 merge: 1h
 find:
   - {as: error, event: [corosync_quorum_option_ignored], on: same}
-look:
+diagnose:
   - text: "Compare the flags and votes in effect with the quorum section of corosync.conf"
     on: "{node}"
     command: "pvecm status; cat /etc/corosync/corosync.conf"
-hold:
+avoid:
   - text: "Do not restart corosync on several nodes at once while HA is active"
-press:
+fix:
   - text: "Remove the conflicting option from a copy of /etc/pve/corosync.conf, increase `config_version`, and then move the copy into place"
 why: |
   Some quorum options exclude each other. Corosync then disables one of them or the QDevice and continues to run.

@@ -15,13 +15,13 @@ find:
   - {as: risk, state: config.replication, on: same}
 guests: "{risk.fields.guest}"
 jobs: "{risk.fields.what}"
-look:
+diagnose:
   - text: "Check the age of the replica"
     on: "{risk.node}"
     command: "pvesr status"
     expect: "`LastSync` shows when the replica was last updated."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Enable replication job {risk.fields.what} again, unless it is meant to stay disabled"
     on: "any node"
     caution: "The first run overwrites any changes that were made to the replica."
@@ -29,8 +29,8 @@ press:
     requires: replica-unchanged
     while: lasting
     where: {others: ""}
-    haste: unprotected
-later:
+    urgency: unprotected
+prevent:
   - text: "Enable replication job {risk.fields.what} once the reason for disabling it is resolved"
     on: "any node"
     caution: "The first run overwrites any changes that were made to the replica."

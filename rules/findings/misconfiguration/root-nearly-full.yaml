@@ -19,15 +19,15 @@ per: node
 find:
   - {as: risk, snapshot: df, rows: {mount: "/", percent: ["95", "96", "97", "98", "99"]}, on: same}
   - {as: row, state: config.root, on: same, optional: true}
-look:
+diagnose:
   - text: "Find the largest directories on the root file system, including those hidden below mount points"
     on: "{node}"
     command: "mkdir -p /run/root && mount --bind / /run/root && du -xh --max-depth=3 /run/root | sort -h | tail -n 20; umount /run/root"
     expect: "the largest directories are listed. Backups written to an unmounted storage appear under /run/root/mnt/pve."
-hold:
+avoid:
   - text: "Do not delete journal files before the logs of the incident are saved elsewhere"
-press: []
-later:
+fix: []
+prevent:
   - text: "Move unneeded files off the root file system and run `apt clean`. Review the output of `apt -s autoremove` before you remove packages"
 why: |
   If the root file system fills up, pmxcfs cannot write its database, and a node with active HA can be fenced. A common

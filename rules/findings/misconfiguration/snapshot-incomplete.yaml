@@ -17,9 +17,9 @@ confidence: 0.95
 per: node
 find:
   - {as: left, state: guest.incomplete_snapshot, on: same}
-look: []
-hold: []
-press:
+diagnose: []
+avoid: []
+fix:
   # While the guest is locked, the finding about the lock gives this step after the unlock.
   - text: "Delete the incomplete snapshot {left.fields.snapshot} of {guests}"
     on: "{node}"

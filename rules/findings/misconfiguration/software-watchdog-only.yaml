@@ -22,14 +22,14 @@ find:
     absence: {event: watchdog_driver, where: {identity: {not: "Software Watchdog"}}, on: same, between: [risk.start, risk.start + 3650d]}
     coverage: best_effort
   - {as: used, state: ha.armed, on: same}
-look:
+diagnose:
   - text: "Check whether the node has a hardware watchdog and which watchdog HA uses"
     on: "{node}"
     command: "lsmod | grep -E 'ipmi_watchdog|iTCO_wdt|sp5100'; cat /etc/default/pve-ha-manager"
     expect: "`WATCHDOG_MODULE` names the module that HA uses. If it is not set, HA uses a watchdog driver that is already loaded, or else softdog."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Set `WATCHDOG_MODULE` in /etc/default/pve-ha-manager to the hardware watchdog module, if the node has one, and reboot {node}"
     caution: "Test this on one node first, after migrating its guests."
 why: |

@@ -18,7 +18,7 @@ merge: 0s
 find:
   - {as: risk, state: config.growth, on: same, where: {present: "yes"}}
 storages: "{risk.fields.storage}"
-press:
+fix:
   - text: "Extend {risk.fields.storage}, or find what is growing, such as snapshots or backups without a retention limit"
     caution: "A volume of a guest on another node is not unused. It can be a replica or the only copy of newer data."
 why: |

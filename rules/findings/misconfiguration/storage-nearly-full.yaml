@@ -18,13 +18,13 @@ merge: 0s
 find:
   - {as: risk, state: config.capacity, on: same}
 storages: "{risk.fields.storage}"
-look:
+diagnose:
   - text: "Check the current usage of the storage"
     on: "{risk.node}"
     command: "timeout -k 5 20 pvesm status; lvs -a -o+data_percent,metadata_percent"
-hold:
+avoid:
   - text: "Do not create snapshots on {risk.fields.storage}, and do not restore or replicate to it"
-press:
+fix:
   - text: "Free up space by removing old backups, snapshots and unused disks. On thin-provisioned storage, also run `fstrim -av` inside the guests"
     caution: "A volume of a guest on another node is not unused. It can be a replica or the only copy of newer data."
 why: |

@@ -18,13 +18,13 @@ per: node
 merge: 7d
 find:
   - {as: skipped, event: storage.type_unknown, on: same}
-look:
+diagnose:
   - text: "Check that the storage plugin is installed"
     on: "{node}"
     command: "ls -l /usr/share/perl5/PVE/Storage/Custom/"
     expect: "a plugin file for type {skipped.fields.type} exists and is the same on every node."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Install the plugin on every node, then restart the Proxmox VE services that were started before it was installed"
 why: |
   Each service loads the storage plugins only when it starts. If the HA services are not restarted after a plugin is

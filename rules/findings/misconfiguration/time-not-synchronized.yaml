@@ -17,12 +17,12 @@ confidence: 0.9
 per: node
 find:
   - {as: risk, snapshot: timedatectl, where: {system_clock_synchronized: "no", ntp_service: [inactive, n/a]}, on: same}
-look:
+diagnose:
   - text: "Check that a time service is installed and has a time source"
     on: "{node}"
     command: "timedatectl; systemctl status chrony --no-pager"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Enable and start chrony"
     on: "{node}"
     caution: "Migrate HA guests off the node first. A large offset is corrected in one step, and a step of one minute can reset a node that runs HA guests."

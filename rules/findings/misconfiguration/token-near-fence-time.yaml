@@ -19,15 +19,15 @@ merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.token, where: {what: long}, on: same}
   - {as: running, snapshot: corosync_runtime, where: {token: {above: 0}, consensus: {above: 0}}, rows: {setting: [token, consensus]}, on: same, pick: last, optional: true}
-look:
+diagnose:
   - text: "Check the effective corosync token timeout"
     on: "any node"
     command: "corosync-cmapctl | grep -E 'runtime.config.totem.(token|consensus)'"
     where: {running.fields.token: ""}
     expect: "the sum of `token` and `consensus` is well below 45000 ms."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Remove `token` from /etc/pve/corosync.conf to restore the default of 3000 ms, and increase `config_version` by one"
     where: {too_high: {has: token}}
     caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."

@@ -18,10 +18,10 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.token, where: {what: small}, on: same}
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Remove `token` from /etc/pve/corosync.conf and increase `config_version` by one. The default suits nearly all clusters"
     caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |

@@ -18,14 +18,14 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.flags, where: {what: two_node}, on: same}
-look:
+diagnose:
   - text: "Check the quorum flags"
     on: "any node"
     command: "pvecm status"
     expect: "`Flags` does not include `2Node`."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Remove `two_node` from /etc/pve/corosync.conf and increase `config_version` by one"
     caution: "Edit a copy, compare it with the original, and then move it into place. A syntax error can stop corosync on all nodes."
 why: |

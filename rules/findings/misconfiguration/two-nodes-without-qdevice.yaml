@@ -19,13 +19,13 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.votes, where: {what: [two_nodes, two_nodes_one_decides, two_node_flag]}, on: same}
-look:
+diagnose:
   - text: "Check the votes of the cluster"
     on: "any node"
     command: "pvecm status"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Add a QDevice. Install corosync-qnetd on a host outside the cluster and corosync-qdevice on every node, then run `pvecm qdevice setup` with the address of that host"
     goal: qdevice
     where: {qdevice_obstacles: none}

@@ -24,7 +24,7 @@ severity_reason: "a service may not start with a configuration that it rejects, 
 confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: misconfiguration}}
-look:
+diagnose:
   - text: "Check that corosync accepts its configuration"
     on: "{node}"
     command: "corosync -t"

@@ -21,10 +21,10 @@ merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.cache, on: same}
 guests: "{risk.fields.guest}"
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Replace cache=unsafe with the default cache mode on the disks of {guests}. The change takes effect after a shutdown and start"
 why: |
   A node that is fenced, crashes or loses power cannot flush its cache. With cache=unsafe, this can corrupt the guest's

@@ -18,11 +18,11 @@ per: node
 find:
   - {as: run, snapshot: upgrade_check, where: {broken: "no"}, rows: {result: fail}, on: same}
   - {as: mode, snapshot: ha_status, rows: {name: "{node}", status: maintenance mode}, on: any, optional: true}
-look:
+diagnose:
   - text: "Review each FAIL and WARN line in the output of the checklist"
-hold:
+avoid:
   - text: "Do not start the upgrade while the checklist reports a failure"
-press:
+fix:
   - text: "Fix each failure, then run the checklist again with `--full`"
 why: |
   The checklist tests the requirements of a major upgrade. It only reports problems and does not fix them.

@@ -12,10 +12,10 @@ per: node
 merge: {within: 0s, on: any}
 find:
   - {as: risk, state: config.versions, on: same}
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Upgrade all nodes to the same version, one at a time, and reboot those that have a new kernel"
 why: |
   Mixed versions are intended only for the duration of a rolling upgrade. Running them for longer is not well tested.

@@ -19,13 +19,13 @@ per: node
 merge: 7d
 find:
   - {as: off, event: host.no_virtualization, on: same}
-look:
+diagnose:
   - text: "Check whether KVM is available"
     on: "{node}"
     command: "ls -l /dev/kvm"
     expect: "/dev/kvm exists."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Enable `Intel VT-x` or `AMD SVM` in the firmware setup of {node}. If the node is a virtual machine, enable nested virtualization on its host"
 why: |
   A firmware update or an empty CMOS battery can reset the firmware to its defaults, which often disable virtualization.

@@ -12,14 +12,14 @@ confidence: 0.9
 per: node
 find:
   - {as: risk, state: config.journal, on: same}
-look:
+diagnose:
   - text: "Save the journal of {node} before the next reboot, because it is stored only in memory"
     on: "{node}"
     command: "journalctl -o short-iso-precise | gzip > /root/journal.txt.gz"
-hold:
+avoid:
   - text: "Do not reboot {node} before its journal is saved"
-press: []
-later:
+fix: []
+prevent:
   - text: "Set `Storage=persistent` in /etc/systemd/journald.conf, then restart systemd-journald"
 why: |
   A journal in memory is lost when the node is fenced, crashes or loses power. The cause can then be determined only

@@ -20,13 +20,13 @@ per: node
 find:
   - {as: option, snapshot: module_options, where: {resets: "no"}, on: same}
   - {as: driver, snapshot: watchdog_identity, on: same, optional: true}
-look:
+diagnose:
   - text: "Check which watchdog HA uses and where its options are set"
     on: "{node}"
     command: "grep -r -e WATCHDOG_MODULE -e {option.fields.module} /etc/default/pve-ha-manager /etc/modprobe.d"
     expect: "the module in `WATCHDOG_MODULE` (softdog by default) has neither `action=none` nor `soft_noboot=1`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Remove `{option.fields.option}` from the file in /etc/modprobe.d, then reboot {node} to reload the module"
     caution: "Migrate the guests first."
 why: |

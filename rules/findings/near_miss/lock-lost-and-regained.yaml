@@ -19,14 +19,14 @@ per: node
 find:
   - {as: close, state: ha.lost_agent_lock, where: {regained: "yes"}, on: same}
 causes: lock-held-up
-look:
+diagnose:
   - text: "Review the journal of {node} for the cause of the delayed lock renewal"
     on: "{node}"
     command: "journalctl -u pve-ha-lrm -u pve-cluster -u corosync --until {close.end} -n 200 --no-pager"
     expect: "no errors appear. `Retransmit List` or a link that is down points to the network. `status update error` or long gaps point to the disk or the load of the node."
-hold:
+avoid:
   - text: "Do not start additional backups or migrations on {node} until the cause is known, because a longer delay resets the node"
-press: []
+fix: []
 why: |
   An LRM without its lock stops updating the watchdog. An armed watchdog expires 60 s after its last update and then
   resets the node.

@@ -20,13 +20,13 @@ causes:
   - {name: network, cause: network, prior: 0.0, for: [{weight: 2.3, because: "the node had corosync or NIC errors around that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [block.at - 2m, block.at + 30s]}], asks_for: node_log, decided_by: "the corosync log for the preceding minutes"}
   - {name: storage-stall, cause: storage_stall, prior: 0.0, for: [{weight: 2.5, because: "the kernel reported hung tasks or storage errors at about that time", event: [hung_task, disk_io_error, zfs_pool_suspended], on: same, between: [block.at - 5m, block.at + 30s]}], asks_for: node_log, decided_by: "the kernel log for the preceding minutes"}
   - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the journal of pve-cluster and corosync for the preceding five minutes"}
-look:
+diagnose:
   - text: "Review the pmxcfs, corosync and LRM messages from the time of the failed write"
     on: "{node}"
     command: "journalctl -u pve-cluster -u corosync -u pve-ha-lrm --since {block.at} --no-pager | head -n 200"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Check quorum, the corosync links and the root disk of {node}, and fix the one that blocked the write"
 why: |
   The LRM writes its status in every loop, about every 10 s. A failed write can be an early sign of a fault that leads

@@ -24,14 +24,14 @@ causes:
   - {name: starved-host, cause: starved_host, prior: -0.5, for: [{weight: 2.5, because: "the kernel or corosync reported that the node stalled", event: [soft_lockup, rcu_stall, corosync_sched_miss, totem_process_pause], on: same, between: [slow.at - 5m, slow.at]}], decided_by: "the load and memory history of the node"}
   - {name: clock-step, cause: clock_step, prior: -1.0, for: [{weight: 5.0, because: "the clock was stepped, and HA measures the loop time with that clock", event: [clock_stepped, clock_jump], on: same, between: [slow.at - 2m, slow.at + 10s]}], decided_by: "the log of chrony or systemd-timesyncd"}
   - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the journal of pve-cluster, corosync and the kernel for the preceding five minutes"}
-look:
+diagnose:
   - text: "Review the journal of {node} for other delays just before the slow loop"
     on: "{node}"
     command: "journalctl --until {slow.at} -n 300 --no-pager"
     expect: "no storage timeouts or hung tasks appear. Either can delay an HA loop."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Fix the slow storage or reduce the load on {node}, because a loop of more than 60 s resets the node"
 why: |
   An HA loop normally takes 5 to 10 s. A loop of more than 60 s lets the watchdog expire, even if the network is

@@ -14,14 +14,14 @@ per: node
 find:
   - {as: close, state: node.watchdog_expiring, where: {outcome: averted}, on: same}
 causes: lock-held-up
-look:
+diagnose:
   - text: "Review the journal of {node} for the cause of the delayed watchdog update"
     on: "{node}"
     command: "journalctl -u pve-ha-lrm -u pve-ha-crm -u pve-cluster -u corosync --until {close.end} -n 200 --no-pager"
     expect: "no errors appear. `Retransmit List` or a link that is down points to the network. `status update error` or long gaps point to the disk or the load of the node."
-hold:
+avoid:
   - text: "Do not start additional backups or migrations on {node} until the cause is known, because a longer delay resets the node"
-press: []
+fix: []
 why: |
   watchdog-mux logs this warning 50 s after the last update, which is 10 s before the watchdog expires.
 not_to_confuse:

@@ -30,16 +30,16 @@ find:
 end: harm.end
 causes:
   - {name: network, cause: network, prior: 1.0, decided_by: "the switch's MAC address table, which shows the port of the other device"}
-look:
+diagnose:
   - text: "Check which MAC address responds for {taken.fields.address}"
     on: "any other node"
     command: "ip neigh flush to {taken.fields.address}; ping -c 1 {taken.fields.address}; ip neigh show to {taken.fields.address}"
     expect: "the `lladdr` belongs to {taken.node}. Any other value means that another device still uses the address."
-hold:
+avoid:
   - text: "Do not change the IP address of {taken.node}, because corosync.conf, /etc/hosts and storage servers refer to it"
-press:
+fix:
   - text: "Locate the other device in the MAC address table of the switch, then change its IP address or disconnect it"
-later:
+prevent:
   - text: "Exclude the node addresses from all DHCP ranges, and move corosync to a dedicated network"
 why: |
   The kernel does not log duplicate IPv4 addresses, but other hosts can see the MAC address change. The usual causes are

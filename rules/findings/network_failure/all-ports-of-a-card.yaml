@@ -18,15 +18,15 @@ intermittent: true
 per: node
 find:
   - {as: card, state: card.cut_off, on: same}
-look:
+diagnose:
   - text: "Check the kernel messages for NIC {card.fields.card}"
     on: "{node}"
     command: "lspci -nnk -s {card.fields.card}; journalctl _TRANSPORT=kernel --no-pager | grep -F {card.fields.card} | tail -n 50"
     expect: "no PCIe (AER) errors, resets or temperature warnings. If only link changes appear, check the switch log."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the switch log. If the other switch ports kept their links, update the NIC firmware, then reseat or replace the NIC"
-later:
+prevent:
   - text: "Spread each bond and each pair of corosync links across two NICs and two switches"
 why: |
   Two links on the same NIC provide no redundancy against a failure of that NIC.

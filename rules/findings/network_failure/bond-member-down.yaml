@@ -21,14 +21,14 @@ find:
   - {as: back, absence: {event: bond_slave_down, where: {state: up, slave: "{port.fields.slave}"}, on: same, between: [port.start, port.start + 30d]}, coverage: best_effort}
   - {as: returned, absence: {event: bond_slave_down, where: {state: up, slave2: "{port.fields.slave2}"}, on: same, between: [port.start, port.start + 30d]}, coverage: best_effort}
   - {as: stopped, absence: {any: [{state: node.ended, on: same, between: [port.start - 1m, port.start + 5m]}, {state: node.network_trouble, on: same, between: [port.start - 1m, port.start + 1m]}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the state and the error counters of each bond member"
     on: "{node}"
     command: "grep -r . /proc/net/bonding/ && ip -s -s link"
     expect: "every member shows `MII Status: up`."
-hold:
+avoid:
   - text: "Do not start maintenance on the remaining bond members or their switches until the failed link is restored"
-press:
+fix:
   - text: "Replace the cable of the failed bond member, then try another switch port"
 why: |
   A bond keeps working while at least one member has a link. If the last member fails, all traffic on the bond stops. A

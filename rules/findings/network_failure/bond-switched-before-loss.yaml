@@ -19,13 +19,13 @@ find:
   - {as: switch, event: net.bond_failover, on: same}
   - {as: loss, event: [knet_link_down, knet_no_active_links, totem_token_lost], on: same, between: [switch.start, switch.start + 10s]}
   - {as: known, absence: {any: [{event: bond_slave_down, where: {state: down}, on: same, between: [switch.start - 1m, switch.start + 10s]}, {event: [boot_started, corosync_started], on: same, between: [switch.start - 3m, switch.start + 10s]}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the active interface and the `Up Delay` of bond {switch.fields.bond}"
     on: "{node}"
     command: "cat /proc/net/bonding/{switch.fields.bond}"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Set `bond-updelay` so that the bond uses a port only after the switch forwards traffic on it"
 why: |
   A switch port can report a link before it forwards traffic, for example while spanning tree converges. A bond that

@@ -20,17 +20,17 @@ find:
   - {as: harm, any: [{state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown, partition, outage, flapping, link], explained_by: ""}, on: same, between: [lacp.at - 95s, lacp.at + 1m]}, {state: storage.offline, on: same, between: [lacp.at - 95s, lacp.at + 1m]}]}
 causes:
   - {name: network, cause: network, prior: 1.0, decided_by: "the switch log for a restart, a changed port channel or a stack (MLAG) failure"}
-look:
+diagnose:
   - text: "Check that the switch responds to LACP on {lacp.fields.bond}"
     on: "{node}"
     command: "grep -E 'Partner Mac|MII Status|Aggregator ID' /proc/net/bonding/{lacp.fields.bond}"
     expect: "the partner MAC address is that of the switch. `00:00:00:00:00:00` means that the switch still does not respond to LACP."
-hold:
+avoid:
   - text: "Do not move the corosync link to another NIC until you have checked the name and VLAN of that NIC"
-press:
+fix:
   - text: "Check on the switch that the ports of {node} are up and belong to one LACP port channel, and add any that are missing"
     while: lasting
-later:
+prevent:
   - text: "If corosync has only one link, add a redundant link on a separate NIC and switch"
     caution: "Do not use a port of the bond. A bond to a single switch fails with that switch."
 why: |

@@ -31,13 +31,13 @@ find:
   - as: unproven  # nic-name-changed reports a NIC whose PCI address proves that it was renamed.
     absence: {event: change.iface_renamed, where: {pci: "{before.fields.pci}", new: {not: "{loss.fields.port}"}}, on: same, between: [loss.start - 10m, loss.start]}
     coverage: best_effort
-look:
+diagnose:
   - text: "Compare the NIC names with the ports of {loss.fields.bridge}"
     on: "{node}"
     command: "ip -br link; grep -n bridge.ports /etc/network/interfaces"
     expect: "each port is an interface that exists. If the NIC is not listed under any name, check the hardware and its driver."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Replace {loss.fields.port} in /etc/network/interfaces with the current name of the NIC[[ (possibly {loss.fields.unconfigured})]], and apply the change"
     on: "{node}"
     command: "ifreload -a"
@@ -50,7 +50,7 @@ press:
     caution: "This can interrupt the network connections of {node}, so run it from the console."
     where: {how: detached}
     while: lasting
-later:
+prevent:
   - text: "Pin the NIC names to their MAC addresses with systemd link files, so that an update or a hardware change cannot change them"
     where: {how: absent}
 why: |

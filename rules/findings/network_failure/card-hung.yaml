@@ -34,7 +34,7 @@ causes:
     for:
       - {weight: 2.0, because: "the kernel also reported a NIC as detached or removed", event: nic_removed, on: same, between: [hung.start, hung.end]}
     decided_by: "whether the fault also occurs with another NIC, or with the same NIC in another slot"
-look:
+diagnose:
   - text: "Check the state, driver and firmware of NIC {hung.fields.card}"
     on: "{node}"
     command: "ethtool -i {hung.fields.interface}; ip -s -s link show {hung.fields.interface}"
@@ -50,9 +50,9 @@ look:
     command: "ip -s link show {hung.fields.card}"
     expect: "the interface is listed. If it does not exist, reconnect the adapter, preferably to another USB port."
     where: {how: removed, pci: ""}
-hold:
+avoid:
   - text: "Do not move the corosync link to another NIC until you have checked the name and VLAN of that NIC"
-press:
+fix:
   - text: "Shut down {node} from the console, disconnect its power for 10 seconds, and start it again"
     where: {how: removed}
     while: lasting
@@ -60,7 +60,7 @@ press:
     follows_check: true
     where: {how: {not: removed}}
     while: lasting
-later:
+prevent:
   - text: "Disable segmentation offloading on the NIC, a known trigger of e1000e hangs. Add the command as a `post-up` line to /etc/network/interfaces to make it permanent"
     on: "{node}"
     command: "ethtool -K {hung.fields.interface} tso off gso off"

@@ -19,13 +19,13 @@ course: fault
 per: node
 find:
   - {as: slow, state: card.slowed, on: same}
-look:
+diagnose:
   - text: "Check the link speed of NIC {slow.fields.card}"
     on: "{node}"
     command: "ethtool {slow.fields.card}"
     expect: "`Speed` shows the highest rate that both the NIC and the switch port support."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Replace the cable of NIC {slow.fields.card} if the speed is still low, then try another switch port"
     follows_check: true
     while: lasting

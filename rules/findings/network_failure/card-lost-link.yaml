@@ -29,13 +29,13 @@ proof: [loss]
 causes:
   - {name: network, cause: network, prior: 3.0, decided_by: "the cable, the log of the switch port and `ethtool -S {trouble.fields.nic}`"}
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the records of any cabling work at that time"}
-look:
+diagnose:
   - text: "Check the driver and the error counters of NIC {trouble.fields.nic}"
     on: "{node}"
     command: "ethtool -i {trouble.fields.nic}; ip -s -s link show {trouble.fields.nic}"
     expect: "the link is up, and the `errors` and `carrier` counters do not rise between two runs."
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Corosync reports a link as down a few seconds after its NIC loses the carrier. The cause can be the cable, the switch
   port or the NIC itself.

@@ -24,7 +24,7 @@ find:
   - {as: taken, state: card.taken, on: same}
 causes:
   - {name: configuration, cause: configuration, prior: 1.5, decided_by: "the `hostpci` lines of the guests, and the IOMMU groups of the node"}
-look:
+diagnose:
   - text: "Check which driver is bound to the NIC"
     on: "{node}"
     command: "lspci -nnk -s {taken.fields.pci}"
@@ -35,12 +35,12 @@ look:
   - text: "List the VMs that use PCI passthrough"
     on: "{node}"
     command: "grep -H hostpci /etc/pve/nodes/*/qemu-server/*.conf"
-hold:
+avoid:
   - text: "Do not start the VM, manually or at boot, until the PCI device is removed from its configuration"
-press:
+fix:
   - text: "Stop the VM from the console of {node}, remove the PCI device from its configuration, and reboot the node"
     while: lasting
-later:
+prevent:
   - text: "Move the NIC to a slot in another IOMMU group, or pass through a different device"
 why: |
   Devices in one IOMMU group can only be passed through together. The host loses all of them when the VM starts. If the

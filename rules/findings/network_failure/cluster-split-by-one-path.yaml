@@ -35,21 +35,21 @@ find:
   - {as: trouble, state: node.network_trouble, where: {pattern: broken_path}, on: same}
 causes:
   - {name: network, cause: network, prior: 2.0, decided_by: "the firewall rules, bond members and switch links on that path"}
-look:
+diagnose:
   - text: "Check the corosync links between {trouble.fields.path}"
     on: "{node}"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected` on both ends. Any other state means the fault persists."
-hold:
+avoid:
   - text: "Do not rely on a reboot or a restart of corosync, because neither repairs the path"
     while: lasting
-press:
+fix:
   - text: "Shut down one end of the broken path if you cannot repair it at once, so that the remaining nodes can form a stable membership"
     caution: "Its guests stop. Check first that the remaining nodes have enough votes for quorum."
     while: lasting
   - text: "Check what only the path between {trouble.fields.path} uses: a direct cable, a link between switches, a bond member or a firewall rule"
     acts: ["reconnect nodes"]
-later:
+prevent:
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"
     where: {several_links: {not: "yes"}}

@@ -61,19 +61,19 @@ causes:
       - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
     asks_for: bmc_log
     decided_by: "the node's BMC event log"
-look:
+diagnose:
   - text: "Check the corosync links on each node"
     on: "every node"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. Any other state means the fault persists."
-hold:
+avoid:
   - text: "Do not replace NICs or reboot nodes before you have checked the switch"
-press:
+fix:
   - text: "Restore the switch or VLAN that carries the corosync links. Corosync rejoins automatically"
     acts: ["reconnect nodes"]
     while: lasting
   - text: "Check the log of the switch for a restart, a power loss, a spanning tree change or a configuration change"
-later:
+prevent:
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"
     cause: network

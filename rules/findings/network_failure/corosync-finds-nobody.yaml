@@ -17,7 +17,7 @@ per: node
 merge: 10m
 find:
   - {as: alone, event: totem_cannot_form_cluster, on: same}
-look:
+diagnose:
   - text: "Check the corosync links on {node}"
     on: "{node}"
     command: "corosync-cfgtool -n"
@@ -25,9 +25,9 @@ look:
   - text: "Check whether the firewall is enabled on {node}"
     on: "{node}"
     command: "pve-firewall status"
-hold:
+avoid:
   - text: "Do not restart corosync on the other nodes, because they could lose quorum"
-press:
+fix:
   - text: "Allow UDP ports 5405 to 5412 in both directions between all nodes, on every corosync link"
     while: lasting
 why: |

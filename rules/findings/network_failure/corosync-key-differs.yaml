@@ -31,20 +31,20 @@ causes:
     for:
       - {weight: 3.0, stated: true, because: "corosync could not decrypt the packets of a cluster member", state: node.key_refused, on: same, between: [key.start, key.start]}
     decided_by: "the checksum of /etc/corosync/authkey on all nodes"
-look:
+diagnose:
   - text: "Compare the corosync key and encryption settings of {node} with those of {key.fields.peer_names}"
     on: "{node}"
     command: "openssl dgst -sha256 /etc/corosync/authkey && grep -A9 '^totem' /etc/corosync/corosync.conf"
     expect: "the checksum, `secauth` and `crypto_cipher` are the same on every node."
-hold:
+avoid:
   - text: "Do not generate a new key or force quorum on {node}"
     while: lasting
-press:
+fix:
   - text: "Copy /etc/corosync/authkey from a quorate node to {node}, and then restart corosync on {node}"
     caution: "Copy the file in this direction only, and keep the old one under another name."
     acts: ["reconnect nodes"]
     forbids: ["restore the network"]  # The packets of the node arrive, so the network is not the fault.
-    haste: "off"
+    urgency: "off"
     follows_check: true
     while: lasting
 why: |

@@ -23,13 +23,13 @@ find:
   - {as: unnamed, absence: {state: node.key_refused, on: any, between: [packet.start - 5s, packet.start + 5s]}, coverage: best_effort}
 causes:
   - {name: configuration, cause: configuration, prior: 1.5, decided_by: "the checksum of /etc/corosync/authkey on all nodes"}
-look:
+diagnose:
   - text: "Compare the corosync key and encryption settings of all nodes"
     on: "{node}"
     command: "openssl dgst -sha256 /etc/corosync/authkey && grep -A9 '^totem' /etc/corosync/corosync.conf"
     expect: "the checksum, `secauth` and `crypto_cipher` are the same on every node."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Identify the sender of the rejected packets. Look for a node with an old key, a removed node that is running again, or a second cluster on the same network"
 why: |
   Corosync discards packets that fail authentication. A node with a different key cannot join the cluster.

@@ -23,14 +23,14 @@ find:
     in_excerpt: 1
     within: 1m
     for_each: ip
-look:
+diagnose:
   - text: "Check whether {packet.fields.ip} belongs to a cluster member, and compare corosync.conf with the addresses that corosync is using"
     on: "{node}"
     command: "grep -E 'name:|ring[0-9]_addr|config_version' /etc/corosync/corosync.conf; corosync-cfgtool -n"
     expect: "both list the same addresses. An address that only corosync.conf lists takes effect when corosync is restarted."
-hold:
+avoid:
   - text: "Do not restart corosync on several nodes at once, because nodes with active HA fence themselves without quorum"
-press:
+fix:
   - text: "If {packet.fields.ip} is the new address of a member, check that corosync.conf lists it on every node, then restart corosync on one node at a time"
     caution: "If HA is in use, first stop pve-ha-lrm on all nodes and then pve-ha-crm, so that no node is fenced."
     follows_check: true

@@ -16,13 +16,13 @@ course: event
 per: node
 find:
   - {as: bad, state: card.damaged, on: same}
-look:
+diagnose:
   - text: "Check the error counters of NIC {bad.fields.card} twice, one minute apart"
     on: "{node}"
     command: "ip -s -s link show {bad.fields.card}"
     expect: "the `errors` counter does not rise."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Replace the cable of {bad.fields.card} if its errors keep rising, then try another switch port, transceiver or NIC"
     follows_check: true
 why: |

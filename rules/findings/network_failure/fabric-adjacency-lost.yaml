@@ -27,16 +27,16 @@ find:
           - {state: node.network_trouble, where: {presence: alive, decided: "yes", explained_by: "", peers_off: {not: "yes"}, peer_may_be_down: {not: ["yes", all]}}, on: other, between: [lost.start - 45s, lost.start + 15s]}
           - {absence: {event: net.adjacency_lost, on: other, between: [lost.start - 1m, lost.start + 1m]}, coverage: best_effort}
   - {as: began, event: [knet_link_down, totem_token_lost], on: same, between: [lost.start - 45s, lost.start + 15s]}
-look:
+diagnose:
   - text: "Check the FRR log for the reason, and check that the other nodes are in the routing table"
     on: "{node}"
     command: "journalctl -u frr -n 100 --no-pager; ip route"
     expect: "there is a route to the fabric address of every node."
-hold:
+avoid:
   - text: "Do not apply SDN changes or restart FRR while HA is active and the fabric carries the only corosync link"
-press:
+fix:
   - text: "Check the cable, the MTU and the fabric settings at both ends of interface {lost.fields.iface}"
-later:
+prevent:
   - text: "Add a corosync link that does not depend on the fabric"
 why: |
   In an SDN fabric, the nodes reach each other over routes that OpenFabric or OSPF maintains. A lost adjacency removes

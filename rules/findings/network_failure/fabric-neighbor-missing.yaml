@@ -16,15 +16,15 @@ confidence: 0.95
 per: node
 find:
   - {as: fabric, snapshot: fabric_neighbors, where: {idle: {not: ""}}, rows: {iface: {not: ""}}, on: same}
-look:
+diagnose:
   - text: "Check the link and the MTU of {fabric.fields.idle}"
     on: "{node}"
     command: "ip link"
     expect: "`LOWER_UP`, and the same MTU as at the other end of the link."
-hold:
+avoid:
   - text: "Do not apply SDN changes or restart FRR while HA is active and the fabric carries the only corosync link"
-press: []
-later:
+fix: []
+prevent:
   - text: "Monitor the OpenFabric neighbors, because FRR does not log their loss by default"
 why: |
   OpenFabric logs a lost adjacency only with `log-adjacency-changes`, which SDN does not set.

@@ -23,14 +23,14 @@ find:
   - {as: trouble, state: [node.network_trouble, node.inquorate], on: any, between: [drop.start - 2m, drop.end + 5m]}
 causes:
   - {name: rules, cause: configuration, prior: 1.0, decided_by: "the firewall rules and recent changes to them (`/etc/pve/firewall`, `host.fw`)"}
-look:
+diagnose:
   - text: "Check the local network that the firewall detected and the active rules for corosync"
     on: "{node}"
     command: "pve-firewall localnet; iptables-save | grep -E '54(0[4-9]|1[0-2])'; nft list ruleset | grep -E '54(0[4-9]|1[0-2])'"
     expect: "the rules accept UDP ports 5405 to 5412 from the addresses of all nodes."
     allow: {program: "Proxmox VE includes iptables or nftables, depending on the version"}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Allow UDP ports 5405 to 5412 in both directions between all nodes, on every corosync link"
 why: |
   The automatic firewall rules cover only the cluster addresses that Proxmox VE detects. Corosync traffic can be dropped

@@ -46,14 +46,14 @@ causes:
     cause: unknown
     prior: 0.0
     decided_by: "`corosync-cfgtool -s` and the switch log for that time"
-look:
+diagnose:
   - text: "Check the corosync links and the NIC error counters on {node}"
     on: "{node}"
     command: "corosync-cfgtool -n; ip -s -s link"
     expect: "every link shows `connected`, and the `errors` and `carrier` counters do not rise between two runs."
-hold:
+avoid:
   - text: "Do not start maintenance on another corosync link while this one is unstable"
-press:
+fix:
   - text: "Replace the cable, transceiver and switch port of the affected link one at a time until the link is stable"
 why: |
   While a corosync link is down, the cluster depends on any remaining links. A node that loses all its links drops out

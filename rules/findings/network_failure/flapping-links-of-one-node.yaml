@@ -34,18 +34,18 @@ find:
   - {as: trouble, state: node.network_trouble, where: {pattern: packet_loss}, on: same}
 causes:
   - {name: network, cause: network, prior: 2.0, decided_by: "the error counters and the load of the NIC and its switch port"}
-look:
+diagnose:
   - text: "Check the NIC error and drop counters on {trouble.fields.suspect}"
     on: "{trouble.fields.suspect}"
     command: "ip -s -s link"
     expect: "the `errors` and `dropped` counters do not rise between two runs. Rising counters point to the NIC, cable or switch port."
-hold:
+avoid:
   - text: "Do not restart corosync on several nodes at once while links are flapping"
     while: lasting
-press:
+fix:
   - text: "Check whether backup, migration or storage traffic saturates the corosync link of {trouble.fields.suspect}. If not, replace its cable, transceiver and switch port one at a time"
     acts: ["reconnect nodes"]
-later:
+prevent:
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"
     where: {several_links: {not: "yes"}}

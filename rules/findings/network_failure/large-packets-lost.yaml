@@ -20,13 +20,13 @@ find:
     absence: {any: [{event: knet_pmtud_link_change, where: {new: {above: 1000}}, on: same, between: [small.start + 1s, small.end + 10m]}, {event: [knet_link_down, corosync_started, corosync_stopping], on: same, between: [small.start - 2m, small.end + 2m]}, {state: node.network_trouble, on: any, between: [small.start - 2m, small.end + 10m]}]}
     coverage: best_effort
   - {as: links, snapshot: link_statistics, rows: {measure: mtu}, on: same, pick: last, optional: true}
-look:
+diagnose:
   - text: "Compare the MTU of each corosync link with the MTU of its interface"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep -i mtu; ip link"
     where: {links.fields.mtu: ""}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Set the same MTU on all NICs, bridges and switch ports that the corosync link uses"
 why: |
   Corosync adapts to a smaller path MTU. Storage and migration traffic on the same network can stall if its large

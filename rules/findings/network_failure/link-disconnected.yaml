@@ -19,14 +19,14 @@ find:
   - {as: links, snapshot: link_status, rows: {connected: "no", enabled: {not: "no"}}, on: same}
   - {as: stopped, absence: {any: [{state: service.down, where: {unit: corosync, ended: clean}, on: other, between: [links.start, links.end]}, {state: node.ended, where: {manner: clean}, on: other, between: [links.start, links.end]}]}, coverage: best_effort}
   - {as: logged, absence: {event: knet_link_down, on: any, between: [links.start - 1d, links.end]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the corosync links on each node"
     on: "every node"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. If all links to one node are down, that node is down or isolated. If one link is down to all nodes, its network has failed."
-hold:
+avoid:
   - text: "Do not restart corosync until you have checked the links on the other nodes"
-press:
+fix:
   - text: "Start the node that is down, or fix the NIC, cable, switch port or VLAN of the disconnected link"
     caution: "If HA has recovered a replicated guest from a missing node, disable its replication job first. Otherwise, the job overwrites the newer data on that node."
     acts: ["reconnect nodes"]

@@ -17,12 +17,12 @@ per: node
 merge: 1d
 find:
   - {as: card, event: interface_link_refused, on: same}
-look:
+diagnose:
   - text: "Check which NICs have a link. Run `ethtool -m` with the interface name to identify the transceiver, which both the NIC and the switch must support"
     on: "{node}"
     command: "ip -br link"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Set the same speed and forward error correction (FEC) mode at both ends, then try another cable, transceiver or switch port"
 why: |
   High-speed NICs negotiate the link with the port at the other end. An unsupported transceiver or a mismatched FEC mode

@@ -86,7 +86,7 @@ causes:
     asks_for: bmc_log
     decided_by: "the node's BMC event log"
   - {name: unknown, cause: unknown, prior: 0.7, asks_for: node_log, decided_by: "the node's own journal for the preceding five minutes"}
-look:
+diagnose:
   - text: "Check the corosync links to {trouble.node}"
     on: "any node"
     command: "corosync-cfgtool -n"
@@ -96,11 +96,11 @@ look:
     on: "{trouble.node}"
     command: "systemctl status corosync --no-pager; corosync-quorumtool -s"
     expect: "the service is `active (running)`, and the second command responds at once."
-hold:
+avoid:
   - text: "Do not restart corosync on several nodes at once while links are flapping"
     while: lasting
     where: {repeated: {not: ""}}
-press:
+fix:
   - text: "Collect the logs of {trouble.node} and analyze them together with these"
     where: {presence: unseen}
     on: "your own machine"

@@ -18,14 +18,14 @@ merge: {within: 1d, on: any}
 find:
   - {as: one, event: route_without_link, on: any}
   - {as: other, event: route_without_link, where: {net: "{one.fields.net}", ifname: "{one.fields.ifname}", address: {not: "{one.fields.address}"}}, on: any}
-look:
+diagnose:
   - text: "Check the link state of {one.fields.ifname} on each node"
     on: "every node"
     command: "ip -br link; ip route"
     expect: "{one.fields.ifname} shows `UP`, and no route is marked `linkdown`."
-hold:
+avoid:
   - text: "Do not reboot the nodes, because a reboot cannot fix a switch and interrupts the guests that are still running"
-press:
+fix:
   - text: "Check the power and the port LEDs of the switch, and restart it if it does not respond"
 why: |
   NICs in several nodes rarely fail at the same time, so a shared switch is the usual cause. Any storage, Ceph or

@@ -22,15 +22,15 @@ find:
   - {as: life, absence: {event: boot_started, on: same, between: [loop.start - 3m, loop.end]}, coverage: best_effort}
 causes:
   - {name: configuration, cause: configuration, prior: 1.0, decided_by: "the MAC address table and the spanning tree state of the switch"}
-look:
+diagnose:
   - text: "Check the bridge and bond configuration on {node}"
     on: "{node}"
     command: "bridge link && grep -H -E 'Bonding Mode|Slave Interface|Aggregator ID|MII Status' /proc/net/bonding/*"
     expect: "all members of an 802.3ad bond show the same aggregator ID. Different IDs mean that the switch does not aggregate the ports."
-hold:
+avoid:
   - text: "Do not add a second cable between switches that run without spanning tree"
-    haste: again
-press:
+    urgency: again
+fix:
   - text: "Remove the cable that creates the loop, or aggregate the bond ports on the switch (LACP)"
     while: lasting
 why: |

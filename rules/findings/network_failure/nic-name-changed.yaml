@@ -28,20 +28,20 @@ find:
   - {as: back, event: bridge_port_state, where: {bridge: "{port.fields.iface}", ifname: ["{renamed.fields.new}", "{port.fields.port}"], state: forwarding}, on: same, between: [port.start, port.start + 90d], optional: true}
 end: back.start
 proof: [renamed, port, before]
-look:
+diagnose:
   - text: "Check that /etc/network/interfaces on {node} uses the current name of the NIC, or the next reboot repeats the outage"
     on: "{node}"
     command: "ip -br link; grep -n bridge.ports /etc/network/interfaces"
     expect: "the port of {port.fields.iface} is an interface that exists. If the file still names {port.fields.port} and the NIC is {renamed.fields.new}, correct the file."
-    haste: doubtful
-hold: []
-press:
+    urgency: doubtful
+avoid: []
+fix:
   - text: "Replace {port.fields.port} with {renamed.fields.new} in /etc/network/interfaces on {node}, and apply the change"
     on: "{node}"
     command: "ifreload -a"
     caution: "This can interrupt the network connections of {node}, so run it from the console."
     while: lasting
-later:
+prevent:
   - text: "Pin the NIC names to their MAC addresses with systemd link files on every node, so that an update cannot change them"
 why: |
   The name of a NIC depends on the kernel, its driver, systemd, the firmware and the PCI layout. An update or a hardware

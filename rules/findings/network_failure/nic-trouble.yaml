@@ -44,14 +44,14 @@ causes:
     cause: unknown
     prior: 0.0
     decided_by: "the records of any cabling work at that time"
-look:
+diagnose:
   - text: "Check the driver and the error counters of the NIC[[ ({trouble.fields.nic})]]"
     on: "{node}"
     command: "ethtool -i {trouble.fields.nic}; ip -s -s link show {trouble.fields.nic}"
     expect: "the link is up, and the `errors` and `carrier` counters do not rise between two runs."
-hold:
+avoid:
   - text: "Do not move the corosync link to another NIC until you have checked the name and VLAN of that NIC"
-press:
+fix:
   - text: "Replace the cable if the link is still down, then try another switch port"
     follows_check: true
     acts: ["reconnect nodes"]

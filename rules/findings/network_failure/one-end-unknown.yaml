@@ -79,7 +79,7 @@ causes:
       - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
     asks_for: bmc_log
     decided_by: "the node's BMC event log"
-look:
+diagnose:
   - text: "Check the corosync links on both nodes"
     on: "{node}"
     command: "corosync-cfgtool -n"
@@ -88,15 +88,15 @@ look:
     on: "{node}"
     command: "ip -s -s link"
     expect: "the `errors`, `dropped` and `carrier` counters do not rise between two runs. Rising counters point to the NIC, cable or switch port."
-hold:
+avoid:
   - text: "Do not restart corosync on several nodes at once while links are flapping"
     while: lasting
     where: {repeated: {not: ""}}
-press:
+fix:
   - text: "Check the NIC, cable, switch port and VLAN of the corosync link, and fix the fault. Corosync rejoins automatically"
     acts: ["reconnect nodes"]
     while: lasting
-later:
+prevent:
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"
     cause: network

@@ -25,16 +25,16 @@ find:
 causes:
   - {name: network, cause: network, prior: 0.5, decided_by: "the result of `ping -M do -s 1472` (8972 for jumbo frames) in both directions"}
   - {name: configuration, cause: configuration, prior: 0.5, decided_by: "the MTU of every interface, bridge, bond, VLAN and switch port on the path"}
-look:
+diagnose:
   - text: "Compare the MTU of each corosync link with the MTU of its interface"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep -i mtu; ip link"
     where: {links.fields.mtu: ""}
     expect: "each link MTU is close to the MTU of its interface. A much smaller value means that a device on the path drops large packets."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Set the same MTU on all NICs, bridges and switch ports that the corosync link uses"
-    haste: again
+    urgency: again
 why: |
   If a path drops large packets, a corosync link can appear to be up while large messages, such as pmxcfs updates, are
   lost. This can lead to token timeouts.

@@ -24,23 +24,23 @@ find:
 causes:
   - {name: network, cause: network, prior: 0.5, decided_by: "the uptime of the QDevice server and the network path to its TCP port 5403"}
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the journal of corosync-qnetd on its host"}
-look:
+diagnose:
   - text: "Check that {node} is connected to the QDevice"
     on: "{node}"
     command: "corosync-qdevice-tool -sv"
     where: {status.fields.state: ""}
     expect: "the output shows `State: Connected`. Otherwise, check the QDevice server and the network path to it."
-    haste: unprotected
+    urgency: unprotected
   - text: "Check that {node} can reach QDevice host {status.fields.server}"
     on: "{node}"
     command: "ping -c 3 {status.fields.server}"
     where: {status.fields.state: [Connecting, Connect failed]}
     expect: "three replies. If they arrive, check corosync-qnetd on that host and the firewall for its port (5403 by default)."
-    haste: unprotected
-hold:
+    urgency: unprotected
+avoid:
   - text: "Do not reboot a node while the QDevice is unreachable, because the remaining nodes may lose quorum"
-    haste: unprotected
-press:
+    urgency: unprotected
+fix:
   - text: "Start the QDevice server, or restore the network path to it (TCP port 5403)"
     while: lasting
 why: |

@@ -15,13 +15,13 @@ per: node
 merge: 10m
 find:
   - {as: client, event: qnetd_client_timeout, on: same}
-look:
+diagnose:
   - text: "Check that each node is connected to the QDevice"
     on: "every node"
     command: "corosync-qdevice-tool -sv"
     expect: "the output shows `State: Connected`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Restore the network path to the QDevice server (TCP port 5403) for any node that is not connected"
     follows_check: true
     while: lasting

@@ -36,16 +36,16 @@ causes:
     for:
       - {weight: 3.0, because: "corosync was not scheduled on a node", state: node.paused, on: any, between: [trouble.start - 1m, trouble.end]}
     decided_by: "the load of all nodes at that time, including those that logged no retransmits"
-look:
+diagnose:
   - text: "Check the latency of the corosync links"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep latency_ave"
     where: {links.fields.latency_us: ""}
     expect: "every link averages less than 5000 microseconds."
-hold:
+avoid:
   - text: "Do not start backups or migrations over the cluster network if corosync is still logging retransmits"
-press: []
-later:
+fix: []
+prevent:
   - text: "Move corosync to a dedicated network without storage, backup or migration traffic"
 why: |
   Retransmits are an early sign of an overloaded network or node. A few per hour are harmless, but sustained retransmits

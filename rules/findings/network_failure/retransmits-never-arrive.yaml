@@ -31,16 +31,16 @@ find:
   - {as: links, snapshot: link_statistics, rows: {measure: mtu}, on: same, pick: last, optional: true}
 causes:
   - {name: network, cause: network, prior: 2.0, decided_by: "the result of `ping -M do -s 1472` (8972 for jumbo frames) between all nodes"}
-look:
+diagnose:
   - text: "Compare the MTU of each corosync link with the MTU of its interface"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep -i mtu; ip link"
     where: {links.fields.mtu: ""}
     expect: "each link MTU is close to the MTU of its interface. A much smaller value means that a device on the path drops large packets."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Set the same MTU on all NICs, bridges and switch ports that the corosync link uses[[, starting with the switch port of {trouble.fields.suspect}]]"
-    haste: again
+    urgency: again
 why: |
   Heartbeats and the token are small, so links and quorum look sound. Corosync delivers messages in order, so one large
   message that never arrives blocks all later ones. /etc/pve then hangs, and HA resets every node with an armed watchdog.

@@ -22,12 +22,12 @@ find:
 nodes: [seen]
 causes:
   - {name: unknown, cause: unknown, prior: 0.0, asks_for: bmc_log, decided_by: "the node's BMC event log"}
-look:
+diagnose:
   - text: "Review the journal of {trouble.node} just before the outage"
     on: "{trouble.node}"
     command: "journalctl --until {end.start} -n 200 --no-pager"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   When a node stops without a leave message, the corosync token times out after a few seconds. The remaining nodes then
   form a new membership without it.

@@ -18,12 +18,12 @@ find:
   - as: known
     absence: {any: [{state: [task.failed, job.failed], on: same, between: [refused.start - 30m, refused.end + 10m]}, {state: node.unreachable, on: any, between: [refused.start - 1m, refused.end + 1m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: any, between: [refused.start - 5m, refused.end + 1m]}]}
     coverage: best_effort
-look:
+diagnose:
   - text: "Check that all nodes are cluster members"
     on: "{node}"
     command: "pvecm status"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Publish the SSH host key of every node. Each node publishes only its own key, and the message does not name the target"
     on: "every node"
     command: "pvecm updatecerts"

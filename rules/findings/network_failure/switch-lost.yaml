@@ -24,18 +24,18 @@ find:
   - {as: lost, state: node.switch_lost, on: same}
 causes:
   - {name: network, cause: network, prior: 1.0, decided_by: "the switch log for a restart, a power loss, a firmware update or disabled ports"}
-look:
+diagnose:
   - text: "Check the NIC and corosync links on each node"
     on: "every node"
     command: "ip -br link; corosync-cfgtool -n"
     expect: "every NIC in use shows `UP`, and every corosync link shows `connected`."
-hold:
+avoid:
   - text: "Do not replace NICs or reboot nodes before you have checked the switch. Guests that are waiting for storage usually resume when the network recovers"
-press:
+fix:
   - text: "Check the power and the port LEDs of the switch, and restart it if it does not respond"
     acts: ["reconnect nodes"]
     while: lasting
-later:
+prevent:
   - text: "Check the switch log for the cause, and connect each bond to two switches"
 why: |
   A switch failure interrupts all storage, Ceph and corosync traffic that passes through the switch. Each of these

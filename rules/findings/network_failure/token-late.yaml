@@ -41,15 +41,15 @@ causes:
       - {weight: 2.0, because: "the kernel reported lockups, stalls or hung tasks", event: [soft_lockup, rcu_stall, hung_task], on: any, between: [trouble.start - 1m, trouble.end + 30s]}
     decided_by: "the load and memory history of all nodes"
   - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the logs of all nodes for the preceding minute"}
-look:
+diagnose:
   - text: "Check the latency of the corosync links"
     on: "{node}"
     command: "corosync-cmapctl -m stats | grep latency_ave"
     where: {links.fields.latency_us: ""}
     expect: "every link averages less than 5000 microseconds."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Reduce the load on the cluster network, or on the node that delays the token"
 why: |
   By default, corosync logs a warning after 75% of the token timeout. The warning does not distinguish packet loss from

@@ -24,7 +24,7 @@ severity_reason: "the cluster and the guests depend on the network of the node"
 confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: network_failure}}
-look:
+diagnose:
   - text: "Check the state and the error counters of {error.fields.nic}"
     on: "{node}"
     command: "ip -s -s link show {error.fields.nic}"

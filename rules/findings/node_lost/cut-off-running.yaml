@@ -39,13 +39,13 @@ causes:
     decided_by: "the log of the switch"
   - {name: starved-host, cause: starved_host, prior: 0.0, asks_for: node_log, decided_by: "the node's own journal, where corosync logs scheduling pauses"}
   - {name: daemon-crash, cause: daemon_crash, prior: 0.0, asks_for: node_log, decided_by: "the journal of corosync on the node"}
-look:
+diagnose:
   - text: "Check the corosync links to {node}"
     on: "any node"
     command: "corosync-cfgtool -n"
     expect: "every link to {node} shows `connected`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

@@ -23,14 +23,14 @@ find:
   - {as: seen, absence: {state: node.unreachable, on: same, between: [claim.start - 5m, claim.start + 1m]}, coverage: best_effort}
 start: claim.start
 end: claim.end
-look:
+diagnose:
   - text: "Check whether HA has finished fencing {node}"
     on: "any node"
     command: "ha-manager status"
     expect: "the services of {node} show `started` on another node. The state `fence` means that HA is still waiting."
-hold:
+avoid:
   - text: "Do not start the HA guests of {node} manually, because a guest that runs on two nodes can corrupt its disks"
-press:
+fix:
   - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

@@ -21,14 +21,14 @@ merge: {within: 1d, on: any}
 find:
   - {as: seen, state: node.short_of_votes, on: same}
   - {as: unexplained, absence: {any: [{state: node.unreachable, on: any}, {state: node.ended, on: any}, {state: node.fence_claimed, on: any}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Compare the cluster members with the nodes in corosync.conf"
     on: "{node}"
     command: "pvecm nodes; cat /etc/pve/corosync.conf"
     expect: "every `nodeid` in corosync.conf appears in the member list."
-hold:
+avoid:
   - text: "Do not shut down another node until all nodes have rejoined, because the cluster may lose quorum"
-press:
+fix:
   - text: "Start the missing node or restore its network connection. If it was decommissioned, remove it from the cluster"
     caution: "If HA recovered replicated guests from that node, first disable their replication jobs (`pvesr list`), which would overwrite its newer data."
 why: |

@@ -33,15 +33,15 @@ causes:
   - {name: kernel-panic, cause: kernel_panic, prior: -0.3, decided_by: "a crash record (`ls /sys/fs/pstore /var/lib/systemd/pstore`) or the serial console"}
   - {name: network, cause: network, prior: -0.8, asks_for: node_log, decided_by: "the node's journal, where a network failure first appears as a lost HA lock"}
   - {name: unknown, cause: unknown, prior: 0.5, decided_by: "the node's own journal for the preceding five minutes, and its BMC event log"}
-look:
+diagnose:
   - text: "Check the BMC event log of {node} for power, temperature and reset events"
   - text: "Check whether {node} is running, and when it last booted"
     on: "{node}"
     command: "uptime -s; journalctl --list-boots"
-hold:
+avoid:
   - text: "Do not start the HA guests of {node} manually, because a guest that runs on two nodes can corrupt its disks"
     while: offline
-press:
+fix:
   - text: "Collect the logs of {node} once it is running again, and analyze again"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

@@ -20,12 +20,12 @@ merge: 1d
 find:
   - {as: seen, state: node.missed, on: same}
   - {as: unexplained, absence: {any: [{state: node.unreachable, on: same}, {state: node.ended, on: same}, {state: node.fence_claimed, on: same}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check whether {node} is running, and when it last booted"
     on: "{node}"
     command: "uptime -s; journalctl --list-boots"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

@@ -24,12 +24,12 @@ end: power.end
 causes:
   - {name: power-loss, cause: power_loss, prior: 0.0, asks_for: bmc_log, decided_by: "the node's BMC event log"}
   - {name: unknown, cause: unknown, prior: 0.7, asks_for: bmc_log, decided_by: "the node's BMC event log"}
-look:
+diagnose:
   - text: "Check the BMC event log of {node} for the reason that it powered off"
     on: "the BMC of {node}"
     expect: "an entry about a power supply, the temperature or the power button at the time of the loss."
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A node that loses power cannot notify its peers. They log lost links and a token timeout, as they do after a network
   failure.

@@ -71,13 +71,13 @@ causes:
     decided_by: "a crash record on the node (`ls /sys/fs/pstore /var/lib/systemd/pstore`)"
   - {name: network, cause: network, prior: -0.5, asks_for: node_log, decided_by: "the node's own journal, because an isolated node may have been rebooted manually"}
   - {name: unknown, cause: unknown, prior: 0.5, asks_for: node_log, decided_by: "the node's own journal of the previous boot (`journalctl -b -1`)"}
-look:
+diagnose:
   - text: "Review the journal of {node} just before its reboot"
     on: "{node}"
     command: "journalctl --until {run.start} -n 300 --no-pager; journalctl --list-boots"
   - text: "Check the BMC event log of {node} for power, temperature and reset events"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

@@ -55,12 +55,12 @@ causes:
     asks_for: node_log
     decided_by: "the node's own journal and its console"
   - {name: unknown, cause: unknown, prior: 0.7, asks_for: node_log, decided_by: "the node's own journal for the preceding five minutes"}
-look:
+diagnose:
   - text: "Check whether {node} is running, and when it last booted"
     on: "{node}"
     command: "uptime -s; journalctl --list-boots"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Collect the logs of {node} and analyze them together with these"
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"

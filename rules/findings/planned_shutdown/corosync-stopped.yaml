@@ -18,18 +18,18 @@ find:
   - {as: not_told, absence: {event: corosync_killed_by_peer, on: same, between: [stop.start - 5s, stop.start + 5s]}, coverage: best_effort}
 start: stop.start
 end: stop.end
-look:
+diagnose:
   - text: "Check who stopped corosync on {node}"
     on: "{node}"
     command: "journalctl --until {stop.start} -n 100 --no-pager"
-hold:
+avoid:
   - text: "Do not stop corosync on a node where HA is active, because the watchdog resets that node after 60 s"
-press:
+fix:
   - text: "Start corosync on {node} again as soon as the maintenance is complete"
     on: "{node}"
     command: "systemctl start corosync"
     while: lasting
-    haste: unprotected
+    urgency: unprotected
 why: |
   When corosync stops cleanly, it notifies the other nodes. They report its links as down about a second later, which
   does not indicate a network failure.

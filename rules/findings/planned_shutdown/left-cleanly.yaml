@@ -23,12 +23,12 @@ find:
 merge: 5s
 start: gone.start
 end: gone.end
-look:
+diagnose:
   - text: "Check who stopped corosync on {node}"
     on: "{node}"
     command: "journalctl -u corosync -u systemd-logind --until {gone.start} -n 100 --no-pager"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A node that shuts down or stops corosync cleanly sends a leave message to the other nodes. The link messages that
   follow do not indicate a fault.

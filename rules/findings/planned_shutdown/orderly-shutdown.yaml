@@ -46,7 +46,7 @@ find:
   - {as: finished, absence: {state: node.hung, on: same, between: [end.start, end.start]}, coverage: best_effort}
 start: asked.start
 end: end.end
-look:
+diagnose:
   - text: "Check whether {node} was shut down or only its services were restarted"
     on: "{node}"
     command: "journalctl --since {end.start} --no-pager | head -n 100"
@@ -55,9 +55,9 @@ look:
     where: {outcome: {not: services_stopped}, who: ""}
     on: "{node}"
     command: "journalctl --until {end.start} -n 300 --no-pager | grep -iE 'logind|shutdown|reboot|power'"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Prevent simultaneous reboots by setting `Unattended-Upgrade::Automatic-Reboot` to false, or by using a different reboot time on each node"
     on: "{node}"
     command: "grep -rn Automatic-Reboot /etc/apt/apt.conf.d"

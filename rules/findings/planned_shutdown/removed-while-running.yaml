@@ -30,16 +30,16 @@ start: killed.at
 end: down.end
 causes:
   - {name: operator, cause: operator, prior: 1.0, decided_by: "the login records of {removed.node}"}
-look:
+diagnose:
   - text: "List the cluster members, and check whether a different node should have been removed"
     on: "{removed.node}"
     command: "pvecm nodes; ls /etc/pve/nodes"
     expect: "only nodes that are in service are listed. A decommissioned node that is still listed was probably the intended one."
-hold:
+avoid:
   - text: "Do not start the guests of {node} on another node. They may still be running, and two instances would write to the same disks"
   - text: "Do not remove another node until {node} has rejoined, because each removal costs a vote"
     forbids: ["pvecm delnode"]
-press:
+fix:
   - text: "If the removal was a mistake, add {node} with its old `nodeid` to the node list in /etc/pve/corosync.conf on {removed.node}, and increment `config_version`"
     caution: "Edit a copy and move it into place, as the Proxmox VE manual describes. A typo can stop corosync on all nodes."
     follows_check: true

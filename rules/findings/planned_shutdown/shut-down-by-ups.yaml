@@ -23,14 +23,14 @@ find:
 proof: [asked, battery]
 start: asked.start
 end: end.end
-look:
+diagnose:
   - text: "Review the messages of the UPS monitor before the shutdown"
     on: "{node}"
     command: "journalctl --until {end.start} -n 2000 --no-pager | grep -iE 'ups|battery'"
     expect: "`on battery` if utility power failed, and `Communications ... lost` if the UPS or its server became unreachable."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Connect the UPS server and the switches on the path to it to the UPS. A monitor that loses contact during a power failure assumes that the battery is empty"
 why: |
   A UPS monitor shuts a node down when the battery runs low, or when it loses contact with a UPS that was last seen on

@@ -22,10 +22,10 @@ find:
         - {event: ups_shutdown_started, on: same, between: [asked.start - 5m, asked.start + 5m]}
     coverage: best_effort
 proof: [battery, asked]
-look:
+diagnose:
   - text: "Check the event log of the UPS and the power supply of {node}"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A UPS monitor shuts a node down before the battery is empty.
 not_to_confuse:

@@ -23,14 +23,14 @@ find:
   - {as: asked, state: node.stopping, on: same, between: [hung.start, hung.start], optional: true}
 start: asked.start
 end: hung.end
-look:
+diagnose:
   - text: "Check which units had not stopped when the log of {node} ended"
     on: "{node}"
     command: "journalctl --until {hung.end} -n 100 --no-pager"
     expect: "a unit that `timed out`. This is usually a mount whose server does not respond."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Prevent an unreachable share from blocking the shutdown. Stop its guests and unmount it before its server goes down"
     on: "{node}"
     where: {unit: {contains: ".mount"}}

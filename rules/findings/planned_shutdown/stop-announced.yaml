@@ -21,12 +21,12 @@ find:
         - {state: [node.unreachable, node.stopping], on: any, between: [stop.start - 30s, stop.start + 1m]}
         - {state: service.down, where: {unit: corosync}, on: any, between: [stop.start - 30s, stop.start + 1m]}
     coverage: best_effort
-look:
+diagnose:
   - text: "Check who stopped corosync on {node}"
     on: "{node}"
     command: "journalctl -u corosync -u systemd-logind --until {stop.start} -n 100 --no-pager"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Corosync informs the other members when its service is stopped, as happens in a shutdown, reboot or upgrade.
 not_to_confuse:

@@ -20,12 +20,12 @@ find:
   - {as: unexplained, absence: {state: node.ended, where: {manner: [clean, unclean], trigger: ups}, on: same, between: [asked.start - 10m, asked.end + 30m]}, coverage: best_effort}
   - {as: battery, event: ups_power_failure, on: same, between: [asked.start - 2h, asked.start], pick: last, optional: true}
 proof: [asked, battery]
-look:
+diagnose:
   - text: "Check whether {node} went down, and when it last booted"
     on: "{node}"
     command: "uptime -s; journalctl --list-boots --no-pager | tail -n 3"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A UPS monitor usually requests a shutdown a few minutes before the battery is empty. Anything that is still running
   then loses power.

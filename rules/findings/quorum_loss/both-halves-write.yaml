@@ -27,21 +27,21 @@ find:
   - {as: other, state: node.quorum_forced, where: {members: {not: "{forced.fields.members}"}}, on: other, between: [forced.start, forced.end]}
 start: other.start
 proof: [forced, other]
-look:
+diagnose:
   - text: "Check that no guest is running on two nodes"
     on: "every node"
     command: "qm list; pct list"
-hold:
+avoid:
   - text: "Do not reconnect the partitions yet, because one side's changes to /etc/pve are lost when they merge"
     while: lasting
     forbids: ["reconnect nodes"]
   - text: "Do not start a guest that may be running in the other partition"
     while: lasting
-press:
+fix:
   - text: "Choose the partition to keep. In the other one, back up /etc/pve and stop its guests. Then reconnect the partitions"
     while: lasting
-    haste: overwritten
-later:
+    urgency: overwritten
+prevent:
   - text: "Check /etc/pve/corosync.conf for `two_node`, `last_man_standing`, `auto_tie_breaker` and `allow_downscale`, which exclude a QDevice. If the number of votes is even, add another node, or remove these options and then add a QDevice"
 why: |
   `pvecm expected` lowers the number of votes that quorum requires. It is safe only if the missing nodes are powered

@@ -26,9 +26,9 @@ find:
     coverage: best_effort
   # The start of guests at boot normally waits for the cluster to form.
   - {as: formed, absence: {event: guests_got_quorum, on: same, between: [refused.end, refused.end + 5m]}, coverage: best_effort}
-look: []
-hold: []
-press: []
+diagnose: []
+avoid: []
+fix: []
 why: |
   Without quorum, /etc/pve is read-only. Guests cannot be started, backups and replication jobs fail, and logins can
   fail. Guests normally keep running unless HA fences the node.

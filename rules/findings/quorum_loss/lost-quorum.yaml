@@ -142,13 +142,13 @@ causes:
     prior: 0.0
     asks_for: node_log
     decided_by: "the corosync logs of all nodes for the preceding minute"
-look:
+diagnose:
   - text: "Check the cluster services on the new node {loss.fields.awaited} for the reason that it did not join"
     where: {awaited: {not: ""}}
     on: "{loss.fields.awaited}"
     command: "journalctl -u corosync -u pve-cluster --since {loss.start} --no-pager | head -n 100"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Without quorum, /etc/pve is read-only. Guests cannot be started or changed, and backups and replication jobs fail. A
   node with active HA is reset by its watchdog about 60 s after its last lock renewal.

@@ -18,20 +18,20 @@ kind: state
 per: node
 find:
   - {as: apart, state: node.quorate_apart, on: same}
-look:
+diagnose:
   - text: "Check that no guest is running on two nodes"
     on: "every node"
     command: "qm list; pct list"
-hold:
+avoid:
   - text: "Do not reconnect the partitions yet, because one side's changes to /etc/pve are lost when they merge"
     while: lasting
     forbids: ["reconnect nodes"]
   - text: "Do not start a guest that may be running in the other partition"
     while: lasting
-press:
+fix:
   - text: "Choose the partition to keep. In the other one, back up /etc/pve and stop its guests. Then reconnect the partitions"
     while: lasting
-    haste: overwritten
+    urgency: overwritten
 why: |
   `pvecm expected` lowers the number of votes that quorum requires. It is safe only if the missing nodes are powered
   off. Otherwise, two partitions can be quorate at the same time.

@@ -29,23 +29,23 @@ find:
 proof: [forced, apart]
 start: back.end
 end: apart.end
-look:
+diagnose:
   - text: "Check that no guest is running on two nodes"
     on: "every node"
     command: "qm list; pct list"
   - text: "Check who lowered the expected votes, because corosync does not log the user"
     on: "{node}"
     command: "grep -H 'pvecm e' /root/.bash_history; journalctl --no-pager -t sshd -t sshd-session -t login -t sudo | tail -n 40"
-hold:
+avoid:
   - text: "Do not reconnect the partitions yet, because one side's changes to /etc/pve are lost when they merge"
     while: lasting
     forbids: ["reconnect nodes"]
   - text: "Do not start a guest that may be running in the other partition"
     while: lasting
-press:
+fix:
   - text: "Back up /etc/pve on {node}, and stop only those of its guests that are also running in the other partition. Then reconnect the partitions"
     while: lasting
-    haste: overwritten
+    urgency: overwritten
 why: |
   `pvecm expected` lowers the number of votes that quorum requires. It is safe only if the missing nodes are powered
   off. Otherwise, two partitions can be quorate at the same time.

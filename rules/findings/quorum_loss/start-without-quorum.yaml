@@ -60,10 +60,10 @@ causes:
     cause: unknown
     prior: 0.5
     decided_by: "the logs of the other nodes for that time"
-look: []
-hold:
+diagnose: []
+avoid:
   - text: "Do not force guests to start without quorum, because they may be running on another node"
-press: []
+fix: []
 why: |
   After a boot, guests do not start until the node has quorum. HA does not arm the watchdog before then, so waiting for
   quorum after a boot does not cause fencing.

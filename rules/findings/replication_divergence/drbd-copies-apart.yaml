@@ -19,21 +19,21 @@ per: node
 merge: 1h
 find:
   - {as: split, event: storage.copies_apart, on: same}
-look:
+diagnose:
   - text: "Check the DRBD state on both nodes and where the guest is running"
     on: "{node}"
     command: "drbdadm status; qm list"
     allow: {program: "the DRBD tools are installed on every node that uses DRBD"}
     expect: "the resource is connected and `UpToDate`. `StandAlone` means that nothing is being replicated."
-hold:
+avoid:
   - text: "Do not start the guest that uses {split.fields.disk} on the other node or destroy either replica until you know which one is correct"
-press:
+fix:
   - text: "Reconnect the outdated replica with `--discard-my-data`"
     requires:
       text: "Decide which replica of {split.fields.disk} is correct, and back up the other one"
       expect: "you have a tested backup of the replica that will be discarded."
     caution: "Everything written to the discarded replica since the split is lost."
-    haste: doubtful
+    urgency: doubtful
 why: |
   In a split-brain, each replica has writes that the other lacks, so a resync loses the changes of one side. It usually
   follows a link failure during which both nodes used the volume.

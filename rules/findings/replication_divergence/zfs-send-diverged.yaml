@@ -32,7 +32,7 @@ per: node
 find:
   - {as: send, state: send.diverged, on: same}
 guests: "{send.fields.guests}"
-look:
+diagnose:
   - text: "List the snapshots of the source and of the target, and compare their GUIDs"
     on: "the source and the target host"
     command: "zfs list -t snapshot -o name,guid,creation -s creation"
@@ -44,7 +44,7 @@ look:
     expect: "`written` is 0. A higher value means that a guest or a program used the replica, so inspect its data first."
     where: {target: {not: ""}}
     while: lasting
-hold:
+avoid:
   - text: "Do not run syncoid with `--force-delete`, and do not destroy or roll back the target, because that deletes data that only the target may have"
     where: {tool: syncoid}
     while: lasting
@@ -54,12 +54,12 @@ hold:
   - text: "Do not destroy or roll back the target or force the receive with `-F`, even if the error suggests it, because that discards the target's data"
     where: {tool: [pve-zsync, zfs send]}
     while: lasting
-press:
+fix:
   - text: "Once the source is confirmed as current, keep the old replica by renaming it with the prefix `old-`, then run a full transfer with {send.fields.tool}"
     caution: "The target pool needs free space for both replicas. Keep the old one until the new one is complete."
     follows_check: true
     while: lasting
-later:
+prevent:
   - text: "Set `readonly=on` on the replica, and do not mount it or start guests from it"
     where: {how: modified}
   - text: "Keep snapshots or bookmarks on the source for longer than the target can be offline, and take no snapshots on the target"

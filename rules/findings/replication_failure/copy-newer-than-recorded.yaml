@@ -15,13 +15,13 @@ find:
   - {as: ahead, state: volume.diverged, where: {rule: g, present: "yes"}, on: same}
 guests: "{ahead.fields.guest}"
 jobs: "{ahead.fields.jobid}"
-look:
+diagnose:
   - text: "Check that the next replication run succeeded"
     on: "{ahead.fields.source}"
     command: "pvesr status"
     expect: "the state is `OK` and `LastSync` is recent."
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A run that is interrupted after its transfer updates the replica but not the job status. The next run continues from
   the newest common snapshot.

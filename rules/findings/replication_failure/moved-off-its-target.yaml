@@ -16,12 +16,12 @@ per: node
 merge: 10m
 find:
   - {as: moved, event: replication.migration_off_target, on: same}
-look:
+diagnose:
   - text: "List the replication jobs and their targets"
     on: "any node"
     command: "pvesr list"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Add a replication job for the guest on its new node, or migrate the guest back"
     requires: replica-unchanged
 why: |

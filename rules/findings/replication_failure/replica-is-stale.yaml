@@ -23,7 +23,7 @@ find:
   - {as: job, state: job.stale, where: {level: [late, old]}, on: same}
 guests: "{job.fields.guest}"
 jobs: "{job.fields.jobid}"
-hold:
+avoid:
   - text: "Do not reboot {node} until a replication run has succeeded, because HA could start {job.fields.guest} from the outdated replica"
 why: |
   A job is not retried while its target is down, so its failure count can stay low. The time of the last successful sync

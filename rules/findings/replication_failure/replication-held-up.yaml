@@ -23,15 +23,15 @@ find:
     count: 30
     in_excerpt: 3
     within: 2h
-look:
+diagnose:
   - text: "Check for a replication run that is stuck"
     on: "{node}"
     command: "ps -eo pid,stat,etime,args | grep -E 'pvesr|pvesm export|zfs send' | grep -v grep; pvesr status"
     expect: "no replication process has been running for hours. State `D` means that the process is waiting for storage I/O."
     allow: {hang: "`pvesr status` only reads files"}
-hold:
+avoid:
   - text: "Do not rely on the replicas of the guests on {node} until you have checked their last sync"
-press:
+fix:
   - text: "Restore the network path to the target or its ZFS pool, or terminate the stuck run, so that replication can resume"
     while: lasting
 why: |

@@ -17,13 +17,13 @@ per: node
 merge: 1d
 find:
   - {as: bad, event: replication.state_corrupt, on: same}
-look:
+diagnose:
   - text: "Check whether the replication state file is empty or truncated"
     on: "{node}"
     command: "ls -l /var/lib/pve-manager/pve-replication-state.json && head -c 300 /var/lib/pve-manager/pve-replication-state.json"
     expect: "the file begins with `{` and contains valid JSON. In that case, no further action is required."
-hold: []
-press:
+avoid: []
+fix:
   - text: "If the replication state file is corrupted, move it aside, so that it is recreated and each job continues from its newest common snapshot"
     on: "{node}"
     command: "mv --backup=numbered /var/lib/pve-manager/pve-replication-state.json /root/"

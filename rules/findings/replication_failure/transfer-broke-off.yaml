@@ -22,13 +22,13 @@ find:
   - as: known
     absence: {any: [{state: job.failing, where: {error: {contains: "{broken.fields.command}"}}, on: any}, {state: [job.failed, task.failed, volume.diverged], on: any, between: [broken.start - 1h, broken.end + 1h]}, {event: [migration.failed, migration.aborted, migration.transfer_failed], on: same, between: [broken.start - 10m, broken.end + 10m]}]}
     coverage: best_effort
-look:
+diagnose:
   - text: "Check which replication jobs are failing and when they last synced"
     on: "{node}"
     command: "pvesr status"
     expect: "every job has the state `OK` and a recent `LastSync`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the free space and the volume on the target, the network path to it, and the clocks of both nodes"
     while: lasting
     explained: false

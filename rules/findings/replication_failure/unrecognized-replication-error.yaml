@@ -27,7 +27,7 @@ find:
   - {as: error, state: error.unrecognized, where: {class: replication_failure}}
 jobs: "{error.fields.job}"
 guests: ["vm:{error.fields.vm}", "ct:{error.fields.ct}"]
-look:
+diagnose:
   - text: "Check the state of the replication jobs"
     on: "{node}"
     command: "pvesr status"

@@ -26,7 +26,7 @@ per: node
 find:
   - {as: send, state: send.failed, where: {jobs: ""}, on: same}
 guests: "{send.fields.guests}"
-look:
+diagnose:
   - text: "Check whether the earlier transfer[[ to {send.fields.target}]] is still making progress or hangs"
     on: "the target host"
     command: "ps -eo pid,etime,stat,args | grep '[z]fs rec'"
@@ -38,13 +38,13 @@ look:
     command: "timeout -k 5 20 zpool list"
     expect: "the target pool is `ONLINE` and has free space."
     while: lasting
-hold:
+avoid:
   - text: "Do not delete snapshots on the source or the target until a transfer has succeeded, because the next one needs their last common snapshot"
     while: lasting
-press:
+fix:
   - text: "Fix the reported error, then run {send.fields.tool} again with its usual options"
     while: lasting
-later:
+prevent:
   - text: "Monitor the age of the newest snapshot on the target, because Proxmox VE does not report failures of {send.fields.tool}"
 why: |
   A failed transfer leaves the replica at its last received snapshot. If the source deletes that snapshot before a

@@ -18,14 +18,14 @@ find:
   - {as: job, event: pvezsync.job_failed, on: same}
   - {as: diverged, absence: {state: send.diverged, where: {jobs: {has: "{job.fields.name}/{job.fields.source}"}}, on: same, between: [job.start, job.end]}, coverage: best_effort}
   - {as: send, state: send.failed, where: {jobs: {has: "{job.fields.name}/{job.fields.source}"}}, on: same, between: [job.start, job.end], optional: true}
-look:
+diagnose:
   - text: "Check the state of all pve-zsync jobs"
     on: "{node}"
     command: "pve-zsync status; pve-zsync list"
     allow: {program: "pve-zsync is installed because the node runs its jobs"}
     expect: "every job shows `ok`. The last run of a job in the `error` state failed."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Fix the error that pve-zsync reported, then check the result of the job's next run"
 why: |
   A failed run leaves the replica at its last received snapshot. Cron starts the job again at its next scheduled time.

@@ -20,11 +20,11 @@ find:
   - {as: job, snapshot: zsync_state, where: {state: error}, on: same}
 jobs: "{job.fields.jobid}"
 guests: "{job.fields.guest}"
-look:
+diagnose:
   - text: "Check the email that cron sent to root[[ on {node}]] for the error, because pve-zsync does not write to the journal"
-hold:
+avoid:
   - text: "Do not delete the `rep_` snapshots on the source or the target, because the next run needs their last common snapshot"
-press:
+fix:
   - text: "Fix the error that pve-zsync reported, then check the result of the job's next run"
     on: "{node}"
     command: "pve-zsync list"

@@ -21,19 +21,19 @@ per: node
 storages: "{stray.fields.storage}"
 find:
   - {as: stray, state: storage.unmounted, on: same}
-look:
+diagnose:
   - text: "Check whether the backup disk is mounted and how much data the directory contains"
     on: "{node}"
     command: "lsblk -f; findmnt -T {stray.fields.path}; du -sh {stray.fields.path}"
     expect: "`findmnt` lists the backup disk. If it lists `/` and the directory is large, the backups are on the system disk."
-hold:
+avoid:
   - text: "Do not mount the disk until the directory is empty, because the files would be hidden and still use space on the system disk"
-press:
+fix:
   - text: "Move the backups in {stray.fields.path}/dump to another disk, or delete those that also exist elsewhere, and then mount the disk"
     on: "{node}"
     command: "ls -lh {stray.fields.path}/dump"
     caution: "These files could be the only recent backups. Check before you delete any of them."
-later:
+prevent:
   - text: "Configure the storage to be active only while its disk is mounted"
     on: "{node}"
     command: "pvesm set {stray.fields.storage} --is_mountpoint {stray.fields.mount}"

@@ -19,14 +19,14 @@ per: node
 merge: 1d
 find:
   - {as: space, event: storage.ceph_mon_no_space, on: same}
-look:
+diagnose:
   - text: "Check the free space and find the largest directories in /var"
     on: "{node}"
     command: "df -h /var/lib/ceph; du -xh --max-depth=2 /var | sort -h | tail -n 20"
     expect: "more than 5% of the file system is free. Otherwise, the monitor does not start."
-hold:
+avoid:
   - text: "Do not stop any other monitor, because Ceph blocks I/O without a monitor quorum"
-press:
+fix:
   - text: "Free up space by running `apt clean` and moving old logs elsewhere, then start the monitor"
     on: "{node}"
     command: "systemctl reset-failed ceph-mon@{node} && systemctl start ceph-mon@{node}"

@@ -16,12 +16,12 @@ per: node
 merge: 10m
 find:
   - {as: full, event: net.conntrack_full, on: same}
-look:
+diagnose:
   - text: "Compare the number of tracked connections with the limit"
     on: "{node}"
     command: "sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Raise `nf_conntrack_max` in the firewall options of {node}, and identify the source of the connections"
 why: |
   While the connection tracking table is full, the kernel drops packets of new connections. This can affect guests,

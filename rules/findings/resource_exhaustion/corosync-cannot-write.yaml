@@ -17,14 +17,14 @@ per: node
 merge: 1h
 find:
   - {as: full, event: corosync_storage_failure, on: same}
-look:
+diagnose:
   - text: "Check the free space and the owner of the corosync directory"
     on: "{node}"
     command: "df -h /dev/shm /var/lib/corosync && ls -ld /var/lib/corosync"
     expect: "both file systems have free space, and the directory is owned by `root`."
-hold:
+avoid:
   - text: "Do not restart corosync until it can write its files, because it would fail to start"
-press:
+fix:
   - text: "Free up space on any file system that is full"
     while: lasting
 why: |

@@ -22,13 +22,13 @@ merge: 1h
 find:
   - {as: full, state: filesystem.full, on: same}
   - {as: backup, state: task.failed, where: {how: backup, target: local}, on: same, between: [full.start - 2m, full.start + 2m], optional: true}
-look:
+diagnose:
   - text: "Check the free space and inodes"
     on: "{node}"
     command: "df -h / /var/lib/pve-cluster; df -i /"
     expect: "`Use%` and `IUse%` are below 95%."
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   pmxcfs, logs and locks need free space on the root file system. If it is full, the node cannot change its
   configuration, and an armed HA watchdog can reset the node.

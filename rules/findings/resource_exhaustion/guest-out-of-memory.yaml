@@ -26,13 +26,13 @@ merge: 1h
 find:
   - {as: kill, state: memory.exhausted, where: {scope: group}, on: same}
 guests: "{kill.fields.guest}"
-look:
+diagnose:
   - text: "Check which control group reached its limit"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {kill.start}]] --no-pager | grep oom-kill: | tail"
     expect: "`oom_memcg=` names the control group. For a container, it is `/lxc/` followed by the container ID. A longer path names a group inside the container."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Raise the memory limit of the guest or service, or reduce its workload"
 why: |
   When a control group reaches its memory limit, the OOM killer terminates a process in that group. Other guests and

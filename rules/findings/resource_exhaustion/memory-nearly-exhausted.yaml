@@ -24,14 +24,14 @@ find:
     any:
       - {snapshot: meminfo, where: {available_percent: {below: 2}, available_mib: {below: 1024}}, on: same}
       - {snapshot: memory_total, where: {available_percent: {below: 2}, available_mib: {below: 1024}}, on: same}
-look:
+diagnose:
   - text: "Check the available memory, the size of the ZFS ARC and the largest processes"
     on: "{node}"
     command: "grep MemAvailable /proc/meminfo; grep -s -w -e size -e c_min /proc/spl/kstat/zfs/arcstats; ps -eo rss,pid,comm --sort=-rss | head"
     expect: "`MemAvailable` is above 2 GB. It does not include the ZFS ARC, which can shrink from `size` to `c_min`."
-hold:
+avoid:
   - text: "Do not start more guests on {node} until memory is available"
-press:
+fix:
   - text: "Migrate or shut down a guest, or limit the ZFS ARC, to free up memory"
     standalone: "Shut down a guest, or limit the ZFS ARC, to free up memory"
 why: |

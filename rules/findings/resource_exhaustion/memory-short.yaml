@@ -20,7 +20,7 @@ per: node
 merge: 30m
 find:
   - {as: short, state: memory.short, on: same}
-look:
+diagnose:
   - text: "Check the available memory and the memory pressure"
     on: "{node}"
     command: "grep -E 'MemAvailable|SwapFree' /proc/meminfo; cat /proc/pressure/memory"
@@ -32,13 +32,13 @@ look:
   - text: "List the running guests"
     on: "{node}"
     command: "qm list; pct list"
-hold:
+avoid:
   - text: "Do not remove locks or storages because of timeouts during the memory shortage"
-press:
+fix:
   - text: "Migrate or shut down a guest to free up memory before the OOM killer terminates one"
     standalone: "Shut down a guest to free up memory before the OOM killer terminates one"
     while: lasting
-later:
+prevent:
   - text: "Limit the total guest memory on {node}, or add RAM, so that the guests and the host fit into its physical memory together"
 why: |
   A node without free memory repeatedly evicts and rereads program code, which delays all processes. Status updates,

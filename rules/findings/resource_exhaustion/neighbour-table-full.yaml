@@ -16,12 +16,12 @@ per: node
 merge: 1h
 find:
   - {as: full, event: net.arp_overflow, on: same}
-look:
+diagnose:
   - text: "Compare the number of neighbor entries with the limits"
     on: "{node}"
     command: "ip neigh | wc -l && sysctl net.ipv4.neigh.default.gc_thresh3 net.ipv6.neigh.default.gc_thresh3"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Raise the three `gc_thresh` values for IPv4 and IPv6 in a file in /etc/sysctl.d, or split the network into smaller subnets"
 why: |
   While the neighbor table is full, the node cannot reach addresses that have no entry in it. This can affect guests,

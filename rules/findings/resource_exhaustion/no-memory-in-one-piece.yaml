@@ -20,14 +20,14 @@ per: node
 merge: 1h
 find:
   - {as: lack, event: memory.allocation_failed, on: same}
-look:
+diagnose:
   - text: "Check the amount of free memory and its fragmentation"
     on: "{node}"
     command: "cat /proc/buddyinfo && grep -E 'MemAvailable|MemFree|SwapFree' /proc/meminfo"
     expect: "the right-hand columns of /proc/buddyinfo are not all zero. Zeros there mean that no large contiguous blocks are free."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Keep more memory free on {node} by running fewer guests, lowering `zfs_arc_max` or raising `vm.min_free_kbytes`"
 why: |
   A failed allocation usually delays only a network packet or a single request, which is then retried. Persistent

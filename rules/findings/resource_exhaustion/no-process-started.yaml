@@ -15,12 +15,12 @@ per: node
 merge: 30m
 find:
   - {as: full, event: process.fork_failed, on: same}
-look:
+diagnose:
   - text: "Check the memory usage and the number of processes"
     on: "{node}"
     command: "grep -E 'Mem|Swap' /proc/meminfo; ps -eo user= | sort | uniq -c | sort -n | tail -n 5; cat /proc/sys/kernel/pid_max"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Shut down or migrate a noncritical guest to free up resources for the daemons"
     standalone: "Shut down a noncritical guest to free up resources for the daemons"
 why: |

@@ -24,7 +24,7 @@ merge: 10m
 find:
   - {as: kill, state: memory.exhausted, where: {scope: host}, on: same}
 guests: "{kill.fields.guest}"
-look:
+diagnose:
   - text: "Check which processes were using the memory at that time"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {kill.start}]] --no-pager | sed '/Killed process/q'"
@@ -42,11 +42,11 @@ look:
   - text: "List the running guests"
     on: "{node}"
     command: "qm list; pct list"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check that the service to which {kill.fields.comm}[[ in {kill.fields.guest}]] belonged is running again"
     where: {victim: process}
-later:
+prevent:
   - text: "Limit the total guest memory on {node}, or add RAM, so that the guests and the host fit into its physical memory together"
 why: |
   The OOM killer usually terminates the process that uses the most memory, which is often a VM. For that VM, the effect

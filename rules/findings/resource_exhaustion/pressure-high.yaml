@@ -26,13 +26,13 @@ find:
     any:
       - {snapshot: pressure, where: {resource: memory, percent: {above: 20}}, on: same}
       - {snapshot: pressure, where: {resource: [cpu, io], percent: {above: 50}}, on: same}
-look:
+diagnose:
   - text: "Check whether the pressure persists, and which guests and services are waiting"
     on: "{node}"
     command: "head /proc/pressure/*; grep -s some /sys/fs/cgroup/*/*.pressure /sys/fs/cgroup/qemu.slice/*/*.pressure"
     expect: "`some avg60` is below 10. A high value in only one guest can be the result of that guest's own limits."
-hold: []
-press:
+avoid: []
+fix:
   - text: "If guests respond slowly, postpone backups and other bulk jobs, or migrate guests to another node"
     standalone: "If guests respond slowly, postpone backups and other bulk jobs"
     follows_check: true

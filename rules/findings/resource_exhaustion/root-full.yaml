@@ -16,10 +16,10 @@ confidence: 0.95
 per: node
 find:
   - {as: full, snapshot: df, rows: {mount: "/", percent: {above: 99}}, on: same}
-look: []
-hold: []
-press: []
-later:
+diagnose: []
+avoid: []
+fix: []
+prevent:
   - text: "Monitor the usage of the root file system with an alert at 80%, and store backups and ISO images on another file system"
 why: |
   pmxcfs cannot write its database when the root file system is full. /etc/pve then becomes read-only, guests cannot be

@@ -15,13 +15,13 @@ per: node
 merge: 1h
 find:
   - {as: error, event: host.swap_failed, on: same}
-look:
+diagnose:
   - text: "Check which device holds the swap space, and the swap and memory usage"
     on: "{node}"
     command: "cat /proc/swaps; head -n 5 /proc/meminfo"
     expect: "memory and swap space are available. `/dev/zram0` is stored in memory and fails when memory is full. For any other device, check the kernel log for disk errors."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Shut down a guest, or reduce the memory that is assigned to guests"
     while: lasting
 why: |

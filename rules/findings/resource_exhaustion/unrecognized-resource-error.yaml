@@ -24,7 +24,7 @@ severity_reason: "any process on the node can fail while a resource is exhausted
 confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: resource_exhaustion}}
-look:
+diagnose:
   - text: "Check the free memory, disk space and file handles"
     on: "{node}"
     command: "head -n 5 /proc/meminfo; timeout -k 5 20 df -h; cat /proc/sys/fs/file-nr"

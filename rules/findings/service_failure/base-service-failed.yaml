@@ -32,12 +32,12 @@ find:
       - {state: ceph.unhealthy, where: {lost_unit: "{svc.fields.unit}"}, on: any}
       - {state: service.down, where: {unit: "{svc.fields.unit}", closed_by: ""}, on: same, between: [svc.start, svc.start]}
     optional: true
-look:
+diagnose:
   - text: "Check the status and the journal of {svc.fields.unit}"
     on: "{node}"
     command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Start {svc.fields.unit}"
     on: "{node}"
     command: "systemctl start {svc.fields.unit}"

@@ -26,7 +26,7 @@ merge: 1h
 find:
   - {as: run, state: packages.broken, where: {how: [cut, failed, half]}, on: same}
   - {as: full, event: [packages.no_space, host.disk_full], on: same, between: [run.start - 1m, run.start], optional: true}
-look:
+diagnose:
   - text: "List the partly installed packages and review the output of the last apt run"
     on: "{node}"
     command: "dpkg --audit; tail -n 100 /var/log/apt/term.log"
@@ -34,9 +34,9 @@ look:
     on: "{node}"
     command: "apt-get -s install -f"
     expect: "no package is listed under `will be REMOVED`. The command is then safe to run without `-s`."
-hold:
+avoid:
   - text: "Do not reboot {node} before the installation is complete, because its boot files may be incomplete"
-press:
+fix:
   - text: "Migrate the guests off {node}, then complete the interrupted installation"
     on: "{node}"
     caution: "This can restart corosync and the HA services. A node with an armed watchdog resets if they are down for 60 seconds."

@@ -19,12 +19,12 @@ per: node
 merge: 7d
 find:
   - {as: error, event: [cert.renew_failed, cert.mismatch], on: same}
-look:
+diagnose:
   - text: "Check when the certificate expires"
     on: "{node}"
     command: "openssl x509 -in /etc/pve/local/pve-ssl.pem -noout -dates; pvenode cert info"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Renew the certificate"
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"

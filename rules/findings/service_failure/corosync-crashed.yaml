@@ -57,7 +57,7 @@ causes:
     for:
       - {weight: 4.0, because: "corosync logged a configuration error or a fatal exit at that time", event: [corosync_config_error, corosync_config_version_mismatch, corosync_fatal_exit], on: same, between: [stop.start - 30s, stop.start + 10s]}
     decided_by: "corosync.conf on all nodes"
-look:
+diagnose:
   - text: "[[Check who or what ran `systemctl kill` for {killed.fields.unit} on {node}]]"
     on: "{node}"
     command: "journalctl --until {killed.at} -n 100 --no-pager"
@@ -66,8 +66,8 @@ look:
     on: "{node}"
     command: "journalctl -u corosync[[ --until {stop.start}]] -n 100 --no-pager"
     where: {killed.fields.unit: ""}
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   pmxcfs loses quorum when corosync stops. A node with an armed HA watchdog resets about 60 seconds later.
 not_to_confuse:

@@ -23,18 +23,18 @@ find:
 causes:
   - {name: configuration, cause: configuration, prior: 1.2, decided_by: "the journal of corosync on the node that left"}
   - {name: unknown, cause: unknown, prior: 0.0, asks_for: node_log, decided_by: "the journal of corosync on the node that left"}
-look:
+diagnose:
   - text: "Check why corosync exited on {node}"
     on: "{node}"
     command: "journalctl -u corosync -n 100 --no-pager"
     expect: "no `Received config version` message. That message means that corosync.conf was outdated."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Copy /etc/corosync/corosync.conf from a quorate node to {node} if its version is older, and then start corosync on {node}"
     caution: "Copy the file in this direction only, and keep the old one under another name."
     acts: ["reconnect nodes"]
     forbids: ["restore the network"]  # The packets of the node arrive, so the network is not the fault.
-    haste: "off"
+    urgency: "off"
     follows_check: true
     while: lasting
 why: |

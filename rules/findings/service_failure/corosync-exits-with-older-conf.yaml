@@ -31,23 +31,23 @@ causes:
     for:
       - {weight: 3.0, stated: true, because: "corosync logged both versions as it exited", event: corosync_config_version_mismatch, on: same, between: [stop.start - 5s, stop.start + 1s]}
     decided_by: "corosync.conf on all nodes"
-look:
+diagnose:
   - text: "Compare the configuration version on {node} with that of a quorate node"
     on: "{node}"
     command: "grep config_version /etc/corosync/corosync.conf /etc/pve/corosync.conf"
     expect: "both files have the same version as on the other nodes, which is at least {older.fields.theirs}."
-hold:
+avoid:
   - text: "Do not increase `config_version` in the outdated file on {node}, because its old settings could then replace those of the cluster"
     while: lasting
-press:
+fix:
   - text: "Copy /etc/corosync/corosync.conf from a quorate node to {node}, and then start corosync on {node}"
     caution: "Copy the file in this direction only, and keep the old one under another name."
     acts: ["reconnect nodes"]
     forbids: ["restore the network"]  # The packets of the node arrive, so the network is not the fault.
-    haste: "off"
+    urgency: "off"
     follows_check: true
     while: lasting
-later:
+prevent:
   - text: "Change corosync.conf only while all nodes are online"
 why: |
   A node that is down during a change of corosync.conf keeps the old file. Corosync exits when it joins a cluster with a

@@ -19,13 +19,13 @@ find:
   - {as: error, event: [corosync_internal_error, corosync_resource_failed, corosync_load_test], on: same}
   # These errors are expected while corosync is stopping, and a failure of corosync has its own finding.
   - {as: running, absence: {any: [{event: [corosync_stopping, corosync_shutdown, corosync_stopped, corosync_fatal_exit], on: same, between: [error.start - 10s, error.end + 10s]}, {state: node.stopping, on: same, between: [error.start - 10s, error.end + 10s]}, {state: service.down, where: {unit: corosync}, on: same, between: [error.start - 10s, error.end + 10s]}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the quorum, the free memory and the corosync log"
     on: "{node}"
     command: "pvecm status; grep MemAvailable /proc/meminfo; journalctl -u corosync -n 100 --no-pager"
-hold:
+avoid:
   - text: "Do not restart corosync on several nodes at once while HA is active"
-press: []
+fix: []
 why: |
   Corosync continues after it fails to get memory, a timer or a lock, but it skips the affected operation.
 not_to_confuse:

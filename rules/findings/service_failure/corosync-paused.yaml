@@ -42,13 +42,13 @@ causes:
     for:
       - {weight: 2.5, because: "the node is a virtual machine or logged a clock jump, so it may have been paused", event: [host_is_virtual_machine, vm_pause_or_tsc], on: same, between: [pause.start - 30d, pause.end + 30s]}
     decided_by: "the log of the hypervisor, if the node is a virtual machine"
-look:
+diagnose:
   - text: "Check the journal and the load and memory graphs of {node} at the time of the pause"
     on: "{node}"
     command: "journalctl --until {pause.end} -n 200 --no-pager"
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Reduce the load on {node}, for example by rescheduling backups or assigning less memory to its guests"
 why: |
   Corosync needs CPU time at short intervals. If it pauses for longer than the token timeout, the other nodes treat the

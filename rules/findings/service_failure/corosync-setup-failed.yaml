@@ -17,13 +17,13 @@ per: node
 merge: 1h
 find:
   - {as: error, event: [corosync_setup_failed, corosync_link_setup_failed], on: same}
-look:
+diagnose:
   - text: "Check the corosync links and the first error in the corosync log"
     on: "{node}"
     command: "corosync-cfgtool -n; journalctl -u corosync -n 100 --no-pager"
-hold:
+avoid:
   - text: "Do not restart corosync on several nodes at once while HA is active"
-press: []
+fix: []
 why: |
   Corosync exits if it cannot initialize its transport or encryption. If only one link cannot be set up, it may
   continue without that link.

@@ -21,14 +21,14 @@ find:
   - as: working
     absence: {any: [{event: corosync_members, on: same}, {state: service.down, where: {unit: corosync}, on: same, between: [refused.start - 1m, refused.end + 1m]}]}
     coverage: best_effort
-look:
+diagnose:
   - text: "Check which corosync process is running, and whether the node has quorum"
     on: "{node}"
     command: "systemctl status corosync --no-pager; ps -C corosync -o pid,lstart,args; pvecm status"
     expect: "the only corosync process is the `Main PID` of the service, and the output shows `Quorate: Yes`. In that case, no action is required."
-hold:
+avoid:
   - text: "Do not stop the running corosync process while HA is active on {node}, because the node would be fenced"
-press: []
+fix: []
 why: |
   Only one corosync process can run on a node. A second start is harmless if the first process belongs to the service.
   A process that was started manually or left over keeps the service from starting.

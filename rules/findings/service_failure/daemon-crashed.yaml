@@ -77,7 +77,7 @@ causes:
     where: {ended: {not: crash}}
     prior: 0.5
     decided_by: "the journal of the service just before it failed"
-look:
+diagnose:
   - text: "[[Check who or what ran `systemctl kill` for {killed.fields.unit} on {node}]]"
     on: "{node}"
     command: "journalctl --until {killed.at} -n 100 --no-pager"
@@ -85,8 +85,8 @@ look:
   - text: "Check the status and the journal of {svc.fields.unit}"
     on: "{node}"
     command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Each Proxmox VE service has its own role. pvestatd reports the status of guests and storages, pvescheduler runs backup
   and replication jobs, and pve-cluster provides /etc/pve. Guests normally keep running if one of these services fails,

@@ -22,12 +22,12 @@ find:
   - as: known
     absence: {any: [{state: [service.down, service.blocked, task.failed], on: same, between: [error.start - 2m, error.end + 2m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [error.start - 1m, error.end + 2m]}, {event: pmxcfs_start_failed, where: {lock: pmxcfs}, on: same, between: [error.start - 15s, error.end]}, {event: [boot_started, service.daemon_already_running, service.proxy_certificate, backup.failed, backup.guest_failed], on: same, between: [error.start - 2m, error.end + 1m]}]}
     coverage: best_effort
-look:
+diagnose:
   - text: "Check that the Proxmox VE services are running"
     on: "{node}"
     command: "systemctl status pvedaemon pveproxy pvestatd pvescheduler --no-pager"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A service usually keeps running after such an error, but the affected operation fails.
 not_to_confuse:

@@ -73,12 +73,12 @@ causes:
     for:
       - {weight: 4.5, because: "a file system of the node was full at some point", state: filesystem.full, on: same}
     decided_by: "the output of `df -h` and `df -i`"
-look:
+diagnose:
   - text: "Check the journal of {svc.fields.unit} for the reason of each exit"
     on: "{node}"
     command: "journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Start {svc.fields.unit}"
     on: "{node}"
     command: "systemctl reset-failed {svc.fields.unit} && systemctl start {svc.fields.unit}"

@@ -17,9 +17,9 @@ confidence: 0.95
 per: node
 find:
   - {as: hang, state: service.suspended, on: same}
-look: []
-hold: []
-press: []
+diagnose: []
+avoid: []
+fix: []
 why: |
   A process that receives SIGSTOP hangs until it receives SIGCONT. It logs nothing, and systemd still shows it as active.
 not_to_confuse:

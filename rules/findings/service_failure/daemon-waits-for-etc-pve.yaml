@@ -21,13 +21,13 @@ find:
   - {as: first, event: [pmxcfs_cpg_failed, pmxcfs_cpg_retry], on: same, between: [stuck.start - 15m, stuck.start], pick: first, optional: true}
   - {as: send, event: [pmxcfs_cpg_failed, pmxcfs_cpg_retry], on: same, between: [stuck.start - 15m, stuck.start], pick: last, optional: true}
 proof: [stuck, trace, send]
-look:
+diagnose:
   - text: "Check the cluster membership and the messages of pmxcfs and corosync"
     on: "{node}"
     command: "pvecm status; journalctl -u pve-cluster -u corosync --until {stuck.start} -n 100 --no-pager"
-hold:
+avoid:
   - text: "Do not restart pve-cluster or corosync while HA is active on the node, because its watchdog may reset it"
-press: []
+fix: []
 why: |
   pmxcfs provides /etc/pve through FUSE. While it cannot reach its peers, processes that access /etc/pve can block.
 not_to_confuse:

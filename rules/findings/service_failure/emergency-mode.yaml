@@ -41,18 +41,18 @@ causes:
       - {weight: 2.5, because: "a disk or file system reported errors at that time", state: [disk.failing, filesystem.damaged], on: same, between: [halt.start - 5m, halt.start + 1m]}
     asks_for: node_log
     decided_by: "the kernel log of that boot"
-look:
+diagnose:
   - text: "Check which unit failed first"
     on: "the console of {node}"
     command: "systemctl --failed; journalctl -b -p err --no-pager | tail -n 50"
     expect: "the failed unit is listed. It is usually a mount from /etc/fstab whose disk or server is unavailable."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Fix the failed unit, usually by correcting or removing a mount in /etc/fstab, then continue the boot"
     on: "the console of {node}"
     command: "mount -o remount,rw / && systemctl daemon-reload && systemctl default"
     while: lasting
-later:
+prevent:
   - text: "Add the `nofail` option to mounts that {node} does not need in order to boot"
 why: |
   A single entry in /etc/fstab whose disk or share is missing can stop the boot and keep the node out of the cluster.

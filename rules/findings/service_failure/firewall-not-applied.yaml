@@ -17,12 +17,12 @@ per: node
 merge: 1d
 find:
   - {as: error, event: service.firewall_not_applied, on: same}
-look:
+diagnose:
   - text: "Check why the firewall update fails"
     on: "{node}"
     command: "pve-firewall compile; journalctl -u pve-firewall -n 30 --no-pager"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Rule changes do not take effect while the firewall cannot load them, and new guests may have no network access.
 not_to_confuse:

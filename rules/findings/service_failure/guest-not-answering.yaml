@@ -46,14 +46,14 @@ causes:
       - {weight: 3.0, because: "Ceph was blocking I/O at that time", state: ceph.blocked, on: any, between: [silent.start - 1m, silent.start + 1m]}
     decided_by: "whether the QEMU process is blocked in the kernel (state `D`), and in which function"
   - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the load of the node and whether a backup of the guest was running at that time"}
-look:
+diagnose:
   - text: "Check whether any QEMU process is blocked in the kernel"
     on: "{node}"
     command: "ps -eo pid,stat,wchan:32,comm | grep kvm"
     expect: "no process shows `D` in the second column. State `D` usually means that the VM is waiting for storage I/O."
-hold:
+avoid:
   - text: "Do not force-stop a VM that is waiting for its storage, because it resumes when the storage responds again"
-press:
+fix:
   - text: "If the VM is waiting for a storage, restore that storage; otherwise, stop the VM and start it again"
     follows_check: true
     while: lasting

@@ -15,15 +15,15 @@ per: node
 merge: 1m
 find:
   - {as: crash, event: [process.segfault, process.trap], where: {process: {contains: [kvm, qemu-system]}}, on: same}
-look:
+diagnose:
   - text: "Check which VMs are stopped but should be running"
     on: "{node}"
     command: "qm list"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Start the affected VM"
     while: lasting
-later:
+prevent:
   - text: "Update pve-qemu-kvm and test the node's memory if the crash recurs"
 why: |
   For the guest, a QEMU crash has the same effect as a power loss.

@@ -24,13 +24,13 @@ per: node
 find:
   - {as: exit, state: guest.exited, on: same}
 guests: "{exit.fields.guest}"
-look:
+diagnose:
   - text: "Check the journal of {node} for logins and errors just before {guests} went down"
     on: "{node}"
     command: "journalctl --until {exit.start} -n 100 --no-pager"
-    haste: cause
+    urgency: cause
   - text: "Check the system log inside {guests} for a shutdown or a crash at that time"
-    haste: cause
+    urgency: cause
 why: |
   Proxmox VE logs a task for every stop that it performs. A power-off from inside the guest and a signal from another
   process leave no task. Only HA restarts such a guest automatically.

@@ -16,19 +16,19 @@ per: node
 merge: 1m
 find:
   - {as: fault, event: guest.vcpu_stopped, on: same}
-look:
+diagnose:
   - text: "Find the VM by the PID in the log line, or check which VM is stopped but should be running"
     on: "{node}"
     command: "qm list"
   - text: "Check whether the kernel logged KVM, VFIO or hardware errors at the same time"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --no-pager | grep -iE 'kvm|vfio|mce' | tail -n 20"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Stop the VM if its status is `internal-error`, then start it again"
     caution: "For the guest, this has the same effect as a power loss."
     while: lasting
-later:
+prevent:
   - text: "Update the kernel, the CPU microcode and pve-qemu-kvm if the error recurs"
 why: |
   After such an error, QEMU either aborts or keeps the VM paused with the status `internal-error`. A paused VM still has

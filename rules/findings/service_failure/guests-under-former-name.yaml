@@ -20,21 +20,21 @@ per: node
 guests: "{renamed.fields.sids}"
 find:
   - {as: renamed, state: node.renamed, on: same}
-look:
+diagnose:
   - text: "Check which node directory holds the configuration of {renamed.fields.guests}"
     on: "{node}"
     command: "ls /etc/pve/nodes/*/qemu-server /etc/pve/nodes/*/lxc"
     expect: "all configurations are under {node}. Guests that are listed under {renamed.fields.former} cannot be started."
-hold:
+avoid:
   - text: "Do not recreate these guests or delete their disks. The rename does not affect their data"
-press:
+fix:
   - text: "Move the VM configurations to the new node name, which makes the VMs available immediately"
     on: "{node}"
     command: "mv /etc/pve/nodes/{renamed.fields.former}/qemu-server/*.conf /etc/pve/nodes/{node}/qemu-server/"
     follows_check: true
     while: lasting
     caution: "Run this only if no other node is named {renamed.fields.former}, because that node would lose its guests. Copy the directory to /root first."
-    haste: "off"
+    urgency: "off"
     where: {types: {has: qemu-server}}
   - text: "Move the container configurations to the new node name, which makes the containers available immediately"
     on: "{node}"
@@ -42,9 +42,9 @@ press:
     follows_check: true
     while: lasting
     caution: "Run this only if no other node is named {renamed.fields.former}, because that node would lose its guests. Copy the directory to /root first."
-    haste: "off"
+    urgency: "off"
     where: {types: {has: lxc}}
-later:
+prevent:
   - text: "Replace the old name in /etc/hosts, storage.cfg (`nodes`), backup jobs and the HA configuration. Do not rename a node that is in a cluster"
 why: |
   Proxmox VE stores the configuration of a node in a directory that is named after the host. A new host name takes

@@ -17,15 +17,15 @@ confidence: 0.95
 per: node
 find:
   - {as: hang, state: node.login_hung, on: same}
-look:
+diagnose:
   - text: "On the console, check whether /etc/pve hangs, and check the state of pmxcfs and corosync"
     on: "the console of {node}"
     command: "timeout -k 5 10 ls /etc/pve; ps -o pid,stat,wchan:32,comm -C pmxcfs,corosync; timeout -k 5 10 corosync-quorumtool -s"
     expect: "`ls` returns at once. State `T` means that pmxcfs was stopped by a signal, and state `D` that it is waiting for its disk."
-    haste: "off"
-hold:
+    urgency: "off"
+avoid:
   - text: "Do not restart pve-cluster on several nodes at once"
-press:
+fix:
   - text: "Run the script of `pveforensics collect` on the console of {node}, and analyze its archive together with this one"
 why: |
   sshd reads /root/.ssh/authorized_keys, which is a link into /etc/pve, and waits as long as pmxcfs does. A hung disk,

@@ -19,12 +19,12 @@ find:
   - {as: error, threshold: {event: [corosync_message_dropped, corosync_incompatible_packet, corosync_client_failed], on: same}, count: 3, within: 10m}
   # These errors are expected while corosync is stopping, and a failure of corosync has its own finding.
   - {as: running, absence: {any: [{event: [corosync_stopping, corosync_shutdown, corosync_stopped, corosync_fatal_exit], on: same, between: [error.start - 10s, error.end + 10s]}, {state: node.stopping, on: same, between: [error.start - 10s, error.end + 10s]}, {state: service.down, where: {unit: corosync}, on: same, between: [error.start - 10s, error.end + 10s]}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the load, the NIC error counters and the corosync version"
     on: "{node}"
     command: "uptime; ip -s -s link; pveversion -v"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Corosync discards packets that are damaged or in another format, and messages that it cannot queue. Repeated losses
   delay the token and writes to /etc/pve.

@@ -18,12 +18,12 @@ per: node
 merge: 10m
 find:
   - {as: error, threshold: {event: service.metrics_not_sent, on: same}, count: 3, in_excerpt: 1, within: 10m}
-look:
+diagnose:
   - text: "Check the address and port of the metric server"
     on: "any node"
     command: "pvesh get /cluster/metrics/server"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Restore the metric server {error.fields.exporter} or the network path to it, or disable it under Datacenter > Metric Server"
     while: lasting
 why: |

@@ -16,12 +16,12 @@ per: node
 merge: 1d
 find:
   - {as: name, event: node.name_unresolved, on: same}
-look:
+diagnose:
   - text: "Check how the name resolves on the node"
     on: "{node}"
     command: "getent hosts {name.fields.name}; grep -n {name.fields.name} /etc/hosts"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Add the name and its address to /etc/hosts on every node"
 why: |
   Consoles, migrations and API calls fail if they need a name that does not resolve. Quorum is not affected if

@@ -20,12 +20,12 @@ per: node
 merge: {within: 2m, subjects: any}
 find:
   - {as: cycle, event: service.ordering_cycle, where: {job: start}, on: same}
-look:
+diagnose:
   - text: "List the units in the ordering cycle and the local changes to unit files"
     on: "{node}"
     command: "journalctl --since {cycle.start} --no-pager | grep -E 'ordering cycle|Found dependency' | head; systemd-delta --type=extended,overridden"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Remove the dependency that closes the cycle (often a network mount in /etc/fstab), then start the skipped unit"
     on: "{node}"
     command: "systemctl daemon-reload && systemctl start {cycle.fields.unit}"

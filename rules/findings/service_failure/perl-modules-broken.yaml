@@ -21,7 +21,7 @@ per: node
 merge: 1h
 find:
   - {as: broken, state: modules.broken, on: same}
-look:
+diagnose:
   - text: "Check for packages that are partly installed or come from different releases"
     on: "{node}"
     command: "dpkg --audit; pveversion -v; apt-get -s install -f"
@@ -29,9 +29,9 @@ look:
   - text: "Check which package owns the failing module and whether the file was modified"
     on: "{node}"
     command: "dpkg -S {broken.fields.file}; dpkg --verify"
-hold:
+avoid:
   - text: "Do not reboot {node} before the modules are repaired, because guests may not start afterward"
-press:
+fix:
   - text: "If packages are partly installed or come from different releases, finish the upgrade"
     follows_check: true
     on: "{node}"

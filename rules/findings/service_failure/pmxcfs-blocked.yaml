@@ -67,12 +67,12 @@ causes:
       - {weight: 6.5, stated: true, because: "pmxcfs reported that its database or disk was full", event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [trouble.start - 2m, trouble.end + 10s]}
     decided_by: "the free space of /var/lib/pve-cluster shortly before the error"
   - {name: daemon, cause: daemon_crash, prior: 0.0, asks_for: node_log, decided_by: "the journal of pve-cluster for errors or a restart at that time"}
-look:
+diagnose:
   - text: "Check the journal of pve-cluster and corosync for the reason that pmxcfs was blocked"
     on: "{node}"
     command: "journalctl -u pve-cluster -u corosync[[ --until {trouble.end}]] -n 200 --no-pager"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   The cluster configuration, the HA status and all cluster locks are stored in pmxcfs. While it is blocked, the
   configuration cannot be changed and the HA services cannot act.

@@ -22,12 +22,12 @@ find:
       - {event: pmxcfs_db_error, where: {path: {not: ""}}, on: same}
       - {event: pmxcfs_db_error, where: {detail: {not: ""}}, on: same}
   - {as: damage, event: pmxcfs_db_error, on: same, between: [load.start - 5s, load.start], pick: first, optional: true}
-look:
+diagnose:
   - text: "Check the journal of pve-cluster and the free space of /var/lib/pve-cluster"
     on: "{node}"
     command: "journalctl -u pve-cluster -n 50 --no-pager; df -h /var/lib/pve-cluster"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   pmxcfs keeps all files of /etc/pve in /var/lib/pve-cluster/config.db, and it exits if it cannot load that database.
 not_to_confuse:

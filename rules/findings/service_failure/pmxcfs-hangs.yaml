@@ -28,9 +28,9 @@ find:
   - as: unexplained  # A logged error of pmxcfs has a finding of its own, which also gives the reason.
     absence: {state: service.blocked, where: {how: stuck, closed_by: ""}, on: same}
     coverage: best_effort
-look: []
-hold: []
-press: []
+diagnose: []
+avoid: []
+fix: []
 why: |
   Every Proxmox VE service reads /etc/pve, and so does sshd, for the keys of root. While pmxcfs does not respond, these
   processes wait and usually log nothing. Running guests are not affected unless the watchdog resets the node.

@@ -40,12 +40,12 @@ causes:
     for:
       - {weight: 4.5, because: "a file system of the node was full at some point", state: filesystem.full, on: same}
     decided_by: "the output of `df -h` and `df -i`"
-look:
+diagnose:
   - text: "Check the journal of pve-cluster on {node} for the reason that pmxcfs ended"
     on: "{node}"
     command: "journalctl -u pve-cluster[[ --until {trouble.end}]] -n 100 --no-pager"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   pmxcfs provides the configuration in /etc/pve. Without it, the web interface does not work, guests cannot be started,
   and HA cannot renew its lock.

@@ -29,9 +29,9 @@ find:
     any:
       - {state: node.without_pmxcfs, where: {logged: "yes"}, on: same}
       - {absence: {state: node.unreachable, on: same, between: [seen.start - 1m, seen.start + 1m]}, coverage: best_effort}
-look: []
-hold: []
-press: []
+diagnose: []
+avoid: []
+fix: []
 why: |
   The web interface and `/etc/pve/.members` show a node as online only while its pmxcfs is connected. Without pmxcfs, ssh
   on that node also refuses the keys of root, because they are stored in /etc/pve.

@@ -15,13 +15,13 @@ per: node
 merge: 1d
 find:
   - {as: refused, event: pmxcfs_ipc_failed, where: {error: "Unknown error -1"}, on: same}
-look:
+diagnose:
   - text: "Check that pve-cluster is running"
     on: "{node}"
     command: "systemctl status pve-cluster --no-pager"
     expect: "the service is `active (running)`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Run the failed command as root, for example with `sudo`"
 why: |
   pmxcfs accepts connections only from root and from the group www-data. Proxmox VE tools cannot read the configuration without it.

@@ -19,12 +19,12 @@ find:
   - {as: error, event: [pmxcfs_sync_failed, pmxcfs_file_error, pmxcfs_call_failed], on: same}
   # These errors are expected while corosync is stopping, and a failure of corosync has its own finding.
   - {as: running, absence: {any: [{event: [corosync_stopping, corosync_shutdown, corosync_stopped, corosync_fatal_exit], on: same, between: [error.start - 10s, error.end + 10s]}, {state: node.stopping, on: same, between: [error.start - 10s, error.end + 10s]}, {state: service.down, where: {unit: corosync}, on: same, between: [error.start - 10s, error.end + 10s]}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check that pmxcfs has synchronized since the error, and that both copies of corosync.conf have the same version"
     on: "{node}"
     command: "journalctl -u pve-cluster -n 50 --no-pager; grep config_version /etc/corosync/corosync.conf /etc/pve/corosync.conf"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Fix the file system if the error names a file, and otherwise check that all nodes run the same version of pve-cluster"
 why: |
   After a failed synchronization, pmxcfs leaves its process group and joins it again. If it cannot write the local

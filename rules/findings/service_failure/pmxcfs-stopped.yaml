@@ -35,9 +35,9 @@ causes:
     prior: 1.5
     decided_by: "the shell history and the logins on the node at that time"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the journal of the node just before the stop"}
-look: []
-hold: []
-press: []
+diagnose: []
+avoid: []
+fix: []
 why: |
   Without pmxcfs, the web interface does not work, guests cannot be started, and HA cannot renew its lock. ssh also
   refuses the keys of root, because they are stored in /etc/pve.

@@ -28,13 +28,13 @@ find:
 causes:
   - {name: crash, cause: daemon_crash, prior: 1.0, decided_by: "the output of `coredumpctl list corosync`"}
   - {name: operator, cause: operator, prior: 0.0, decided_by: "the shell history at that time"}
-look:
+diagnose:
   - text: "Check that corosync and pve-cluster are running"
     on: "{node}"
     command: "systemctl status corosync pve-cluster --no-pager"
     expect: "both services are `active (running)`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Start corosync if it is stopped. pmxcfs reconnects automatically within seconds"
     on: "{node}"
     command: "systemctl start corosync"

@@ -23,7 +23,7 @@ find:
   # The certificate is in /etc/pve, so it is unavailable for as long as pve-cluster is down.
   - {as: pmxcfs, state: service.down, where: {unit: pve-cluster}, on: same, between: [error.end, error.end], optional: true}
 end: pmxcfs.end
-look:
+diagnose:
   - text: "Check that pve-cluster is running and that the certificate and key exist"
     on: "{node}"
     command: "systemctl status pve-cluster --no-pager; ls -l /etc/pve/local/"
@@ -39,8 +39,8 @@ look:
     command: "openssl pkey -noout -check -passin pass: -in {error.fields.file}"
     expect: "`Key is valid`. An error means that the key is missing, damaged or protected by a password."
     where: {part: private key, file: {not: /etc/pve/local/pve-ssl.key}}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Regenerate the certificate of {node} and restart pveproxy"
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"

@@ -21,13 +21,13 @@ find:
     threshold: {event: service.status_error, on: same}
     count: 2
     within: 10m
-look:
+diagnose:
   - text: "Check whether pvestatd still reports errors"
     on: "{node}"
     command: "journalctl -u pvestatd -n 50 --no-pager"
     expect: "no errors in the last few minutes. pvestatd retries every 10 seconds and does not need a restart."
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A status that pvestatd cannot collect or send is missing from the web interface or the metrics. This does not normally
   affect running guests.

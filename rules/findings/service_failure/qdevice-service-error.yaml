@@ -19,13 +19,13 @@ find:
   - {as: error, event: [qdevice_client_failed, qnetd_failed, qnetd_client_refused], on: same}
   # These errors are expected while corosync is stopping, and a failure of corosync has its own finding.
   - {as: running, absence: {any: [{event: [corosync_stopping, corosync_shutdown, corosync_stopped, corosync_fatal_exit], on: same, between: [error.start - 10s, error.end + 10s]}, {state: node.stopping, on: same, between: [error.start - 10s, error.end + 10s]}, {state: service.down, where: {unit: corosync}, on: same, between: [error.start - 10s, error.end + 10s]}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the log of the QDevice services"
     on: "{node}"
     command: "journalctl -u corosync-qdevice -u corosync-qnetd -n 50 --no-pager"
-hold:
+avoid:
   - text: "Do not reboot a node until `pvecm status` shows the QDevice vote on all nodes"
-press: []
+fix: []
 why: |
   A node gets the QDevice vote only while corosync-qdevice is running and corosync-qnetd accepts its certificate and
   settings.

@@ -20,12 +20,12 @@ find:
   - as: alive
     absence: {state: service.down, on: same, between: [error.start - 10s, error.end + 1m]}
     coverage: best_effort
-look:
+diagnose:
   - text: "Check the journal of {error.fields.unit} for the output of the failed command"
     on: "{node}"
     command: "journalctl -u {error.fields.unit}[[ --until {error.end}]] -n 50 --no-pager"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Reload {error.fields.unit} again"
     on: "{node}"
     command: "systemctl reload {error.fields.unit}"

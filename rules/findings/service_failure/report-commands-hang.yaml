@@ -30,13 +30,13 @@ causes:
     for:
       - {weight: 2.0, because: "a command that queries pmxcfs or corosync timed out", snapshot: report_failure, where: {command: [pvecm status, pvecm nodes, ha-manager status, qm list, pct list], error: {contains: got timeout}}, on: same}
     decided_by: "the output of `systemctl status pve-cluster corosync` and whether `ls /etc/pve` returns"
-look:
+diagnose:
   - text: "List the processes that are blocked on I/O and the kernel function that each is waiting in"
     on: "{node}"
     command: "ps -eo pid,stat,wchan:32,comm | awk '$2 ~ /D/'"
     expect: "no output. `nfs_...` or `rpc_...` indicates a blocked NFS share, and `zio_...` or `txg_...` a blocked ZFS pool."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Reconnect the storage or restart the service that the blocked processes are waiting for"
 why: |
   A storage or service that blocks a status command can also block pvestatd, backups and the web interface.

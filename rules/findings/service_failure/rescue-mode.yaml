@@ -25,12 +25,12 @@ find:
 end: normal.start
 # The span can include a reboot, so the report gives no duration.
 intermittent: true
-look:
+diagnose:
   - text: "Check whether the kernel command line contains `single`, `rescue` or `1`"
     on: "the console of {node}"
     command: "cat /proc/cmdline; systemctl list-units --type=target --no-pager"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Continue the normal boot"
     on: "the console of {node}"
     command: "systemctl default"

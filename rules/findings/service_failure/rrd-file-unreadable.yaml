@@ -17,12 +17,12 @@ per: node
 merge: 7d
 find:
   - {as: bad, event: rrd_file_unreadable, on: same}
-look:
+diagnose:
   - text: "List the RRD files that could not be updated"
     on: "{node}"
     command: "journalctl -u pve-cluster -g 'RRD update error' -n 50 --no-pager"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Move each unreadable RRD file out of /var/lib/rrdcached/db and restart rrdcached, so that pmxcfs creates a new file"
     caution: "The graphs lose the history that was stored in these files."
 why: |

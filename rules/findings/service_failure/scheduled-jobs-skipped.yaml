@@ -18,13 +18,13 @@ per: node
 merge: 10m
 find:
   - {as: skipped, threshold: {event: jobs.skipped, on: same}, count: 3, in_excerpt: 1, within: 10m}
-look:
+diagnose:
   - text: "Check the state files of the scheduled jobs"
     on: "{node}"
     command: "grep -r . /var/lib/pve-manager/jobs"
     expect: "each file contains one JSON object. A job in the state `started` names a task whose log still exists."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Move the faulty state file out of /var/lib/pve-manager/jobs on {node}, and then run the missed backups manually"
     caution: "The file holds only the last run of the job, and pvescheduler creates it again. Do not move it while the job is running."
     while: lasting

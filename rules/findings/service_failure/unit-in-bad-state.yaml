@@ -19,12 +19,12 @@ find:
   - as: unexplained  # The failed start of a container has a finding of its own.
     absence: {event: guest.container_start_failed, where: {vmid: "{row.fields.vmid}"}, on: same, between: [row.start - 1m, row.start + 5s]}
     coverage: best_effort
-look:
+diagnose:
   - text: "Check why {row.fields.unit} is not active"
     on: "{node}"
     command: "journalctl -u {row.fields.unit} -n 50 --no-pager"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A unit stays failed or inactive until it is started again.
 not_to_confuse:

@@ -24,7 +24,7 @@ severity_reason: "a service usually keeps running after it logs an error"
 confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: service_failure}}
-look:
+diagnose:
   - text: "Check that {error.fields.service} is running"
     on: "{node}"
     command: "systemctl status {error.fields.service} --no-pager"

@@ -17,11 +17,11 @@ confidence: 0.95
 per: node
 find:
   - {as: run, snapshot: upgrade_check, where: {broken: "yes"}, rows: {result: fail}, on: same}
-look:
+diagnose:
   - text: "Review each FAIL and WARN line in the output of the checklist"
-hold:
+avoid:
   - text: "Do not start the upgrade while the checklist reports a failure"
-press:
+fix:
   - text: "Fix each failure, then run the checklist again with `--full`"
 why: |
   The checklist tests the requirements of a major upgrade. It only reports problems and does not fix them.

@@ -15,13 +15,13 @@ per: node
 merge: 1d
 find:
   - {as: refused, event: packages.refused, on: same}
-look:
+diagnose:
   - text: "Check the package repositories and simulate the installation"
     on: "{node}"
     command: "grep -rhv '^#' /etc/apt/sources.list /etc/apt/sources.list.d; dpkg --audit; apt-get -s install -f"
     expect: "all repositories belong to one Debian release and the matching Proxmox VE release, and no package is listed under `will be REMOVED`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Correct the package repositories or complete the interrupted run with `dpkg --configure -a`, then retry the upgrade"
 why: |
   A refused operation changes no packages. Forcing it can remove Proxmox VE from the node.

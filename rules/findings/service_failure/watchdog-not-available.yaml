@@ -26,13 +26,13 @@ per: node
 merge: 1h
 find:
   - {as: open, event: [watchdog_open_failed, ha_daemon_failed], where: {message: {contains: watchdog}}, on: same}
-look:
+diagnose:
   - text: "Check which process holds the watchdog device and which watchdog drivers are loaded"
     on: "{node}"
     command: "find /proc/[0-9]*/fd -lname '*watchdog*' 2>/dev/null; lsmod | grep -E 'wdt|dog'"
     expect: "the PID after `/proc/` belongs to `watchdog-mux`. A vendor agent, the `watchdog` package or systemd's RuntimeWatchdogSec can occupy the device instead."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Stop and disable any other service that holds the watchdog device, then start watchdog-mux and the HA services"
     on: "{node}"
     command: "systemctl start watchdog-mux && systemctl start pve-ha-crm pve-ha-lrm"

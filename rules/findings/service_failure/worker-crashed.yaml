@@ -14,14 +14,14 @@ per: node
 merge: 1d
 find:
   - {as: crash, event: [process.segfault, process.trap], where: {process: {contains: ["pvedaemon w", "pveproxy w", "spiceproxy w", "task upid"]}}, on: same}
-look:
+diagnose:
   - text: "Check whether other processes crashed, and whether the crashes occurred on the same CPU core"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --no-pager | grep -E 'segfault|traps:' | tail -n 50"
     expect: "crashes of only one program, which suggests a software bug. Crashes of several programs suggest faulty memory or a faulty CPU."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Update the node and test its memory if the crash recurs"
 why: |
   An error in a Perl script rarely crashes the interpreter. The usual causes are a faulty library, faulty memory or a

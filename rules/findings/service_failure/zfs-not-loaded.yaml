@@ -21,14 +21,14 @@ find:
   - {as: missing, event: storage.zfs_not_loaded, on: same}
 causes:
   - {name: configuration, cause: configuration, prior: 1.0, decided_by: "the running kernel against the installed kernel packages"}
-look:
+diagnose:
   - text: "Check which kernel is running and which kernels are installed"
     on: "{node}"
     command: "uname -r && proxmox-boot-tool kernel list"
     expect: "the running kernel ends in `-pve`. These kernels include ZFS."
-hold:
+avoid:
   - text: "Do not create a new pool. A missing kernel module does not damage the existing pools"
-press:
+fix:
   - text: "Boot {node} into a Proxmox VE kernel from the boot menu, then check that the pools are imported"
 why: |
   Proxmox VE kernels include the ZFS module. It can be missing with a Debian kernel or after an interrupted upgrade.

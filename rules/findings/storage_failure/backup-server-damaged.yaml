@@ -33,15 +33,15 @@ per: node
 find:
   - {as: damage, state: datastore.damaged, on: same}
 guests: "{damage.fields.guests}"
-look:
+diagnose:
   - text: "Check the disks, the file system and the memory of the backup server for errors, and check that the datastore is mounted"
     on: "the backup server[[ {damage.fields.server}]]"
     command: "journalctl _TRANSPORT=kernel -p warning --no-pager -n 200"
     expect: "no I/O, file system or memory errors. On ZFS, also check `zpool status -v`."
-hold:
+avoid:
   - text: "Do not delete chunks or `.bad` files manually, and do not prune older snapshots until a newer backup has passed verification"
     while: lasting
-press:
+fix:
   - text: "Check the connection and the access rights to the storage that holds the datastore, because chunks that could not be read may be intact"
     where: {how: unreadable}
     while: lasting
@@ -56,7 +56,7 @@ press:
     command: "proxmox-backup-manager verify {damage.fields.store} --ignore-verified false"
     allow: {program: "the backup server has this program"}
     while: lasting
-later:
+prevent:
   - text: "Keep a second copy of the backups on another server or on tape, and set the verification job to re-verify old snapshots"
 why: |
   Snapshots share chunks, so one damaged chunk affects every snapshot that uses it. The server renames a corrupt chunk,

@@ -28,15 +28,15 @@ per: node
 find:
   - {as: full, state: datastore.full, on: same}
 guests: "{full.fields.guests}"
-look:
+diagnose:
   - text: "Check the free space and the free inodes of the datastore's file system"
     on: "the backup server[[ {full.fields.server}]]"
     command: "timeout -k 5 20 df -h; timeout -k 5 20 df -i"
     expect: "both are below 100%. On ZFS, a quota or the snapshots of the dataset can also use up the space."
-hold:
+avoid:
   - text: "Do not delete files in the `.chunks` directory manually, because many backups share each chunk and would become unrestorable"
     while: lasting
-press:
+fix:
   - text: "Extend the file system, raise its quota or move unrelated files off it, because garbage collection also needs some free space"
     while: lasting
   - text: "Run garbage collection on the datastore[[ {full.fields.store}]], which removes only chunks that no backup uses"
@@ -47,7 +47,7 @@ press:
     while: lasting
   - text: "Run the failed backups again once the datastore has free space"
     while: lasting
-later:
+prevent:
   - text: "Schedule prune and garbage collection jobs for the datastore, and monitor its usage so that it keeps free space"
 why: |
   A datastore stores backups as chunks that many snapshots share. Pruning removes only the snapshots' indexes. Garbage

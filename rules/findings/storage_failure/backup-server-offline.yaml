@@ -24,18 +24,18 @@ find:
   - {as: store, state: storage.offline, where: {kind: pbs, phase: "", refused: ""}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check the status of the backup storage"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status --content backup"
     expect: "the status of the backup storage[[ {store.fields.ids}]] is `active`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the backup server and its certificate fingerprint and API token in storage.cfg, because backups fail until the connection works"
     while: lasting
-    haste: unprotected
+    urgency: unprotected
     explained: false
-later:
+prevent:
   - text: "Enable fleecing for the backup jobs (Proxmox VE 8.2 or later), so that guest writes do not wait for the backup server during a backup"
     where: {backing_up: {not: ""}}
 why: |

@@ -16,11 +16,11 @@ per: node
 merge: 10m
 find:
   - {as: halt, event: boot.loader_failed, on: same}
-look:
+diagnose:
   - text: "Check in the firmware setup that the system disk is detected and is first in the boot order"
-hold:
+avoid:
   - text: "Do not reinstall the node, because its data is usually intact"
-press:
+fix:
   - text: "Boot the Proxmox VE installer in rescue mode (Advanced Options > Rescue Boot), then reinstall the boot loader with `proxmox-boot-tool refresh`, or with `update-grub` and `grub-install`"
 why: |
   If the boot loader fails, the node has no network, does not join the cluster and starts no guests. The repair requires

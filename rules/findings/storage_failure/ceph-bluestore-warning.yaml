@@ -19,14 +19,14 @@ find:
     any:
       - {event: storage.ceph_health, where: {what: {contains: "slow operations in BlueStore"}}, on: same}
       - {snapshot: ceph_status, rows: {what: {contains: ["slow operations in BlueStore", "slow operation indications in BlueStore"]}}, on: same}
-look:
+diagnose:
   - text: "Check which OSDs have the warning, and compare their latency with that of the other OSDs"
     on: "any node"
     command: "timeout -k 5 20 ceph health detail; timeout -k 5 20 ceph osd perf"
     expect: "OSDs on the same type of disk have similar latencies."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Check the SMART data, cable and controller of the OSD's disk if the warning returns for the same OSD"
 why: |
   An occasional slow operation is common on hard disks and consumer SSDs under load. Repeated warnings for one OSD can be

@@ -18,14 +18,14 @@ confidence: 0.95
 per: node
 find:
   - {as: crashes, snapshot: ceph_crashes, rows: {new: "*"}, on: same}
-look:
+diagnose:
   - text: "Read the latest Ceph crash report"
     on: "any node"
     command: "timeout -k 5 20 ceph crash info {crashes.fields.newest}"
     expect: "a backtrace, and the failed assertion or I/O error if there was one."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Archive each Ceph crash report after you have reviewed it"
 why: |
   systemd restarts a Ceph daemon after a crash, so the report can be the only remaining sign of it.

@@ -22,13 +22,13 @@ find:
   - {as: back, absence: {event: storage.ceph_osd, where: {what: up, osd: "{osd.fields.osd}"}, on: same, between: [osd.start, osd.start + 30m]}, coverage: best_effort}
   - {as: planned, absence: {any: [{state: node.ended, where: {manner: clean}, on: any, between: [osd.start - 10m, osd.start + 10m]}, {state: node.unreachable, where: {manner: clean}, on: any, between: [osd.start - 10m, osd.start + 10m]}]}, coverage: best_effort}
   - {as: whole, absence: {state: storage.offline, where: {kind: [ceph, rbd, cephfs], count: {above: 2}}, on: same, between: [osd.start - 10m, osd.end + 10m]}, coverage: best_effort}
-look:
+diagnose:
   - text: "List the OSDs that are down and their hosts"
     on: "any node"
     command: "timeout -k 5 20 ceph osd tree down"
     expect: "no OSD is listed."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the service log of the OSD on its host for the reason that it is down"
     while: lasting
 why: |

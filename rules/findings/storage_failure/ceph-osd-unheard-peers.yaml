@@ -26,14 +26,14 @@ causes:
       - {weight: 2.0, because: "a NIC lost its link or hung", event: [nic_link_down, nic_tx_hang, bond_slave_down, bond_all_slaves_down], where: {state: {not: up}}, on: same, between: [osd.start - 2m, osd.start]}
     decided_by: "the links, MTU and firewall rules of the Ceph network"
   - {name: unknown, cause: unknown, prior: 0.2, decided_by: "the logs of the other Ceph hosts"}
-look:
+diagnose:
   - text: "Check that {node} reaches the other hosts on the Ceph network"
     on: "{node}"
     command: "ping -c 3 {osd.fields.addr}; ping -c 3 {other.fields.addr}"
     expect: "no packet loss. In that case, compare the MTU of the hosts and switches, and check the firewall."
-hold:
+avoid:
   - text: "Do not restart OSDs on other hosts until all placement groups are `active+clean`"
-press:
+fix:
   - text: "If the other hosts are unreachable, restore the connection of {node} to the Ceph network"
     follows_check: true
     while: lasting

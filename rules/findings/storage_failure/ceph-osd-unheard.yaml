@@ -32,14 +32,14 @@ causes:
       - {weight: 2.0, because: "a disk timed out or a kernel task hung", event: [storage.disk_timeout, hung_task], on: any, between: [osd.start - 2m, osd.end]}
     decided_by: "the kernel log on the host of osd.{osd.fields.osd} and the SMART data of its disk"
   - {name: unknown, cause: unknown, prior: 0.2, decided_by: "the log of osd.{osd.fields.osd} for a crash, a hang or lost connections"}
-look:
+diagnose:
   - text: "List the OSDs that are down and their hosts"
     on: "any node"
     command: "timeout -k 5 20 ceph osd tree down; timeout -k 5 20 ceph health detail"
     expect: "no OSD is listed below the heading."
-hold:
+avoid:
   - text: "Do not restart OSDs on other hosts until all placement groups are `active+clean`"
-press:
+fix:
   - text: "If the OSD is still down, check on its host why the service stopped or hangs"
     follows_check: true
     while: lasting

@@ -26,14 +26,14 @@ find:
       - {state: ceph.unhealthy, where: {planned: "no", lost: {not: ""}, flags: {contains: noout}}, min: 1h, on: same}
       - {state: ceph.unhealthy, where: {planned: "no", lost: {not: ""}, noout_of: {not: ""}}, min: 1h, on: same}
 storages: "{health.fields.ids}"
-look:
+diagnose:
   - text: "List the OSDs that are down, and check how much data is degraded"
     on: "any node"
     command: "timeout -k 5 20 ceph osd tree down; timeout -k 5 20 ceph -s"
     expect: "no objects are `degraded`. Degraded objects have fewer replicas than configured."
-hold:
+avoid:
   - text: "Do not stop any other node or OSD until all placement groups are `active+clean`"
-press:
+fix:
   - text: "Unset the `noout` flag so that Ceph rebuilds the data, unless the OSD will be up again within minutes"
     on: "any node"
     caution: "The recovery can take hours and slows guests. The remaining OSDs need enough free space for the data."

@@ -71,16 +71,16 @@ storages: "{health.fields.ids}"
 start: blocked.start
 end: blocked.end
 guests: "{health.fields.guests}"
-look:
+diagnose:
   - text: "Check the Ceph health status and list the OSDs that are full, slow or down"
     on: "any node"
     command: "timeout -k 5 20 ceph health detail; timeout -k 5 20 ceph osd df tree"
     expect: "`HEALTH_OK`. Any other status is followed by the remaining problems."
     where: {how: {not: [silent, monitor_space, crashed]}, usage.fields.fullest: ""}
-hold:
+avoid:
   - text: "Do not stop any other node or OSD until all placement groups are `active+clean`"
     where: {how: {not: [monitor_space, crashed]}}
-press:
+fix:
   - text: "Free up space on the file system that holds the monitor data, usually the root file system"
     on: "the node of the monitor"
     command: "df -h /var/lib/ceph && du -xh --max-depth=2 /var | sort -h | tail -n 20"
@@ -101,7 +101,7 @@ press:
   - text: "Identify the disks that hold the damaged placement groups, and check their SMART data before you run a repair"
     where: {how: damaged}
     while: lasting
-later:
+prevent:
   - text: "Run `ceph osd ok-to-stop` with the ID of an OSD before you stop it"
     where: {cause: osds_down, stopped: {not: ""}}
   - text: "Raise the size of pool {pool.fields.pool} above its min_size once Ceph has recovered and has enough hosts and free space"

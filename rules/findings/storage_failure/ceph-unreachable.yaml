@@ -31,14 +31,14 @@ find:
   - {as: store, state: storage.offline, where: {kind: [ceph, rbd, cephfs], count: {above: 2}, phase: ""}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check the Ceph status"
     on: "any node"
     command: "timeout -k 5 20 ceph -s"
     expect: "`HEALTH_OK`, with all monitors in quorum. A timeout means that the monitors are unreachable or have no quorum."
-hold:
+avoid:
   - text: "Do not restart OSDs or monitors until you know which daemons or networks have failed"
-press:
+fix:
   - text: "Check that the Ceph monitors are running and that {node} can reach them on ports 3300 and 6789"
     while: lasting
 why: |

@@ -21,13 +21,13 @@ merge: 10m
 find:
   - {as: failed, event: storage.content_directory_failed, on: same}
 storages: "{failed.fields.storage}"
-look:
+diagnose:
   - text: "Check that the storage is active and mounted read-write"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status; findmnt"
     expect: "the storage is `active`, and its mount has the option `rw`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Allow root on {node} to write to the share, for example with `no_root_squash` in an NFS export, or create {failed.fields.dir} on the server"
     where: {reason: {contains: denied}}
     while: lasting

@@ -34,7 +34,7 @@ causes:
       - {weight: 3.0, because: "the node reported memory errors", event: memory_error, on: same}
     decided_by: "the result of a memory test of several hours, and then the controller that the disks of the pool share"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the result of a memory test"}
-look:
+diagnose:
   - text: "List the damaged files and guest disks, and check the error counters of each disk"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {damage.fields.pool}"
@@ -44,12 +44,12 @@ look:
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --no-pager | grep -E 'BTRFS.*(checksum error|csum failed)'"
     where: {type: btrfs}
-hold:
+avoid:
   - text: "Do not replace a disk or start a resilver or scrub until the memory has been tested, because faulty memory can damage more data"
-press:
+fix:
   - text: "Migrate the guests of {node} to other nodes, then test its memory and replace any faulty module"
     standalone: "Shut down the guests of {node}, then test its memory and replace any faulty module"
-later:
+prevent:
   - text: "After the memory passes the test, restore the files listed by `zpool status -v` from a backup that predates the damage, then scrub the pool twice to clear the list"
     where: {type: zfs}
   - text: "After the memory passes the test, restore the damaged files and disks from a backup that predates the damage, then run another scrub"

@@ -25,17 +25,17 @@ guests: "{lost.fields.guests}"
 causes:
   - {name: hardware, cause: hardware, prior: 1.0, decided_by: "the SMART data and cables of the pool's disks, and the result of a memory test"}
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the result of a memory test"}
-look:
+diagnose:
   - text: "List the damaged files and guest disks, and check the error counters of each disk"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {lost.fields.pool}"
     expect: "`No known data errors`. Otherwise, the damaged files are listed below `errors:`. A name such as `vm-100-disk-0` is a guest disk."
-hold:
+avoid:
   - text: "Do not delete backups of the affected guests, because newer backups can contain the damage or fail"
-press:
+fix:
   - text: "Restore the listed files and disks from a backup that predates the damage"
     caution: "Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
-later:
+prevent:
   - text: "Test the memory of {node}, replace any disk that has errors, then scrub the pool twice to clear the error list"
 why: |
   ZFS reports a permanent error when it has no intact copy of a block. A guest that reads such a block gets an I/O

@@ -22,17 +22,17 @@ merge: 10m
 find:
   - {as: store, state: storage.offline, where: {how: no_datastore}, on: same}
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check that the storage is active"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
     expect: "the status of the storage[[ {store.fields.ids}]] is `active`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check that the datastore exists on the backup server and that the user or API token has permissions on it"
     explained: false
     while: lasting
-    haste: unprotected
+    urgency: unprotected
 why: |
   A backup server lists only the datastores that the user may see. The message is therefore the same for a datastore
   that does not exist and for one without permissions.

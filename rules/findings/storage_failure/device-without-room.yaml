@@ -17,13 +17,13 @@ per: node
 merge: 1h
 find:
   - {as: full, event: storage.device_without_room, on: same}
-look:
+diagnose:
   - text: "Identify the device and the array or thin pool that provides it"
     on: "{node}"
     command: "lsblk -o NAME,SIZE,VENDOR,MODEL,TRAN {full.fields.dev}"
-hold:
+avoid:
   - text: "Do not replace the disk because of this error, which indicates only a lack of space"
-press:
+fix:
   - text: "Free up space on the array or thin pool that backs the device, then restart the guests that reported errors"
 why: |
   A thin-provisioned array can offer more capacity than it has. When its last free block is allocated, writes that need

@@ -19,19 +19,19 @@ per: node
 merge: 1h
 find:
   - {as: small, state: storage.degraded, where: {kind: lun}, on: same}
-look:
+diagnose:
   - text: "Compare the size of the disk on all nodes and on the storage server"
     on: "every node"
     command: "lsblk -o NAME,SIZE,WWN,VENDOR,MODEL"
     expect: "the size is the same everywhere. If it is smaller only on {node}, a rescan is enough. If the disk itself was shrunk, enlarge it again before anything writes to it."
-hold:
+avoid:
   - text: "Do not run `pvresize` on {node} until the node detects the full size, because it would shrink the physical volume to the old size"
-press:
+fix:
   - text: "Rescan the disks on {node}, and run `multipathd resize map` if multipath is used (guests can keep running)"
     on: "{node}"
     command: "echo 1 | tee /sys/class/scsi_device/*/device/rescan"
     while: lasting
-    haste: off
+    urgency: off
 why: |
   A node reads the size of a LUN when it logs in. After a LUN is enlarged, only nodes that rescan it can access the
   added space. Guests with disks in that space can start only on those nodes.

@@ -21,13 +21,13 @@ find:
   - {as: store, state: storage.slow, where: {how: disk}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Compare the latency of the disks in the pool"
     on: "{node}"
     command: "timeout -k 5 20 zpool iostat -vl 5 3"
     expect: "all disks have a similar `total_wait`. A value many times higher than the rest identifies the slow disk."
-hold: []
-press:
+avoid: []
+fix:
   - text: "If the vdev is redundant and all of its other disks are ONLINE, take the slow disk offline and replace it"
     follows_check: true
     on: "{node}"

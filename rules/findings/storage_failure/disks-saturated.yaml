@@ -25,14 +25,14 @@ find:
       - {event: [watchdog_expired, watchdog_about_to_expire], on: same, between: [burden.start, burden.end]}
       - {state: node.ended, where: {manner: unclean}, on: same, between: [burden.start, burden.end]}
       - {state: node.fence_claimed, where: {planned: "no", own_log: "no"}, on: same, between: [burden.start, burden.end + 2m]}
-look:
+diagnose:
   - text: "Check whether processes on {node} are still waiting for I/O, and which disks have requests in progress"
     on: "{node}"
     command: "cat /proc/pressure/io; grep . /sys/block/*/inflight"
     expect: "`full avg60` is below 10, and no disk keeps a long queue of requests over several runs."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Limit the bandwidth of backups, restores and replication on {node}, and keep guest disks off its system disk"
 why: |
   Processes that read or write a saturated disk can block for many seconds. If pmxcfs or the HA services are among them,

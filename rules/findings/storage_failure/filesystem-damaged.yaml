@@ -46,15 +46,15 @@ causes:
     decided_by: "the state of the underlying thin pool or network storage, if there is one"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the result of a file system check"}
 guests: "{fs.fields.guests}"
-look:
+diagnose:
   - text: "Identify the mount point of the device and the guest that it belongs to"
     on: "{node}"
     command: "lsblk -o NAME,KNAME,FSTYPE,MOUNTPOINT; dmesg --level=emerg,alert,crit,err | tail -n 50"
     where: {how: [errors, unrepaired], mount: ""}
     expect: "the device is listed. A name such as `vm-105-disk-0` is a guest disk, and the mount point `/` is the root file system of the node."
-hold:
+avoid:
   - text: "Do not repair the file system while it is mounted or before you have copied important data"
-press:
+fix:
   - text: "Unmount the file system, check it with `fsck` or `xfs_repair`, and mount it again (use a rescue system for the root file system)"
     where: {how: [errors, unrepaired]}
     requires:

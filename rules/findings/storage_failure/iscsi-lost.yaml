@@ -56,20 +56,20 @@ causes:
     decided_by: "the portal address, the target name and the initiators that the target allows"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check the iSCSI sessions and multipath paths"
     on: "{node}"
     command: "iscsiadm -m session -P 1; multipath -ll"
     expect: "every session shows `LOGGED_IN`, and every path shows `active ready`."
     allow: {program: "both tools are installed on nodes that use this type of storage"}
-hold:
+avoid:
   - text: "Do not remove volume groups or physical volumes that seem to be missing"
-press:
+fix:
   - text: "Check that the storage target is running and reachable from {node} (lost paths are then restored automatically)"
     while: lasting
   - text: "Check each guest on this storage, and reset those whose file systems became read-only (by default, writes fail after two minutes without the storage)"
     where: {brief: "no", guests: {not: ""}}
-    haste: off
+    urgency: off
 why: |
   Guests hang or get I/O errors while their storage is unreachable. They can remount their file systems read-only and
   then need a reset.

@@ -23,15 +23,15 @@ confidence: 0.9
 per: node
 find:
   - {as: listing, snapshot: iscsi_sessions, where: {down: [some, all]}, rows: {state: [FAILED, FREE]}, on: same}
-look:
+diagnose:
   - text: "Check the iSCSI sessions and multipath paths"
     on: "{node}"
     command: "iscsiadm -m session -P 1; multipath -ll"
     expect: "every session shows `LOGGED_IN`, and every path shows `active ready`."
     allow: {program: "both tools are installed on nodes that use this type of storage"}
-hold:
+avoid:
   - text: "Do not remove volume groups or physical volumes that seem to be missing"
-press:
+fix:
   - text: "Check that the target is running, that its portal is reachable, and that it allows this initiator"
 why: |
   The kernel queues I/O while a session is FAILED. After the recovery timeout (120 seconds by default), the session

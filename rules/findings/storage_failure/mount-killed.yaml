@@ -19,14 +19,14 @@ merge: 1h
 find:
   - {as: kill, event: storage.mount_killed, on: same}
   - {as: down, absence: {any: [{event: [node_shutdown_requested, node_reboot_requested, node_poweroff_requested, clean_reboot_requested, clean_poweroff_requested, clean_kexec_requested], on: same, between: [kill.start - 10m, kill.start + 5m]}, {state: node.ended, where: {manner: clean}, on: same, between: [kill.start - 10m, kill.start + 5m]}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check which storages are still mounted"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status; grep fuse /proc/mounts"
     expect: "every storage is `active`. A lost mount shows `inactive` or reports `Transport endpoint is not connected`."
-hold:
+avoid:
   - text: "Do not restart {kill.fields.unit} again while guests use the storage"
-press:
+fix:
   - text: "Mount the storage outside of {kill.fields.unit} (from /etc/fstab or a separate mount unit), then start the guests that have disks on it"
 why: |
   Proxmox VE mounts a storage from the first process that needs it. If that process is a daemon, the FUSE process of the

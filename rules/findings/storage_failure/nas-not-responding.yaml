@@ -63,15 +63,15 @@ causes:
     decided_by: "the boot time in the log of the storage server"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check which shares respond"
     on: "{node}"
     command: "findmnt -rno TARGET -t nfs,nfs4,cifs | while read -r m; do timeout -k 5 5 stat -f \"$m\" >/dev/null && echo \"ok $m\" || echo \"hangs $m\"; done"
     expect: "every share shows `ok`. `hangs` means that the server, its export or the network path is still unavailable."
-hold:
+avoid:
   - text: "Do not reset {node} because of processes that hang on the share, as they resume when the server responds again"
-press: []
-later:
+fix: []
+prevent:
   - text: "Before you power off {store.fields.host} again, shut down the guests that have disks on {store.fields.server}"
     where: {host: {not: ""}}
 why: |

@@ -22,14 +22,14 @@ find:
   # The count of remaining paths proves no failure, because it is also logged when a path returns.
   - {as: path, event: storage.path_failed, on: same}
   - {as: known, absence: {any: [{state: [storage.offline, storage.degraded], on: same}, {event: storage.lun_deleted, on: any, between: [path.start - 5m, path.start + 1m]}]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the state of the multipath paths"
     on: "{node}"
     command: "multipath -ll"
     expect: "every path shows `active ready running`."
-hold:
+avoid:
   - text: "Do not unplug any other storage cable until the failed path is restored, because it could carry the last working path"
-press:
+fix:
   - text: "Check the cable, switch port and storage controller of the failed path before another path fails"
     while: lasting
 why: |

@@ -26,16 +26,16 @@ find:
     coverage: best_effort
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check the state of the multipath paths"
     on: "{node}"
     command: "multipath -ll"
     expect: "every path shows `active ready running`. A failed path shows `failed faulty`."
     allow: {program: "the tool is installed on nodes that use this type of storage"}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the cable, switch port and storage controller of the failed path before another path fails"
-    haste: unprotected
+    urgency: unprotected
     while: lasting
 why: |
   Guests keep running as long as one path works. If the last path fails, I/O to all disks on the storage stops.

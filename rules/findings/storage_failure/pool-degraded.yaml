@@ -34,7 +34,7 @@ find:
     coverage: best_effort
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check which device failed and whether the pool is resilvering"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v"
@@ -45,12 +45,12 @@ look:
     command: "timeout -k 5 20 zpool status -v {store.fields.pool}"
     expect: "`No known data errors`, which means that ZFS found no damage that it could not repair."
     where: {how: errors}
-hold:
+avoid:
   - text: "Do not remove a disk until you have identified the failed one by its serial number, because another disk could hold the last intact copy"
-press:
+fix:
   - text: "If a cable was loose, reconnect it and run `zpool online`; if the disk has failed, replace it (for a boot disk, follow the steps in the Proxmox VE manual)"
     follows_check: true
-    haste: unprotected
+    urgency: unprotected
     where: {how: {not: errors}}
   - text: "Check the disk with `smartctl -x` and inspect its cable; if both are fine, run `zpool clear` and a scrub, and replace the disk if new errors appear"
     where: {how: errors}

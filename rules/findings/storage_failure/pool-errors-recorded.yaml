@@ -23,14 +23,14 @@ find:
         - {event: [zfs_deadman, storage.zed_event], where: {pool: "{reports.fields.pool}", class: [checksum, io, data, probe_failure]}, on: same}
         - {state: [storage.offline, storage.degraded], where: {storage: "{reports.fields.pool}"}, on: same}
     coverage: best_effort
-look:
+diagnose:
   - text: "Check whether any files in pool {reports.fields.pool} are damaged"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {reports.fields.pool}"
     expect: "`No known data errors`. Any listed files are damaged."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Check the cables and the SMART data of the disks in pool {reports.fields.pool}"
 why: |
   The kernel keeps its latest ZFS reports even if ZED is not running or the error counters of the pool were cleared.

@@ -34,14 +34,14 @@ find:
 storages: "{error.fields.pool}"
 causes:
   - {name: hardware, cause: hardware, prior: 1.0, decided_by: "the SMART data, cables and controller of the pool's disks, and the result of a memory test"}
-look:
+diagnose:
   - text: "Check which disk has errors and whether any files are damaged"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {error.fields.pool}"
     expect: "`No known data errors`, which means that ZFS found no damage that it could not repair. Any listed files are damaged."
-hold:
+avoid:
   - text: "Do not clear the error counters until you have used them to identify the disk"
-press:
+fix:
   - text: "Restore any damaged files from a backup"
     caution: "Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
     follows_check: true

@@ -24,15 +24,15 @@ find:
   - {as: store, state: storage.offline, where: {kind: [zfs, zfspool], how: {not: [suspended, faulted, foreign]}, phase: ""}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check whether pool {store.fields.pool} can be imported and whether any of its devices are missing"
     on: "{node}"
     command: "timeout -k 5 60 zpool import; lsblk"
     expect: "the pool is listed with `state: ONLINE`. Proxmox VE then imports it automatically."
-hold:
+avoid:
   - text: "Do not force the import while another node could be using the pool"
     forbids: ["zpool import -f"]
-press:
+fix:
   - text: "If pool {store.fields.pool} does not exist on {node}, restrict the storage[[ {store.fields.ids}]] to the nodes that have it (Datacenter > Storage > Edit > Nodes)"
     follows_check: true
   - text: "Reconnect any missing devices so that Proxmox VE can import the pool"

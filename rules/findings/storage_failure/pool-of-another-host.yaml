@@ -22,14 +22,14 @@ find:
   - {as: store, state: storage.offline, where: {kind: [zfs, zfspool], how: foreign}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "List the importable pools and check which system used them last"
     on: "{node}"
     command: "timeout -k 5 60 zpool import"
-hold:
+avoid:
   - text: "Do not force the import while the other system is running and can access the disks, because importing a pool on two systems destroys it"
     forbids: ["zpool import -f"]
-press:
+fix:
   - text: "Import the pool, and force the import once if the other system no longer exists"
     requires:
       text: "Check that no other system has the pool imported, and export it there if one does"

@@ -43,19 +43,19 @@ causes:
     decided_by: "whether the devices are attached through iSCSI, a USB bridge or a controller that was reset"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check which devices of the pool are faulted or missing"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v[[; journalctl _TRANSPORT=kernel --since {store.start} --no-pager | head -n 100]]"
-hold:
+avoid:
   - text: "Do not export or force-import the pool or reboot {node} until the devices are available again, because pending writes are held only in memory"
-press:
+fix:
   - text: "Restore access to the faulted or missing devices, then resume the pool with `zpool clear`"
     on: "{node}"
     command: "zpool clear {store.fields.pool}"
     caution: "Run this only when `zpool status` finds all devices. If one is missing, the pool is suspended again, and pending writes can be lost."
     while: lasting
-later:
+prevent:
   - text: "If pool {store.fields.pool} has no redundancy, rebuild it as a mirror or RAIDZ. Set up SMART and ZED email alerts, so that a failing disk is replaced in time"
     cause: hardware
 why: |

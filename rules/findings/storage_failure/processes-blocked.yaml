@@ -28,13 +28,13 @@ merge: 1d
 find:
   - {as: list, snapshot: processes, where: {sign: [command, several, pvestatd]}, rows: {name: {not: ""}}, on: same}
   - {as: unexplained, absence: {state: [mount.hung, service.hung], on: same}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check whether the same processes are still blocked, and in which kernel function"
     on: "{node}"
     command: "ps -eo pid,stat,wchan:32,comm | awk '$2 ~ /D/'"
     expect: "no process stays in the list. `nfs_...` or `rpc_...` indicates a blocked NFS share, and `zio_...` or `txg_...` a blocked ZFS pool."
-hold: []
-press:
+avoid: []
+fix:
   - text: "If the same processes stay blocked, reconnect the storage that they are waiting for"
     follows_check: true
 why: |

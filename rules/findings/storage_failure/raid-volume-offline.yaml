@@ -23,11 +23,11 @@ find:
   - {as: store, state: storage.offline, where: {kind: raid}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "List the missing disks with the controller's management tool (`storcli64 /c0 show`, `perccli64` or `ssacli`)"
-hold:
+avoid:
   - text: "Do not start a rebuild, import a foreign configuration or replace a disk until you know which disk failed last, because that disk has the most recent data"
-press:
+fix:
   - text: "Check the power supply and cables of the disks, because several disks rarely fail at once; if the volume stays offline, restore its guests from backups"
     while: lasting
 why: |

@@ -18,17 +18,17 @@ merge: 10m
 find:
   - {as: halt, event: boot.root_missing, on: same}
   - {as: said, event: storage.mount_refused, on: same, between: [halt.start - 5m, halt.end + 1m], optional: true}
-look:
+diagnose:
   - text: "Check that the system disk is detected and that the kernel command line names the correct root device"
     on: "the console of {node}"
     command: "cat /proc/cmdline; ls /dev/disk/by-id /dev/mapper"
     expect: "the system disk is listed. If it is missing, check the disk, its cable and its controller. If it is listed, it was probably detected too late, or its pool or volume group was not activated."
-hold:
+avoid:
   - text: "Do not reinstall the node, because its data is usually intact"
-press:
+fix:
   - text: "If the root file system is on ZFS, run `zpool import -N rpool`; if it is on LVM, run `vgchange -ay`; then continue the boot with `exit`"
     follows_check: true
-later:
+prevent:
   - text: "Add `rootdelay=10` to the kernel command line if the disks are detected late"
 why: |
   A node that stops in the initramfs has no network, does not join the cluster and starts no guests. The repair requires

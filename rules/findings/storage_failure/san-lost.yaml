@@ -30,13 +30,13 @@ find:
   - {as: store, state: storage.offline, where: {kind: [fc, network disk], phase: ""}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "List the detected disks and review the first kernel errors"
     on: "{node}"
     command: "lsblk -o NAME,TRAN,HCTL,SIZE,STATE[[; journalctl _TRANSPORT=kernel --since {store.start} --no-pager | head -n 100]]"
-hold:
+avoid:
   - text: "Do not remove volume groups or physical volumes that seem to be missing"
-press:
+fix:
   - text: "Check the cable, transceiver and switch port of the connection, and that the storage or peer node is running"
     while: lasting
 why: |

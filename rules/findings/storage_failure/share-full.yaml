@@ -23,13 +23,13 @@ find:
   - {as: store, state: storage.full, where: {how: {not: full}}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check the free space and inodes on the storage"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status; timeout -k 5 20 df -i"
     where: {kind: {not: [zfs, zfspool]}}
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Backups to a full storage fail, and pvestatd cannot create the directories of the storage.
 not_to_confuse:

@@ -27,10 +27,10 @@ find:
   - {as: store, state: storage.offline, where: {how: stale}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look: []
-hold:
+diagnose: []
+avoid:
   - text: "Do not reboot {node} for this error, because remounting the share is enough"
-press: []
+fix: []
 why: |
   An NFS client identifies files by handles that the server issues. These handles become invalid when the exported file
   system is recreated, restored or moved, and the share must then be remounted. Other nodes can be unaffected.

@@ -39,14 +39,14 @@ causes:
     decided_by: "the CPU load and memory pressure at that time"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check the current I/O pressure and disk latency"
     on: "{node}"
     command: "cat /proc/pressure/io; timeout -k 5 20 zpool iostat -l 5 3"
     expect: "`full avg300` is near 0. A value above 20 means that all active processes wait for I/O more than 20% of the time."
-hold: []
-press: []
-later:
+avoid: []
+fix: []
+prevent:
   - text: "Reduce the load on the storage by rescheduling backups and scrubs, then identify the slow device"
 why: |
   A process that waits for storage I/O makes no progress, so guests appear frozen. If the HA services are blocked, they

@@ -16,13 +16,13 @@ per: node
 merge: 1h
 find:
   - {as: lost, event: storage.snapshot_lost, on: same}
-look:
+diagnose:
   - text: "Check which snapshot is invalid and how large it was"
     on: "{node}"
     command: "lvs -o vg_name,lv_name,origin,lv_size,snap_percent,lv_attr"
     expect: "no volume has `I` as its fifth attribute character. That flag marks an invalid snapshot, whose origin volume is not affected."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Increase `size` in /etc/vzdump.conf, then repeat any backup that used the snapshot"
 why: |
   An invalid snapshot does not affect its origin volume. A backup or clone that was reading from the snapshot is

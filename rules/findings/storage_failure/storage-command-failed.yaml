@@ -30,13 +30,13 @@ find:
 causes:
   - {name: network, cause: network, prior: 0.3, decided_by: "whether the node can reach the storage server with `ping` and on the port of the service"}
   - {name: configuration, cause: configuration, prior: 0.3, decided_by: "the entry in storage.cfg against the exports, names and permissions on the server"}
-look:
+diagnose:
   - text: "Check that all storages are active"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
     expect: "every enabled storage is `active`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Compare the server address, export or pool name, and credentials in /etc/pve/storage.cfg with the settings on the storage server"
     while: lasting
     explained: false

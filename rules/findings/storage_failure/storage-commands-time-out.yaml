@@ -24,13 +24,13 @@ find:
   - {as: store, state: storage.slow, where: {source: tool, count: {above: 2}}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check that all storages respond"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
     expect: "the list appears within seconds. A single unresponsive storage can make the command hang."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Find the pool, volume group or mount that does not respond, and check its disks or its server"
 why: |
   pvestatd and tasks abort storage commands after a timeout. The GUI then shows the storage with a gray question mark,

@@ -37,7 +37,7 @@ find:
   - as: unexplained  # An outage that the logs show to be in progress has a finding of its own, which names the storage.
     absence: {state: storage.offline, where: {closed_by: "", lapsed_at: "", source: {not: dump}}, on: same}
     coverage: best_effort
-look:
+diagnose:
   - text: "Check which processes are still waiting, and whether the server process of a FUSE mount is stopped (state T)"
     on: "{node}"
     command: "ps -eo pid,stat,etimes,wchan:32,comm | awk '$2 ~ /^[DT]/ || $4 ~ /^(request_wait|rpc_wait|wait_for_resp)/'"
@@ -51,9 +51,9 @@ look:
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --until {hang.start}]] -n 100 --no-pager"
     where: {layer: [zfs, disk, ""]}
-hold:
+avoid:
   - text: "Do not unlock a guest whose backup is hanging, because the task continues when the storage responds again"
-press:
+fix:
   - text: "Reconnect the disks or the storage that the processes are waiting for"
     where: {layer: [zfs, disk, ""]}
     follows_check: true

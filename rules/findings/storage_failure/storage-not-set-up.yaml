@@ -20,15 +20,15 @@ find:
 storages: "{failed.fields.storage}"
 causes:
   - {name: configuration, cause: configuration, prior: 2.0, decided_by: "the entry in storage.cfg against the packages, keys and mounts of the node"}
-look:
+diagnose:
   - text: "Check which storage is inactive, and review its configuration"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status; cat /etc/pve/storage.cfg"
     expect: "every enabled storage is `active`."
-hold:
+avoid:
   - text: "Do not generate a new key for the storage, because existing encrypted backups can be restored only with the original key"
     where: {key: {contains: key}}
-press:
+fix:
   - text: "Install the package that the error names on {node}"
     where: {package: {not: ""}}
   - text: "Install a version of the plugin {failed.fields.plugin} that supports the Proxmox VE version of {node}"

@@ -56,15 +56,15 @@ causes:
     decided_by: "the boot time in the log of the storage server"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check that the storage is active"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
     expect: "the status of the storage is `active`."
-hold:
+avoid:
   - text: "Do not write to the mount point while the storage is unmounted, because the data would fill the root file system of {node}"
-press: []
-later:
+fix: []
+prevent:
   - text: "Before you power off {store.fields.host} again, shut down the guests that have disks on {store.fields.server}"
     where: {host: {not: ""}}
 why: |

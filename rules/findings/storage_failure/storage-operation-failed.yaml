@@ -22,12 +22,12 @@ find:
     absence: {state: [task.failed, storage.offline, storage.full], on: same, between: [failed.start - 1m, failed.end + 1m]}
     coverage: best_effort
 storages: "{failed.fields.storage}"
-look:
+diagnose:
   - text: "Check that the storage is active"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status --storage {failed.fields.storage}"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Proxmox VE locks a shared storage while it creates or removes a volume. An error of the storage's own command is then
   reported with the name of that lock, although the lock did not cause it.

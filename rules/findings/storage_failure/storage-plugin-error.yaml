@@ -18,13 +18,13 @@ per: node
 merge: 10m
 find:
   - {as: failed, event: storage.plugin_error, where: {warning: "", trace: ""}, on: same}
-look:
+diagnose:
   - text: "Check whether a storage is inactive"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
     expect: "every enabled storage is `active`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the storage system that {failed.fields.plugin} manages, and check that the plugin supports this Proxmox VE version"
     explained: false
 why: |

@@ -29,17 +29,17 @@ find:
   - {as: store, state: storage.offline, where: {refused: "yes", how: {not: [stale, no_datastore]}}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check whether the storage still denies access"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
     expect: "the status of the storage[[ {store.fields.ids}]] is `active`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the credentials of the storage and its permissions on the server"
     explained: false
     while: lasting
-    haste: off
+    urgency: off
   - text: "Unmount the share on {node} so that Proxmox VE mounts it again with the new credentials, which takes up to a minute"
     on: "{node}"
     command: "umount /mnt/pve/{store.fields.ids}"

@@ -50,7 +50,7 @@ causes:
           - {state: node.ended, where: {manner: open}, on: same, between: [stuck.start, stuck.end + 2h]}
     decided_by: "the memory and swap graphs of the node for the time of the hang"
   - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the call traces in the kernel log"}
-look:
+diagnose:
   - text: "Review the call traces of the hung processes"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {stuck.start}]] --no-pager | grep -A25 'blocked for more than' | head -n 150"
@@ -59,8 +59,8 @@ look:
     on: "{node}"
     command: "ps -eo pid,stat,wchan:32,comm | awk '$2 ~ /D/'"
     expect: "no output. A process that stays in state `D` indefinitely can be removed only by a reboot."
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A process that is blocked in the kernel usually cannot be killed. Backups, guests and even `reboot` can hang while
   they wait for it. If the HA services are blocked, an armed watchdog resets the node.

@@ -26,14 +26,14 @@ find:
   - {as: store, state: storage.offline, where: {kind: lvmthin, how: [damaged, readonly]}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check the health and metadata usage of the pool"
     on: "{node}"
     command: "lvs -a -o+lv_health_status,metadata_percent; vgs"
     expect: "`Meta%` is well below 100. Otherwise, the pool needs a larger metadata volume. A repair also needs free space in the volume group (`VFree`)."
-hold:
+avoid:
   - text: "Do not start guests on the pool or write to it, and do not repair it until you have imaged any failing disk below it"
-press:
+fix:
   - text: "Stop the guests on the pool, repair it with `lvconvert --repair` (which keeps the old metadata), then activate it and check the guest file systems"
     requires:
       text: "Check that the disks below the thin pool are healthy"

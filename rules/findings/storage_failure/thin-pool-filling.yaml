@@ -19,13 +19,13 @@ merge: 1d
 find:
   - {as: fill, event: storage.thin_filling, where: {percent: {above: 89}}, pick: last, on: same}
   - {as: room, absence: {state: storage.offline, where: {kind: lvmthin}, on: same}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check the data and metadata usage of the pool and the free space in the volume group"
     on: "{node}"
     command: "lvs -a -o+data_percent,metadata_percent; vgs"
-hold:
+avoid:
   - text: "Do not create snapshots or restore guests on this pool"
-press:
+fix:
   - text: "Remove old snapshots and unused disks, run `fstrim` inside the guests, or extend the pool with `lvextend`"
 why: |
   When a thin pool fills up, writes that need new blocks hang or fail for all guests on it.

@@ -27,15 +27,15 @@ find:
   - {as: store, state: storage.offline, where: {kind: lvmthin, how: full}, on: same}
 guests: ["{store.fields.guests}", "{store.fields.paused}"]
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check the data and metadata usage of the pool and the free space in the volume group"
     on: "{node}"
     command: "lvs -a -o+data_percent,metadata_percent; vgs"
     expect: "`Data%` and `Meta%` are well below 100. `VFree` shows the space that is available to extend the pool."
-hold:
+avoid:
   - text: "Do not start or restore guests on this pool until it has free space"
-press: []
-later:
+fix: []
+prevent:
   - text: "Keep the total size of the guest disks within the thin pool, or monitor its data and metadata usage with an alert at 80%"
 why: |
   A thin pool can be overprovisioned. When it fills up, writes that need new blocks hang and, by default, fail after 60

@@ -22,13 +22,13 @@ find:
   - {as: store, state: storage.offline, where: {kind: lvmthin, how: [inactive, ""]}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check why the thin pool is not active"
     on: "{node}"
     command: "lvs -a; journalctl -b -t lvm --no-pager | tail -n 50"
     expect: "no activation errors. The message “Manual repair required” indicates damaged metadata. If the `_tmeta` or `_tdata` volume is active, deactivate it first."
-hold: []
-press:
+avoid: []
+fix:
   - text: "If the thin pool is inactive, activate it with `lvchange -ay`, after deactivating its `_tmeta` and `_tdata` volumes if only those are active"
     explained: false
 why: |

@@ -25,18 +25,18 @@ find:
   - {as: store, state: storage.offline, where: {kind: lvmthin, how: metadata}, on: same}
 guests: ["{store.fields.guests}", "{store.fields.paused}"]
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check the metadata usage of the pool and the free space in the volume group"
     on: "{node}"
     command: "lvs -a -o+lv_health_status,metadata_percent; vgs"
     expect: "`Meta%` is well below 100. `VFree` shows the space that is available for a larger metadata volume and for a repair."
-hold:
+avoid:
   - text: "Do not start guests or create snapshots on this pool"
-press:
+fix:
   - text: "Stop the guests on the pool, deactivate it, run `lvconvert --repair` and `lvextend --poolmetadatasize`, then activate it and check the guest file systems"
     follows_check: true
-    haste: off
-later:
+    urgency: off
+prevent:
   - text: "Remove snapshots that are no longer needed, because each one uses metadata space regardless of the free data space"
 why: |
   The metadata of a thin pool records which blocks belong to which volume. When the metadata volume fills up, the pool

@@ -26,7 +26,7 @@ confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: storage_failure}}
 storages: "{error.fields.storage}"
-look:
+diagnose:
   - text: "Check that storage {error.fields.storage} is active"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status --storage {error.fields.storage}"

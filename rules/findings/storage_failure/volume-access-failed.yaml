@@ -19,13 +19,13 @@ merge: 1h
 find:
   - {as: failed, event: storage.volume_error, on: same}
   - {as: alone, absence: {state: [task.failed, storage.offline], where: {ordinary: {not: refused}}, on: same, between: [failed.start - 10m, failed.end + 10m]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Check that all storages are active, and whether a task failed"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status; pvenode task list --errors 1"
     expect: "every enabled storage is `active`."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check that the volume exists on its storage and that no other process is using it"
     explained: false
 why: |

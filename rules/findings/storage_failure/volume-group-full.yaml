@@ -22,12 +22,12 @@ find:
   - {as: task, state: task.failed, where: {reason: {contains: free space}}, on: same, between: [store.start - 1m, store.start + 1m], optional: true}
 guests: "{task.fields.guest}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check the free space in the volume group and list its largest volumes"
     on: "{node}"
     command: "vgs; lvs -o lv_name,vg_name,lv_size --sort -lv_size"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Remove unused guest disks, or add a disk to the volume group with `vgextend`"
 why: |
   A full volume group does not affect existing volumes. Creating disks, restoring guests and migrating disks to it fail.

@@ -23,15 +23,15 @@ find:
   - {as: store, state: storage.offline, where: {how: incomplete}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look:
+diagnose:
   - text: "Check which physical volume is missing and which logical volumes use it"
     on: "{node}"
     command: "pvs -o+pv_uuid; lvs -a -o+devices,lv_health_status; lsblk"
     expect: "no physical volume is shown as `[unknown]` or `missing`."
-hold:
+avoid:
   - text: "Do not remove the missing disk from the volume group, because this destroys all volumes that use it"
     forbids: ["vgreduce"]
-press:
+fix:
   - text: "Reconnect the missing disk (check its cable, slot, controller or network storage), then activate the volume group with `vgchange -ay`"
 why: |
   Guests with volumes on a missing physical volume cannot start. Volumes on the other disks of the volume group keep

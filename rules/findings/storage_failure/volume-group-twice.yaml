@@ -24,9 +24,9 @@ find:
   - {as: store, state: storage.offline, where: {how: twice}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
-look: []
-hold: []
-press: []
+diagnose: []
+avoid: []
+fix: []
 why: |
   Duplicate names usually appear when a disk from an earlier installation or a cloned disk is attached.
 not_to_confuse:

@@ -29,14 +29,14 @@ find:
 causes:
   - {name: storage, cause: storage_stall, prior: 0.3, decided_by: "whether other volumes on the same storage are available"}
   - {name: configuration, cause: configuration, prior: 0.3, decided_by: "the volume name in the guest configuration against the content of the storage on all nodes"}
-look:
+diagnose:
   - text: "List the volumes and check that they are active"
     on: "{node}"
     command: "lvs -a -o vg_name,lv_name,lv_attr,lv_size; zfs list -t volume,filesystem -o name,used"
     expect: "the volume is listed, for LVM with `a` (active) as its fifth attribute character. A volume that is not listed could be on another node."
-hold:
+avoid:
   - text: "Do not create a disk with the same name until you have checked that no node has the original"
-press:
+fix:
   - text: "Start the guest on the node that has the disk, or activate the volume group or pool that contains it"
     explained: false
 why: |

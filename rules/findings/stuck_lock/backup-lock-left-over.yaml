@@ -14,13 +14,13 @@ confidence: 0.95
 per: node
 find:
   - {as: lock, event: lock.stuck_lock_removed, on: same}
-look:
+diagnose:
   - text: "List the backup storages, and check them for an incomplete backup"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status --content backup"
     expect: "the backup storages are `active`. The latest backup of guest {lock.fields.vmid} on them could be incomplete."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Run the backup of guest {lock.fields.vmid} again"
 why: |
   An interrupted backup leaves its lock on the guest and usually produces no usable backup. Proxmox VE removes such

@@ -39,14 +39,14 @@ causes:
     cause: unknown
     prior: 0.3
     decided_by: "the tasks that were running on all nodes at that time"
-look:
+diagnose:
   - text: "List the running tasks and check the age of the lock"
     on: "every node"
     command: "pvenode task list --source active; timeout -k 5 10 ls -ld --time-style=full-iso /etc/pve/priv/lock/*"
     expect: "no task is hung. The timestamp of a lock is that of its last refresh, and a lock older than 120 s is no longer held."
-hold:
+avoid:
   - text: "Do not remove the lock manually, because it expires 120 s after its last refresh"
-press:
+fix:
   - text: "Stop the task that holds the lock, or restore the storage that it is waiting for"
     follows_check: true
 why: |

@@ -26,9 +26,9 @@ merge: 30m
 find:
   - {as: lock, state: lock.met, where: {held: {not: "yes"}}, on: same}
 guests: "{lock.fields.guest}"
-look: []
-hold: []
-press:
+diagnose: []
+avoid: []
+fix:
   - text: "Unlock the guest with `qm unlock` or `pct unlock`"
     on: "{node}"
     where: {guest: ""}  # A known guest gets the repair `stale-lock`.

@@ -20,9 +20,9 @@ confidence: 0.85
 per: node
 find:
   - {as: place, state: guest.placement, where: {about: lock}, on: same}
-look: []
-hold: []
-press: []
+diagnose: []
+avoid: []
+fix: []
 why: |
   HA recovery removes the locks of backups, migrations, snapshots and clones. Other locks remain and prevent the guest
   from starting, so the HA service enters the error state.

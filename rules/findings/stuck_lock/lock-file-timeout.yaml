@@ -34,13 +34,13 @@ find:
     coverage: best_effort
 guests: ["vm:{lock.fields.vmid}", "ct:{lock.fields.ctid}", "vm:{lock.fields.migrated}"]
 storages: "{lock.fields.storage}"
-look:
+diagnose:
   - text: "Check which process holds the lock file"
     on: "{node}"
     command: "timeout -k 5 20 lslocks -u -o COMMAND,PID,PATH | grep -E 'pve|qemu-server|vzdump'"
-hold:
+avoid:
   - text: "Do not delete the lock file, because this does not release the lock that the process holds"
-press:
+fix:
   - text: "Check whether the process that holds the lock is waiting for a storage or an unresponsive guest, and stop it if it hangs"
     follows_check: true
 why: |

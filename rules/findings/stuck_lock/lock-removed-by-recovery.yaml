@@ -16,7 +16,7 @@ per: node
 find:
   - {as: lock, event: ha_leftover_lock_removed, on: same}
 guests: "{lock.fields.sid}"
-look:
+diagnose:
   - text: "Check {guests} for an incomplete snapshot"
     on: "any node"
     command: "grep snapstate /etc/pve/nodes/*/*/{vmid}.conf"
@@ -24,8 +24,8 @@ look:
     where: {lock: [snapshot, snapshot-delete]}
   - text: "Check the disks of {guests} for data that the interrupted operation left incomplete"
     where: {lock: {not: [snapshot, snapshot-delete, backup]}}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Run the backup of {guests} again"
     where: {lock: backup}
 why: |

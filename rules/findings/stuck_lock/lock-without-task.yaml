@@ -39,9 +39,9 @@ find:
   - {as: lock, state: lock.set, where: {held: "no"}, on: same}
   - {as: left, state: guest.incomplete_snapshot, where: {guest: "{lock.fields.guest}"}, on: same, optional: true}
 guests: "{lock.fields.guest}"
-look: []
-hold: []
-press: []
+diagnose: []
+avoid: []
+fix: []
 why: |
   A locked guest cannot be started, migrated or backed up. A reboot of the node removes only backup locks. HA recovery
   removes most locks, but not those of create, disk and restore operations.

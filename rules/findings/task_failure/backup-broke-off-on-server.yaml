@@ -18,13 +18,13 @@ merge: 10s
 find:
   - {as: broken, state: datastore.backup_failed, on: same}
 guests: "{broken.fields.guests}"
-look:
+diagnose:
   - text: "List the recent tasks of the backup server, then run `proxmox-backup-manager task log` with the UPID of the failed one"
     on: "the backup server[[ {broken.fields.server}]]"
     command: "proxmox-backup-manager task list --all"
     allow: {program: "the backup server has this program"}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the file system of the datastore[[ {broken.fields.store}]], including its type, mount options and free space, then run the backup again"
 why: |
   The backup server removes an incomplete backup, so a failed run creates no restore point.

@@ -27,12 +27,12 @@ find:
   # A migration first asks QEMU whether a backup is still running.
   - {as: migration, absence: {event: task.start, where: {type: qmigrate, tid: "{broken.fields.vmid}"}, on: same, between: [broken.start - 30s, broken.start + 1s]}, coverage: best_effort}
   - {as: guest, absence: {event: backup.guest_failed, on: same, between: [broken.start - 10m, broken.end + 10m]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 20 --typefilter vzdump"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the free space on the backup storage, the connection to the backup server and its API token, then run the backup again"
     explained: false
   - text: "Run the backup again once the cause is fixed"

@@ -22,12 +22,12 @@ find:
         - {event: task.end, where: {type: vzdump}, on: same, between: [begun.at, end.start]}
         - {state: node.ended, on: same, between: [begun.at, end.start - 5s]}
 proof: [begun]
-look:
+diagnose:
   - text: "Check the result of the latest backups of guest {begun.fields.vmid}"
     on: "{node}"
     command: "pvenode task list --typefilter vzdump --limit 10"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Back up guest {begun.fields.vmid} again if it has no newer backup"
 why: |
   A shutdown of the node terminates a running backup. The backup creates no restore point and can leave the guest locked.

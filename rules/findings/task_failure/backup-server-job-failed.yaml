@@ -28,19 +28,19 @@ per: node
 find:
   - {as: run, state: datastore.job_failed, on: same}
 guests: "{run.fields.guests}"
-look:
+diagnose:
   - text: "List the recent tasks of the backup server, then run `proxmox-backup-manager task log` with the UPID of the failed one"
     on: "the backup server[[ {run.fields.server}]]"
     command: "proxmox-backup-manager task list --all"
     allow: {program: "the backup server has this program"}
-hold:
+avoid:
   - text: "Do not delete files in the `.chunks` directory manually, because many backups share each chunk and would become unrestorable"
     where: {job: [gc, prune]}
     while: lasting
   - text: "Do not prune the source or enable Remove Vanished until the sync has succeeded, because either can delete the only copy of a backup"
     where: {job: sync}
     while: lasting
-press:
+fix:
   - text: "Check that the user `backup` owns the datastore's directories and files, and that its file system is mounted writable"
     where: {job: [gc, prune], error: {contains: "Permission denied"}}
     while: lasting
@@ -60,7 +60,7 @@ press:
   - text: "Run the job again once the error is fixed"
     where: {job: {not: gc}}
     while: lasting
-later:
+prevent:
   - text: "Enable notifications for failed jobs on the backup server"
 why: |
   The backup server runs these jobs itself, so their failures do not appear on the nodes. A datastore fills up without

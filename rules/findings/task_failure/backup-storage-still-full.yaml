@@ -17,12 +17,12 @@ per: node
 find:
   - {as: store, state: storage.still_full, on: same}
 storages: "{store.fields.storage}"
-look:
+diagnose:
   - text: "Check the current usage of the storage"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A failed backup removes its partial archive. The storage then shows some free space, although the backup does not fit.
 not_to_confuse:

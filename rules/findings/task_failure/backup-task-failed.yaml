@@ -22,7 +22,7 @@ find:
   - {as: task, state: task.failed, where: {how: backup}, on: same}
 guests: "{task.fields.guest}"
 storages: "{task.fields.target}"
-look:
+diagnose:
   - text: "Review the complete task log"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
@@ -32,8 +32,8 @@ look:
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
     where: {upid: "", reason: ""}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Run the backup again once the cause is fixed"
 why: |
   A backup that fails before it finishes creates no new restore point, and it can leave the guest locked.

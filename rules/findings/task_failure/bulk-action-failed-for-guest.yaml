@@ -19,12 +19,12 @@ find:
   - {as: failed, event: task.guest_of_all, on: same}
   - {as: task, absence: {state: task.failed, where: {guest: {has: ["vm:{failed.fields.vmid}", "ct:{failed.fields.vmid}"]}}, on: same, between: [failed.start - 10m, failed.end + 1h]}, coverage: best_effort}
 guests: "{failed.fields.gtype}:{failed.fields.vmid}"
-look:
+diagnose:
   - text: "Find the guest's own task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 20"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A bulk action runs one task for each guest. It can end with `TASK OK` even if some of these tasks failed.
 not_to_confuse:

@@ -19,15 +19,15 @@ confidence_when:
 per: node
 find:
   - {as: run, snapshot: shell_failure, where: {about: ""}, on: same}
-look:
+diagnose:
   - text: "Check which steps of the command were completed before it failed"
     where: {reason: {lacks: "systemctl start corosync-qdevice"}}
   - text: "Check why corosync-qdevice did not start on the node whose address is in the error"
     on: "every node"
     command: "journalctl -u corosync-qdevice -n 50 --no-pager"
     where: {reason: {contains: "systemctl start corosync-qdevice"}}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Fix the error of corosync-qdevice, and check that the QDevice provides its vote before you reboot any node"
     on: "any node"
     command: "pvecm status"

@@ -20,13 +20,13 @@ find:
   - {as: lock, event: lock.guest_locked, where: {gtype: CT, lock: [mounted, create]}, on: same, between: [mount.start, mount.end + 10s], optional: true}
   - {as: task, absence: {state: task.failed, where: {guest: {has: "ct:{mount.fields.vmid}"}}, on: same, between: [mount.start - 10m, mount.end + 10m]}, coverage: best_effort}
 guests: "ct:{mount.fields.vmid}"
-look:
+diagnose:
   - text: "Check the kernel log for the reason of the failed mount, and check the storage of the volume"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --no-pager | grep -iE 'ext4|i/o error|thin' | tail -n 20; timeout -k 5 20 pvesm status"
     expect: "no I/O errors, and an active storage with free space. Otherwise, fix the storage first."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Fix the storage or the file system of the volume, then repeat the operation on {guests}"
     explained: false
 why: |

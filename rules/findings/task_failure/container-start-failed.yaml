@@ -31,14 +31,14 @@ find:
   - {as: refused, event: filesystem.not_mounted, on: same, between: [mount.start - 2s, mount.end + 2s], optional: true}
   - {as: task, absence: {state: task.failed, where: {ordinary: {not: refused}}, on: same, between: [failed.start - 10m, failed.end + 10m]}, coverage: best_effort}
 guests: "ct:{failed.fields.vmid}"
-look:
+diagnose:
   - text: "Review the start log of the container and the disks and bridges in its configuration"
     on: "{node}"
     command: "journalctl --since {failed.start} --no-pager | grep -E 'lxc|pct|EXT4' | head -n 40; pct config {failed.fields.vmid}"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the container for a disk that cannot be mounted (`pct fsck`), a missing bind mount path or a missing bridge"
-    haste: "off"
+    urgency: "off"
     explained: false
     while: down
 why: |

@@ -15,10 +15,10 @@ per: node
 merge: 0s
 find:
   - {as: left, event: task.disk_left, on: same}
-look: []
-hold:
+diagnose: []
+avoid:
   - text: "Do not delete disk {left.fields.volume} if a guest refers to it, because a new guest may have reused the VMID"
-press:
+fix:
   - text: "Remove disk {left.fields.volume} in the content view of its storage"
     requires:
       text: "Check whether disk {left.fields.volume} still exists and whether a guest configuration refers to it"

@@ -27,12 +27,12 @@ find:
     any:
       - {absence: {event: guest.start_refused, where: {reason: {contains: "Configuration file"}}, on: same, between: [refused.start, refused.end]}, coverage: best_effort}
       - {absence: {event: guests_got_quorum, on: same, between: [refused.start - 15s, refused.end]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 20"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Operations on a guest run as tasks. The task log shows which operation was requested and its complete error output.
 not_to_confuse:

@@ -21,12 +21,12 @@ find:
   # The error line of a backup log has no timestamp, so that no window around it holds the task.
   - {as: own_log, absence: {state: task.failed, where: {undated_guests: {has: "{error.fields.vmid}"}}, on: same}, coverage: best_effort}
 guests: "vm:{error.fields.vmid}"
-look:
+diagnose:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --typefilter vzdump --errors 1 --limit 10"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check the free space on the backup storage, the connection to it, the guest agent and the guest's lock, then run the backup again"
     explained: false
   - text: "Run the backup again once the cause is fixed"

@@ -25,13 +25,13 @@ merge: 1h
 find:
   - {as: held, event: guest.files_held, on: same}
 guests: "vm:{held.fields.vmid}"
-look:
+diagnose:
   - text: "Query the guest agent for the freeze status of the file systems"
     on: "{node}"
     command: "qm guest cmd {held.fields.vmid} fsfreeze-status"
     expect: "the status is `thawed`. While it is `frozen`, processes in the guest hang when they write."
-hold: []
-press:
+avoid: []
+fix:
   - text: "Thaw the file systems of {guests}"
     on: "{node}"
     command: "qm guest cmd {held.fields.vmid} fsfreeze-thaw"

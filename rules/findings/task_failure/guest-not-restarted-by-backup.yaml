@@ -17,17 +17,17 @@ per: node
 find:
   - {as: task, state: task.failed, where: {left_stopped: {not: ""}}, on: same}
 guests: "{task.fields.left_stopped}"
-look:
+diagnose:
   - text: "Check whether the guest is running"
     on: "{node}"
     command: "{tool} status {vmid}"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Start {guests} once the cause is fixed"
     on: "{node}"
     command: "{tool} start {vmid}"
     while: down
-    haste: off
+    urgency: off
 why: |
   A backup in stop mode shuts the guest down and starts it again. It does not retry a start that fails.
 not_to_confuse:

@@ -20,7 +20,7 @@ merge: 1m
 find:
   - {as: task, state: task.failed, where: {how: start, ordinary: ""}, on: same}
 guests: "{task.fields.guest}"
-look:
+diagnose:
   - text: "Review the complete task log"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
@@ -31,14 +31,14 @@ look:
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
     where: {upid: "", reason: ""}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Start {guests} again once the cause is fixed"
     where: {reason: {lacks: locked}}
     acts: ["retry start of {vmid}"]
     explained: true
     while: down
-    haste: off
+    urgency: off
 why: |
   A start fails if a resource that the guest needs is unavailable. For an HA guest, HA retries, possibly on other nodes,
   and then sets the error state.

@@ -19,12 +19,12 @@ per: node
 merge: {within: 1d, by: [type, tid, ordinary]}
 find:
   - {as: task, state: task.failed, where: {ordinary: [refused, repeated]}, on: same}
-look:
+diagnose:
   - text: "List the failed tasks and the users who started them"
     on: "{node}"
     command: "pvenode task list --errors 1"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   Mistyped commands and second attempts are part of ordinary administration. Proxmox VE records them as failed tasks.
 not_to_confuse:

@@ -19,12 +19,12 @@ find:
   - {as: task, event: task.listed_error, on: same}
   - {as: known, absence: {state: task.failed, where: {guest: {contains: "{task.fields.vmid}"}}, on: same, between: [task.start - 2m, task.start + 10m]}, coverage: best_effort}
 guests: "{task.fields.gtype}:{task.fields.vmid}"
-look:
+diagnose:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10 --vmid {task.fields.vmid}"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   A failed task may have been carried out only in part. Its task log shows the steps that completed.
 not_to_confuse:

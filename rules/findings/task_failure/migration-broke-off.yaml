@@ -28,12 +28,12 @@ find:
   - {as: done, absence: {event: migration.finished, where: {result: successfully}, on: same, between: [broken.end, broken.end + 1h]}, coverage: best_effort}
   - {as: copy, absence: {event: [replication.target_conflict, migration.volume_exists], on: same, between: [broken.start - 2m, broken.end + 2m]}, coverage: best_effort}
   - {as: lock, event: [lock.file_lock_timeout, replication.guest_busy], on: same, between: [broken.start - 30s, broken.end], optional: true}
-look:
+diagnose:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 20 --typefilter qmigrate"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check which node has the guest and each of its disks before you retry the migration"
 why: |
   After a failed migration, the guest usually remains on the source node. Disks that were already copied may remain on

@@ -22,7 +22,7 @@ merge: 1m
 find:
   - {as: task, state: task.failed, where: {how: migration, ordinary: ""}, on: same}
 guests: "{task.fields.guest}"
-look:
+diagnose:
   - text: "Review the complete task log"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
@@ -32,8 +32,8 @@ look:
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
     where: {upid: "", reason: ""}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Check which node has the guest and each of its disks before you retry the migration"
 why: |
   After a failed migration, the guest usually remains on the source node. Disks that were already copied may remain on

@@ -25,13 +25,13 @@ find:
       - {event: command.failed, where: {command: {contains: "__migration__"}}, on: same, between: [way.start - 2m, way.end + 2m]}
   - {as: task, absence: {state: task.failed, where: {how: migration}, on: same, between: [way.start - 10m, way.end + 10m]}, coverage: best_effort}
 guests: ["vm:{way.fields.vmid}", "ct:{way.fields.ctid}"]
-look:
+diagnose:
   - text: "Check which disks the guest uses on {node}, to tell them apart from leftover volumes or replicas on the target"
     on: "{node}"
     command: "{tool} config {vmid}"
-hold:
+avoid:
   - text: "Do not remove the volume on {node}, because the guest uses it"
-press:
+fix:
   - text: "Rename the volume on the target with the prefix `old-`, which preserves its data, then migrate the guest again"
     follows_check: true
 why: |

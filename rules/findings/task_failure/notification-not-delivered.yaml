@@ -14,12 +14,12 @@ per: node
 merge: 1d
 find:
   - {as: lost, event: [notification.failed, ha_notification_failed], on: same}
-look:
+diagnose:
   - text: "List the notification targets and check which are enabled"
     on: "any node"
     command: "pvesh get /cluster/notifications/targets"
-hold: []
-press:
+avoid: []
+fix:
   - text: "Fix the settings of the notification target, then send a test notification (Datacenter > Notifications)"
 why: |
   A delivery failure does not mean that the task itself failed. However, later failures can go unnoticed while

@@ -123,7 +123,7 @@ merge: 1m
 find:
   - {as: task, state: task.failed, where: {how: [other, restore], ordinary: ""}, on: same}
 guests: "{task.fields.guest}"
-look:
+diagnose:
   - text: "Review the complete task log"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
@@ -133,8 +133,8 @@ look:
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
     where: {upid: "", reason: ""}
-hold: []
-press:
+avoid: []
+fix:
   - text: "Run the task again once the cause is fixed"
     explained: true
 why: |

@@ -26,7 +26,7 @@ confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: task_failure}}
 guests: ["vm:{error.fields.vm}", "ct:{error.fields.ct}"]
-look:
+diagnose:
   - text: "List the failed tasks"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"

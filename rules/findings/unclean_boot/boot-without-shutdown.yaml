@@ -35,7 +35,7 @@ find:
 start: member.end
 proof: [end, bmc]
 causes: boot-end
-look:
+diagnose:
   - text: "[[Check which processes use the memory of {node}, where usage began to rise at about {burden.start}]]"
     on: "{node}"
     command: "grep -e Mem -e Swap /proc/meminfo; ps -eo rss,pid,comm --sort=-rss | head -n 15"
@@ -57,13 +57,13 @@ look:
     command: "ls -l /sys/fs/pstore /var/lib/systemd/pstore"
     expect: "files named `dmesg-...` if a crash was recorded. Add them to the bundle."
     where: {end.fields.collected: ""}  # `collect` has already read pstore.
-hold: []
-press:
+avoid: []
+fix:
   - text: "[[Reduce the memory assigned to the guests of {node}. Its memory usage began to rise at about {burden.start}]]"
-    haste: again
+    urgency: again
   - text: "[[Check the power supply that {node} shares with {end.fields.booted_with} (UPS, PDU, circuit breaker)]]"
     goal: "shared power supply"
-    haste: cause
+    urgency: cause
 why: |
   An unclean shutdown stops all guests of a node at once and can leave file systems and replicas inconsistent. If the
   node logged nothing, the BMC, the UPS or a serial console may show the cause.

@@ -22,23 +22,23 @@ merge: {within: 1h, on: any}
 find:
   - {as: fallen, state: node.fallen_in_turn, on: same}
 guests: "{fallen.fields.guest}"
-look:
+diagnose:
   - text: "Check the guest's configuration for passthrough devices, memory size and CPU type"
     on: "any node"
     command: "grep -r -e ^hostpci -e ^usb -e ^memory -e ^cpu -e ^args /etc/pve/nodes/*/qemu-server/{vmid}.conf"
     expect: "no passthrough device (`hostpci`), and a memory size that fits the node. Either can bring down a node."
-hold:
+avoid:
   - text: "Do not let HA start {fallen.fields.guest} again, because the next node may also go down"
-    haste: again
-press:
+    urgency: again
+fix:
   - text: "Keep {fallen.fields.guest} stopped until you know whether it causes the crashes"
     on: "any node"
     command: "ha-manager set {fallen.fields.guest} --state disabled"
     requires: guest-stopped
     while: down
     caution: "This command shuts the guest down if it is running."
-    haste: again
-later:
+    urgency: again
+prevent:
   - text: "Restrict the guest to one node with a strict HA node affinity rule or a restricted HA group"
 why: |
   HA restarts the guests of a failed node on another node. If a guest crashes its host through a passthrough device, a

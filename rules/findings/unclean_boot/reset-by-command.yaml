@@ -23,14 +23,14 @@ causes:
       - {weight: 3.0, stated: true, because: "a forced reboot, a forced power-off or a SysRq reset was logged", event: [forced_reboot_typed, sysrq_reboot], on: same, between: [end.start - 1m, end.end]}
     decided_by: "the login records of the node"
   - {name: unknown, cause: unknown, prior: -1.0, decided_by: "the shell history of the node"}
-look:
+diagnose:
   - text: "Check the ZFS pools on {node}"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -x"
     expect: "`all pools are healthy`, or `no pools available` on a node without ZFS."
-press:
+fix:
   - text: "Check the file systems and databases of any guests that were running on {node}"
-later:
+prevent:
   - text: "Reboot with `systemctl reboot`, which stops guests and services first. Force a reboot only if that hangs"
 why: |
   `reboot -f` and similar commands skip the shutdown, so guests, databases and file systems can lose unwritten data.

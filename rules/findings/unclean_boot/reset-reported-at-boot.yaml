@@ -26,12 +26,12 @@ find:
       - {event: previous_reset_reason, where: {reason: {contains: "remote ASF"}}, on: same}
   - {as: unexplained, absence: {state: node.ended, where: {manner: [clean, unclean]}, on: same, between: [reason.start - 5m, reason.start]}, coverage: best_effort}
   - {as: no_record, absence: {event: [hardware_error, hardware.machine_check], on: same, between: [reason.start - 1m, reason.start + 5m]}, coverage: best_effort}
-look:
+diagnose:
   - text: "Review the end of the previous boot"
     on: "{node}"
     command: "journalctl --until {reason.start} -n 200 --no-pager"
-hold: []
-press: []
+avoid: []
+fix: []
 why: |
   AMD CPUs record why they were reset, and the kernel logs that record at the next boot.
 not_to_confuse:

@@ -77,8 +77,8 @@ def test_a_time_that_can_be_a_bound_needs_its_qualifier(tmp_path, state, words, 
         ("why:", 'headline: {says: a, now: "{x.fields.colour}"}\nwhy:', "the step has no field 'colour'"),
         ("why:", 'check: "Quorum of {node}"\nwhy:', "expected a name without placeholders"),
         ("why:", 'headline: {says: "was {x.fields.colour}"}\nwhy:', "the step has no field 'colour'"),
-        ("why:", 'press: [{text: go, command: "pvecm expected 1"}]\nwhy:', "needs a caution"),
-        ("why:", 'press: [{text: go, command: "systemctl stop corosync"}]\nwhy:', "needs a caution"),
+        ("why:", 'fix: [{text: go, command: "pvecm expected 1"}]\nwhy:', "needs a caution"),
+        ("why:", 'fix: [{text: go, command: "systemctl stop corosync"}]\nwhy:', "needs a caution"),
         (
             "node.inquorate}",
             "node.inquorate}\n  - {as: y, event: a, between: [x.end + 5s, x.start]}",
@@ -128,7 +128,7 @@ def test_a_broken_file_does_not_hide_the_others(tmp_path):
 
 
 def test_a_caution_or_a_harmless_command_is_enough(tmp_path):
-    remedies = 'press: [{text: go, command: "rm x", caution: "gone", on: "{node}"}, {text: look, command: "pvecm status", on: any node}]\nwhy:'
+    remedies = 'fix: [{text: go, command: "rm x", caution: "gone", on: "{node}"}, {text: look, command: "pvecm status", on: any node}]\nwhy:'
     assert problems(tmp_path, GOOD.replace("why:", remedies)) == []
 
 

@@ -17,7 +17,7 @@ def test_the_shipped_pack_has_no_warning():
 
 
 def test_a_warning_has_the_line_the_key_and_the_replacement(tmp_path):
-    text = "id: x\nlater:\n  - text: Restart it by hand.\n"
+    text = "id: x\nprevent:\n  - text: Restart it by hand.\n"
     assert warnings_of(tmp_path, "findings", text) == [(3, "text: instead of 'by hand', write: manually")]
 
 
@@ -29,8 +29,8 @@ def test_a_warning_has_the_line_the_key_and_the_replacement(tmp_path):
         ("findings", "headline: {since: has been in trouble}"),
         ("findings", "phrases: {x.fields.how: {not: ran full}}"),
         ("findings", "not_to_confuse: [A reboot on purpose]"),
-        ("findings", "press: [Mend the link]"),
-        ("findings", "look: [{text: See whether it runs}]"),
+        ("findings", "fix: [Mend the link]"),
+        ("findings", "diagnose: [{text: See whether it runs}]"),
         ("questions", "hypotheses: [{for: [{because: the others lost it}]}]"),
         ("benign", "- {why: It recovers by itself.}"),
         ("events", "- {says: The pool ran full.}"),
@@ -47,7 +47,7 @@ def test_all_prose_is_checked(tmp_path, kind, text):
         "title: List the expansion cards to tell them apart",
         "title: The `card` of {x.fields.card} in /dev/dri/card",
         'title: The log reports "in trouble"',
-        "look: [{command: echo by hand}]",
+        "diagnose: [{command: echo by hand}]",
         "find: [{where: {why: by hand}}]",
         "examples: [{name: by hand, expect: by hand}]",
         "title: [invalid YAML by hand",

@@ -190,9 +190,9 @@ def test_ids_do_not_depend_on_what_else_is_there(rule, verdicts):
 
 def test_remedies_keep_their_step_and_fill_in_commands(rule, verdicts):
     text = """
-look: [{text: "Look at {node}", command: "journalctl --since '{x.start}'"}]
-hold: ["Do nothing"]
-press: [{text: "Act", command: "awk '{print}'", caution: "Mind"}]
+diagnose: [{text: "Look at {node}", command: "journalctl --since '{x.start}'"}]
+avoid: ["Do nothing"]
+fix: [{text: "Act", command: "awk '{print}'", caution: "Mind"}]
 find:
   - {as: x, state: node.ended}
 """

@@ -15,7 +15,7 @@ ADDED = """\
   match: 'license of array (?P<array>\\S+) has expired'
   because: "the license of array {error.fields.array} had expired"
   sample: "license of array san1 has expired"
-  press: ["Renew the license of array {error.fields.array}"]
+  fix: ["Renew the license of array {error.fields.array}"]
 """
 
 

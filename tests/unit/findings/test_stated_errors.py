@@ -20,7 +20,7 @@ def finding_of(rule, text):
 @pytest.mark.parametrize("meaning", error_meanings(), ids=lambda meaning: meaning.id)
 def test_each_entry_is_reachable_and_its_commands_are_safe(meaning):
     assert look_up_error(meaning.sample).meaning is meaning
-    for remedy in meaning.press:
+    for remedy in meaning.fix:
         assert not list(remedy_problems(remedy))
         assert remedy.caution or not why_dangerous(remedy.command)
 

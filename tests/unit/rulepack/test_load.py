@@ -166,7 +166,9 @@ def _dumped(value):
 
 @settings(max_examples=150)
 @given(
-    st.sampled_from(["find", "causes", "examples", "merge", "title", "look", "applies", "criticality_when", "start"]),
+    st.sampled_from(
+        ["find", "causes", "examples", "merge", "title", "diagnose", "applies", "criticality_when", "start"]
+    ),
     _YAML,
 )
 def test_any_value_anywhere_loads_or_is_refused(key, value):

@@ -73,13 +73,13 @@ def test_entries_come_in_order_of_files_and_lines_and_general_ones_last(tmp_path
         ),
         (
             "says: The",
-            "everyday: ' longer than 8'\n  says: The",
-            r"4: everyday: expected true or a suffix of up to 8 ASCII",
+            "routine: ' longer than 8'\n  says: The",
+            r"4: routine: expected true or a suffix of up to 8 ASCII",
         ),
         (
             "says: The",
-            "storm: true\n  everyday: ': OK'\n  says: The",
-            r"5: everyday: the value must be true or false",
+            "storm: true\n  routine: ': OK'\n  says: The",
+            r"5: routine: the value must be true or false",
         ),
         ("says: The", "id: again\n  says: The", r"4: duplicate key 'id' \(first defined on line 2\)"),
     ],
