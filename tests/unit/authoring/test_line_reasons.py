@@ -51,4 +51,4 @@ def test_the_checks_name_only_errors_and_looks_that_exist():
     looks = {look.id for look in load_looks(rule_folders(()))}
     checks = load_error_checks()
     assert {name for check in checks for name in check.errors} - errors == set()
-    assert {name for check in checks for name in (*check.look, *check.except_with)} - looks == set()
+    assert {name for check in checks for name in (*check.diagnose, *check.except_with)} - looks == set()
