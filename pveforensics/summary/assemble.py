@@ -38,6 +38,7 @@ from pveforensics.summary.headline import find_stated_facts, plain_text, write_h
 from pveforensics.summary.headline_names import add_guest_names
 from pveforensics.summary.impact import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
+from pveforensics.summary.narrated import choose_narrated
 from pveforensics.summary.other_problems import describe_selection, list_other_problems
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
 from pveforensics.summary.recent_changes import describe_recent_changes
@@ -87,9 +88,11 @@ def describe_incidents(
     """Return the case with the summary, the impact and the story of each of these incidents."""
     times = TimePhrases(index.clock, index.start, index.end)
     teller = teller or Storyteller()
-    summaries = [
-        summarize_incident(index, incident, times, teller.write_narrative(index, incident)) for incident in incidents
-    ]
+    narrated = choose_narrated(incidents, opening.incident)
+    summaries = []
+    for incident in incidents:
+        narrative = teller.write_narrative(index, incident) if incident.id in narrated else ()
+        summaries.append(summarize_incident(index, incident, times, narrative))
     return replace(
         case,
         summary=Summary(incidents=tuple(summaries)),

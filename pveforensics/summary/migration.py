@@ -19,6 +19,7 @@ from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime_rows import add_downtimes
 from pveforensics.incidents.guest_outages import restore_outages
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import mark_stored_starts
 from pveforensics.model import (
     AdvisedStep,
@@ -41,6 +42,7 @@ from pveforensics.model import (
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import add_summary, choose_opening, write_first_screen
 from pveforensics.summary.older_summaries import assess_stored_incidents, extend_summary
+from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.times import TimePhrases
 from pveforensics.timebase import SECOND, Instant, Meaning
 
@@ -89,8 +91,19 @@ def lead_with_time(document: schema.Document, at: str) -> schema.Document:
     index = CaseIndex(without_accepted(case))
     incidents = assess_stored_incidents(index)
     opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)
+    if opening.incident is not None:
+        case = _with_narrative(case, index, opening.incident)
     generator = replace(document.generator, options={**document.generator.options, "at": at})
     return replace_summary(replace(document, generator=generator), write_first_screen(case, index, incidents, opening))
+
+
+def _with_narrative(case: Case, index: CaseIndex, lead: AssessedIncident) -> Case:
+    """Return the case with a narrative for its new subject. One of many past warnings is stored without any."""
+    entries = list(case.summary.incidents)
+    for position, entry in enumerate(entries):
+        if entry.incident == lead.id and not entry.narrative:
+            entries[position] = replace(entry, narrative=Storyteller().write_narrative(index, lead))
+    return replace(case, summary=replace(case.summary, incidents=tuple(entries)))
 
 
 def complete_downtimes(document: schema.Document) -> schema.Document:
