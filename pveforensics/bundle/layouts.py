@@ -5,6 +5,7 @@ import re
 from collections.abc import Sequence
 
 from pveforensics.bundle.names import stem
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 
 ROOTS = frozenset({"var", "etc", "proc", "sys", "run", "root", "usr", "boot"})
@@ -27,7 +28,7 @@ _HOST_SUFFIXES_IN_FILES = frozenset({"host", "server", "node", "srv"})
 _HOST_SUFFIXES_IN_DIRECTORIES = _HOST_SUFFIXES_IN_FILES | {"pve", "prox", "proxmox"}
 """In a file name, the additional words name the tool that wrote the file, as in `gamma-pve-report.txt`."""
 
-_BY_TASK = re.compile(
+_BY_TASK = LazyPattern(
     r"(?:pve|prox|proxmox)[-_](?:storage|backup|ceph|nfs|monitoring|monitor|db|test|old|new)", re.IGNORECASE
 )
 """A node that is named after its role, such as `pve-storage`. A log collection has a name such as `pve-logs`."""
@@ -38,7 +39,7 @@ _BARE = frozenset({"pve", "proxmox"})
 _COLLECTOR_DIRECTORIES = frozenset({"collect", "commands"})
 """The subdirectories that the script of `pveforensics collect` creates in a node's directory."""
 
-_DATE = re.compile(
+_DATE = LazyPattern(
     r"(?<![0-9])(?:19|20)\d\d[-_.]?(?:0[1-9]|1[0-2])[-_.]?(?:0[1-9]|[12]\d|3[01])(?:[-_.T ]?\d\d[-_.:]?\d\d(?:[-_.:]?\d\d(?:[.,]\d{1,9})?)?)?Z?(?![0-9])"
     r"|(?<![0-9])1[0-9]{9}(?![0-9])"
     r"|(?:(?<![A-Za-z])(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]{0,6}[-_. ,]+)?(?<![0-9])\d{1,2}[-_. ]+(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]{0,6}"
@@ -48,19 +49,19 @@ _DATE = re.compile(
 
 The web interface uses words in the name of its System Report (`Mon-02-March-2026-9-07`).
 """
-_COLLECTED = re.compile(
+_COLLECTED = LazyPattern(
     r"(?P<host>[A-Za-z0-9][\w.-]{0,252})_[\w.-]+_(?:19|20)\d{6}-\d{6}\.(?:logs|supportlogs)(?:\.|$)", re.ASCII
 )
 """The name that getpvelogs.sh (Thomas-Krenn) gives its directory and archive: host, serial number, time in UTC."""
-_MACHINE_ID = re.compile(r"[0-9a-f]{32}(?:\.[0-9a-f]+)?")
-_NODELIKE = re.compile(
+_MACHINE_ID = LazyPattern(r"[0-9a-f]{32}(?:\.[0-9a-f]+)?")
+_NODELIKE = LazyPattern(
     r"(?:.*[-_])?(?:pve|prox|proxmox|node|pvenode|srv|server|host)[-_]?[a-z]{0,4}\d{1,4}[a-z]?", re.IGNORECASE
 )
 """A typical node name, such as `pve1`, `node-02` or `rack-pve-nd01`."""
 
-_IN_OFFICE_FILE = re.compile(r"(?<=\.(?:do[ct][xm]|xls[xm]))/.*|(?<=\.od[st])/.*", re.IGNORECASE | re.DOTALL)
+_IN_OFFICE_FILE = LazyPattern(r"(?<=\.(?:do[ct][xm]|xls[xm]))/.*|(?<=\.od[st])/.*", re.IGNORECASE | re.DOTALL)
 
-_IN_MAIL = re.compile(
+_IN_MAIL = LazyPattern(
     r"(?i)(?<=\.(?:eml|mht|txt|log))/text\.(?:txt|html)$|(?:^|(?<=/))[^/]+\.(?:eml|mht|txt|log)/(?!text\.(?:txt|html)$)"
 )
 """The part of a path to ignore for an email.
@@ -68,17 +69,17 @@ _IN_MAIL = re.compile(
 The body belongs to the node that the email file is named after, if any. An attachment has its own name.
 """
 
-_MAIL_OR_OFFICE_FILE = re.compile(r"\.(?:eml|mht|txt|log|do[ct][xm]|xls[xm]|od[st])/", re.IGNORECASE)
+_MAIL_OR_OFFICE_FILE = LazyPattern(r"\.(?:eml|mht|txt|log|do[ct][xm]|xls[xm]|od[st])/", re.IGNORECASE)
 """This quick search spares most paths the two slow ones above."""
 
-_FILE_SUFFIXES = re.compile(
+_FILE_SUFFIXES = LazyPattern(
     r"(?:\.(?:log|txt|text|out|json|jsonl|export|conf|cfg|journal|md|csv|eml|old|\d{1,3}))+$", re.IGNORECASE
 )
 _WORD_SEPARATORS = re.compile(r"[-_. ()@+,:~#]+")
 
-_HOST = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9-]{0,62})")
+_HOST = LazyPattern(r"[A-Za-z0-9](?:[A-Za-z0-9-]{0,62})")
 _OCTET = r"(?:25[0-5]|2[0-4]\d|1?\d?\d)"
-_ADDRESS = re.compile(rf"(?<![\d.])(?!0\.){_OCTET}(?:\.{_OCTET}){{3}}(?![\d.]*\d)")
+_ADDRESS = LazyPattern(rf"(?<![\d.])(?!0\.){_OCTET}(?:\.{_OCTET}){{3}}(?![\d.]*\d)")
 """An IP address that is used in place of a node name, as in `192.0.2.7/syslog` or `journal-192.0.2.7.txt`."""
 
 

@@ -3,7 +3,9 @@
 import os
 import re
 
-_ARCHIVE_SUFFIXES = re.compile(r"(?<=.)(?:\.(?:tar|tgz|tbz2?|txz|tzst|zip|gz|bz2|xz|zst|lz4))+$", re.IGNORECASE)
+from pveforensics.common.lazy_pattern import LazyPattern
+
+_ARCHIVE_SUFFIXES = LazyPattern(r"(?<=.)(?:\.(?:tar|tgz|tbz2?|txz|tzst|zip|gz|bz2|xz|zst|lz4))+$", re.IGNORECASE)
 SHOWN = 200
 
 

@@ -6,6 +6,7 @@ import zlib
 from pathlib import Path
 
 from pveforensics.case.schema import Document
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import CODE_PAGE, decode_pieces, encoding_of
 from pveforensics.common.user_text import plain_spacing
 
@@ -13,7 +14,7 @@ _GZIP_MAGIC = b"\x1f\x8b"
 _HEAD_BYTES = 1024
 _SEARCHED_BYTES = 1 << 26
 _FIRST_KEY = re.compile(r'\s*\{\s*"(\w+)"\s*:')
-_SCHEMA = re.compile(r'"schema"\s*:\s*"pveforensics\.case\\?/')
+_SCHEMA = LazyPattern(r'"schema"\s*:\s*"pveforensics\.case\\?/')
 
 
 def is_json_report(path: Path) -> bool:

@@ -6,11 +6,12 @@ from typing import Any
 from msgspec.structs import replace
 
 from pveforensics.case import schema
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.masking import change_texts
 
 _NUMBERED = re.compile(r"\bnode\d+\b")
 # Code and quotations come first, so that a name inside them is matched as a part of them and stays as it is.
-_IN_PROSE = re.compile(r"`[^`]*`|“[^”]*”|(?<![\w/.-])node(\d+)(?![\w/-])")
+_IN_PROSE = LazyPattern(r"`[^`]*`|“[^”]*”|(?<![\w/.-])node(\d+)(?![\w/-])")
 _VERBATIM = frozenset({"command", "evidence", "events", "sources", "bundles", "generator", "not_read"})
 
 

@@ -1,11 +1,11 @@
 """Splits a node's log into eras: periods in which its clock ran continuously, without a boot or a clock step."""
 
-import re
 from bisect import bisect_left, bisect_right, insort
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Event, Evidence
 from pveforensics.timebase import QUARTER, SECOND, Instant, TimeBasis
 
@@ -13,8 +13,8 @@ BOOTS = ("boot_started", "boot_separator")
 _NOTICED = "time.jump_detected"
 # These events are messages of the time service itself (chrony: local.c, sched.c).
 _BY_SERVICE = {"clock_stepped": "time_service", _NOTICED: "jump_notice"}
-_UPTIME = re.compile(r"kernel(?:\[\d{0,9}\])?: \[ {0,9}(\d{1,9}\.\d{6})\]")
-_TIME = re.compile(r"(?<![\d:])(\d\d?):(\d\d)(?::(\d\d))?")
+_UPTIME = LazyPattern(r"kernel(?:\[\d{0,9}\])?: \[ {0,9}(\d{1,9}\.\d{6})\]")
+_TIME = LazyPattern(r"(?<![\d:])(\d\d?):(\d\d)(?::(\d\d))?")
 _JUMP_S = 30.0
 _MIN_LINES_AROUND_STEP = 4
 _LARGEST_FALL_S = 86_400.0

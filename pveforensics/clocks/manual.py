@@ -1,13 +1,13 @@
 """Checks the time zones and clock offsets that the user set for single nodes."""
 
 import datetime as dt
-import re
 from collections.abc import Mapping
 from numbers import Real
 from typing import TypeVar
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import UsageError
 from pveforensics.model import Options
 from pveforensics.sources.readings import NodeNames
@@ -19,8 +19,8 @@ _MOST_YEARS = 10  # A larger offset could move a time out of the range of dates 
 _LARGEST_OFFSET_S = _MOST_YEARS * 366 * DAY // SECOND
 
 _SECONDS_OF_UNIT = {"d": 86400, "h": 3600, "min": 60, "m": 60, "s": 1}
-_PART = re.compile(rf"([0-9]+(?:\.[0-9]+)?) ?({'|'.join(_SECONDS_OF_UNIT)}) ?")
-_OFFSET = re.compile(rf"[+-]?(?:{_PART.pattern})+")
+_PART = LazyPattern(rf"([0-9]+(?:\.[0-9]+)?) ?({'|'.join(_SECONDS_OF_UNIT)}) ?")
+_OFFSET = LazyPattern(rf"[+-]?(?:{_PART.pattern})+")
 
 
 def parse_clock_offset(text: str) -> float:

@@ -37,12 +37,8 @@ MAY_HOLD_SECRET = "(?i)" + "|".join([*(hint for _, hint in _HINTS), *map(re.esca
 
 _LONGEST_CACHED = 500  # Longer texts would fill the memory.
 _DIGITS_TO_ZERO = bytes.maketrans(b"123456789", b"0" * 9)
-
-
-@functools.cache
-def _searches() -> tuple[tuple[str, Callable[[str], object]], ...]:
-    """Return each hint as a substring that a text must contain and a search function, compiled on first use."""
-    return tuple((needed, re.compile(hint).search) for needed, hint in _HINTS)
+_SEARCHES = tuple((needed, LazyPattern(hint)) for needed, hint in _HINTS)
+"""Each hint as a substring that a text must contain and its expression."""
 
 
 @functools.lru_cache(maxsize=2**12)  # Several events and intervals often cite the same line.
@@ -61,8 +57,8 @@ def _has_hint(lower: str) -> bool:
 
 def _has_hint_of_form(lower: str) -> bool:
     # The first hint can match only a text with one of `_WORDS`, so it is skipped for all others.
-    searches = _searches() if _has_word(lower) else _searches()[1:]
-    return any(search(lower) for needed, search in searches if needed in lower)
+    searches = _SEARCHES if _has_word(lower) else _SEARCHES[1:]
+    return any(hint.search(lower) for needed, hint in searches if needed in lower)
 
 
 def _has_word(lower: str) -> bool:
@@ -187,23 +183,30 @@ def _with_parts(expression: str) -> str:
     return expression
 
 
-_FORMS = tuple((_with_parts(expression), masked) for expression, masked in _TABLE["forms"]["secrets"])
+_FORMS = tuple((_with_parts(expression), masked) for expression, masked, _ in _TABLE["forms"]["secrets"])
 
 
 class _SecretForm(NamedTuple):
-    """A pattern and the function that masks its matches. `has_name` means that it needs a name such as `password`."""
+    """A pattern and the function that masks its matches.
+
+    A match contains the string `needed` and, with `has_name`, a name such as `password`.
+    """
 
     pattern: LazyPattern
     change: Callable[[re.Match[str]], str]
+    needed: str
     has_name: bool
 
 
-def _secret_form(expression: str, masked: str) -> _SecretForm:
+def _secret_form(expression: str, masked: str, needed: str) -> _SecretForm:
     pattern = LazyPattern(_with_parts(expression).replace(r"\K", "(?P<rest>)"))
-    return _SecretForm(pattern, _CHANGES[masked], has_name="{name}" in expression or "{key}" in expression)
+    return _SecretForm(
+        pattern, _CHANGES[masked], "key" if "{key}" in expression else needed, has_name="{name}" in expression
+    )
 
 
-_SECRETS = tuple(_secret_form(expression, masked) for expression, masked in _TABLE["forms"]["secrets"])
+_SECRETS = tuple(_secret_form(*form) for form in _TABLE["forms"]["secrets"])
+_NAME = LazyPattern(_with_parts("(?i){name}"))
 
 
 def forms_for_grep() -> list[str]:
@@ -253,12 +256,16 @@ def mask_secrets(text: str) -> str:
 @functools.lru_cache(maxsize=2**11)  # A report repeats its texts, and each pattern passes over the whole text.
 def _apply_patterns(text: str) -> tuple[str, frozenset[str]]:
     """Return the masked text and the secrets that were removed from it."""
+    lower = text.lower()
+    forms = _SECRETS if _has_hint_of_form(lower) else ()
+    # Compiling all forms is a tenth of a small analysis. A few other letters match ASCII ones if case is ignored.
+    if text.isascii():
+        forms = tuple(form for form in forms if form.needed in lower)
     # The forms with a name are the slowest, and each name contains one of the words.
     has_word = _has_word(text.casefold())
-    forms = _SECRETS if _has_hint_of_form(text.lower()) else ()
     with collect_secrets() as secrets:
         for form in forms:
-            if has_word or not form.has_name:
+            if not form.has_name or (has_word and _NAME.search(text)):
                 text = form.pattern.sub(form.change, text)
     # The forms come first, so that a password among the arguments is also removed from other lines.
     return typed_input.omit_typed_input(text), frozenset(secrets)
@@ -267,7 +274,7 @@ def _apply_patterns(text: str) -> tuple[str, frozenset[str]]:
 def mask_lines(lines: Sequence[str]) -> tuple[str, ...]:
     """Mask consecutive lines. This also covers the body of a private key, whose last line cannot be recognized alone."""
     masked = tuple(map(mask_secrets, lines))
-    if not any(map(KEY_EDGE.search, lines)):
+    if not KEY_EDGE.search("\n".join(lines)):
         return masked
     return tuple(line if KEY_EDGE.search(line) else _KEY_LINE.sub(rf"\1{MASK}", line) for line in masked)
 

@@ -9,6 +9,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.user_text import plain_spacing
 from pveforensics.errors import AcceptWarning, RulePackError, UsageError
 from pveforensics.findings.accepted import AcceptEntry
@@ -20,7 +21,7 @@ from pveforensics.rulepack.yamlfile import YamlList, decode_yaml, parse_yaml
 ACCEPT_SCHEMA = "pveforensics.accept/1"
 
 _MOST_BYTES = 1 << 20
-_GUEST = re.compile(r"(?:(?:guest:)?(vm|ct|qemu|lxc)(?:: ?|[ /]))?(\d+)\b(?: \([^()]*\))?", re.IGNORECASE)
+_GUEST = LazyPattern(r"(?:(?:guest:)?(vm|ct|qemu|lxc)(?:: ?|[ /]))?(\d+)\b(?: \([^()]*\))?", re.IGNORECASE)
 _GUEST_PREFIXES = {"": "", "vm": "vm:", "qemu": "vm:", "ct": "ct:", "lxc": "ct:"}
 
 

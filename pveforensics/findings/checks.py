@@ -3,12 +3,12 @@
 A rule that has neither `check` nor `component` keeps the plain outcome of its steps, as in earlier releases.
 """
 
-import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.components import COMPONENT_SIGNS, find_components
 from pveforensics.findings.context import describe_missing_input
 from pveforensics.findings.index import CannotTell, FactIndex
@@ -29,7 +29,7 @@ _LOGGED_WITHOUT_FINDING = "Related messages or settings were found, but do not a
 _ONLY_SOME_TASKS = "The bundle shows individual tasks of this kind, and may lack others"
 _ONLY_COMMAND_OUTPUT = "Only command output was checked, which shows the state at the time of collection"
 _ONLY_A_FALLBACK = "This rule only reports what it finds, and its silence proves nothing"
-_COMMON_FIRST_WORD = re.compile(r"(?:the|an?|no|nothing|there|how|it|its) ")
+_COMMON_FIRST_WORD = LazyPattern(r"(?:the|an?|no|nothing|there|how|it|its) ")
 
 
 def write_checks(

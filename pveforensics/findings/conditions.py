@@ -4,13 +4,14 @@ import enum
 import re
 from collections.abc import Callable, Mapping
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.sentences import SentenceWords
 from pveforensics.rulepack.clauses import FieldTest, Where
 from pveforensics.rulepack.package_versions import compare, is_version
 
 UNKNOWN = "unknown"  # A field has this value if the logs do not show it.
-_BITS = re.compile(r"\s*(?:(?P<hex>0x[0-9a-fA-F]{1,16}|[0-9a-f]{16})|(?P<dec>\d{1,18}))\s*", re.ASCII)
-_NUMBER = re.compile(r"\s*(?P<number>[-+]?\d{1,18}(?:\.\d{1,9})?)\s*(?:ms|s|%)?\s*")
+_BITS = LazyPattern(r"\s*(?:(?P<hex>0x[0-9a-fA-F]{1,16}|[0-9a-f]{16})|(?P<dec>\d{1,18}))\s*", re.ASCII)
+_NUMBER = LazyPattern(r"\s*(?P<number>[-+]?\d{1,18}(?:\.\d{1,9})?)\s*(?:ms|s|%)?\s*")
 
 
 class Passes(enum.Enum):

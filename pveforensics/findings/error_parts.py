@@ -3,6 +3,7 @@
 import re
 from typing import NamedTuple
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.rulepack.error_structure import ErrorStructure, ErrorSubject
 from pveforensics.rulepack.reasons import unwrap_reason
 
@@ -10,7 +11,7 @@ UNRECOGNIZED_RULES = "unrecognized-"
 """The IDs of the rules that report errors by their structure begin with this."""
 
 _SUBSYSTEM = re.compile(r"^\[[A-Za-z]+ *\] +")
-_CUT_MARK = re.compile(r"\s*[\[(]?(?:\.{3}|…)[\])]?$")
+_CUT_MARK = LazyPattern(r"\s*[\[(]?(?:\.{3}|…)[\])]?$")
 
 
 class ErrorParts(NamedTuple):

@@ -1,6 +1,5 @@
 """Turns drafts into findings by merging those that belong together and writing their sentences."""
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import pairwise
 from typing import Any
@@ -9,6 +8,7 @@ from msgspec import Struct
 from msgspec.structs import asdict, replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.counting import kind_of_rule
 from pveforensics.findings.course import PROOF_LINES
@@ -32,7 +32,7 @@ GUESTS_TOLD = 7  # A sentence names at most this many guests. The finding itself
 _MOST_SUMMARIES = 2  # A merged finding gives the times of at most this many groups of nodes.
 _AT_ONCE_S = 5  # Guests that failed within this many seconds are reported with one time.
 _SAME_HA_ACTION_S = 120  # HA moves on to the next guest of one recovery within this time.
-_GUEST = re.compile(r"(?P<kind>vm|ct):(?P<vmid>\d+)")
+_GUEST = LazyPattern(r"(?P<kind>vm|ct):(?P<vmid>\d+)")
 
 # A draft is compared with this many of the latest groups, which can be open on different nodes at once.
 _GROUPS_OPEN = 8

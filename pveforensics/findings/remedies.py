@@ -7,6 +7,7 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.step_text import write_step_text
@@ -18,9 +19,9 @@ from pveforensics.timebase import SECOND, Instant
 _QUOTED = re.compile(r"""(['"])(\{[^{}]*\})\1""")
 _PLAIN = re.compile(r"[\w.:/@%+=,-]+", re.ASCII)  # A shell takes these characters literally in any position.
 # This matches the beginning of a command that has no open quote.
-_CLOSED = re.compile(r"""(?:[^'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*+""", re.DOTALL)
+_CLOSED = LazyPattern(r"""(?:[^'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*+""", re.DOTALL)
 # This matches the beginning of a command after which a storage ID follows.
-_BEFORE_STORAGE_ID = re.compile(r"(?:\bpvesm (?:set|remove|list|alloc|prune-backups) |--storage[ =]|/mnt/pve/)$")
+_BEFORE_STORAGE_ID = LazyPattern(r"(?:\bpvesm (?:set|remove|list|alloc|prune-backups) |--storage[ =]|/mnt/pve/)$")
 _STORAGE_ID = re.compile(r"[A-Za-z][\w.-]*", re.ASCII)
 
 

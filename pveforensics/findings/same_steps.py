@@ -6,13 +6,14 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import AdvisedStep, Finding, join_names
 from pveforensics.model.wording import guest_label, sort_names
 
 ANY_NODE = "any node"
 
-_REFERS_TO_ONE_NODE = re.compile(r"\b(?:[Ii]ts?|is|has|was|which|where)\b")
-_TIME_IN_COMMAND = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)?")
+_REFERS_TO_ONE_NODE = LazyPattern(r"\b(?:[Ii]ts?|is|has|was|which|where)\b")
+_TIME_IN_COMMAND = LazyPattern(r"\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)?")
 
 
 def merge_equal_steps(

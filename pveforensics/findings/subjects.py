@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Protocol
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Finding
 from pveforensics.rulepack.clauses import Rule
@@ -56,8 +57,8 @@ _KIND_OF_FIELD = {
 }
 """The fields that name a thing, the most specific first."""
 
-_TITLE_FIELD = re.compile(r"\{(?P<step>\w+)\.fields\.(?P<field>\w+)")
-_GUEST = re.compile(r"(?:(?:vm|ct):)?(?P<vmid>\d+)", re.IGNORECASE)
+_TITLE_FIELD = LazyPattern(r"\{(?P<step>\w+)\.fields\.(?P<field>\w+)")
+_GUEST = LazyPattern(r"(?:(?:vm|ct):)?(?P<vmid>\d+)", re.IGNORECASE)
 
 
 class NamedObjects(Protocol):

@@ -1,14 +1,14 @@
 """Names the Ceph daemons that are down at the end of the logs, and their hosts."""
 
-import re
 from collections.abc import Iterator, Sequence
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 
-_DOWN = re.compile(r"(?P<daemon>osd\.\d+|mon\.[\w-]+) (?:\((?:[^)]*\bhost=(?P<host>[\w.-]+))?)?.*\bis down")
-_LOST_OSD = re.compile(r"(osd\.\d+)(?: on ([\w.-]+))?")
-_UNIT = re.compile(r"ceph-(?P<type>osd|mon|mgr|mds)@(?P<id>[\w-]+)(?:\.service)?")
+_DOWN = LazyPattern(r"(?P<daemon>osd\.\d+|mon\.[\w-]+) (?:\((?:[^)]*\bhost=(?P<host>[\w.-]+))?)?.*\bis down")
+_LOST_OSD = LazyPattern(r"(osd\.\d+)(?: on ([\w.-]+))?")
+_UNIT = LazyPattern(r"ceph-(?P<type>osd|mon|mgr|mds)@(?P<id>[\w-]+)(?:\.service)?")
 
 
 def daemon_of_unit(unit: str) -> str:

@@ -1,17 +1,17 @@
 """Ranks the copies of /etc/pve in a bundle, which may come from several nodes, config.db, reports or single files."""
 
 import functools
-import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.evidence import whole_number
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Snapshot
 from pveforensics.timebase import SECOND, Instant
 
-_ROOT = re.compile(r"^(?P<root>(?:.*/)?(?:etc/pve|config\.db))/")
-_INNER = re.compile(
+_ROOT = LazyPattern(r"^(?P<root>(?:.*/)?(?:etc/pve|config\.db))/")
+_INNER = LazyPattern(
     r"/?(?:nodes/[^/]+/(?:qemu-server|lxc)|qemu-server|lxc|ha|mapping|sdn|ha-config|vm-configs|ct-configs|sdn-config)$"
 )
 

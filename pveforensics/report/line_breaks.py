@@ -4,13 +4,14 @@ import re
 
 from markupsafe import Markup, escape
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.report.safe_text import show_hidden_characters
 
 _LONGEST_SHORT_NAME = 18
 """A word of this length fits on a line of the headline on a small phone."""
 
 _TAG = re.compile(r"(<[^<>]*>)")
-_PHRASE_OR_WORD = re.compile(
+_PHRASE_OR_WORD = LazyPattern(
     r"(?P<phrase>\(?(?:(?:VM|CT) \d{1,9}|\d{1,4}(?:\.\d)? (?:s|min|h|d)(?: \d{1,2} (?:s|min|h))?)\b)|\S+"
 )
 _BREAK_IN_NAME = re.compile(r"[-/]\w")

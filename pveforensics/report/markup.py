@@ -1,16 +1,16 @@
 """What the markup languages of the text outputs have in common. Text from the evidence is always shown literally."""
 
-import re
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.prose import split_prose
 from pveforensics.report.safe_text import as_one_line
 
 ZERO_WIDTH_SPACE = "\u200b"
 
-_COMES_ALIVE = re.compile(
+_COMES_ALIVE = LazyPattern(
     r"(?i)(?<=:)(?=//)|(?<=\bwww)(?=\.)|(?<=@)(?=[\w-]+\.\w)|(?<=(?<!\w)@)(?=\w)|(?<=(?<!\w)[#!$&~%])(?=\d)"
 )
 """Where to split a URL, mention or reference. GitHub and GitLab detect these even if they are escaped."""

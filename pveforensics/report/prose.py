@@ -4,10 +4,11 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import name_guests
 from pveforensics.report.clock import ReportClock
 
-_SPECIAL = re.compile(
+_SPECIAL = LazyPattern(
     r"`(?P<code>[^`]+)`"
     r"|(?P<quotation>“[^”]*”)"
     r"|(?P<at>\b[Aa]t (?:or after )?(?:about )?)?\b(?:(?P<date>\d{4}-\d\d-\d\d) )?(?P<time>\d\d:\d\d:\d\d) UTC\b"

@@ -5,12 +5,14 @@ import textwrap
 
 from markupsafe import Markup
 
+from pveforensics.common.lazy_pattern import LazyPattern
+
 LONGEST = 4_096  # A value with more characters is truncated, with a note that gives its length.
 VERBATIM = " " * 5  # The indentation of commands and log lines. Commands are never wrapped, so that they can be copied.
 
 # These are the control characters except tab and newline, the soft hyphen, zero-width and bidi controls, line and
 # paragraph separators, variation and tag characters that hide text, surrogates (undecodable bytes), and noncharacters.
-_HIDDEN = re.compile(
+_HIDDEN = LazyPattern(
     "[\x00-\x08\x0b-\x1f\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e"
     "\u2060-\u206f\ufeff\ufff0-\uffff\ud800-\udfff\U000e0000-\U000e0fff]"
 )

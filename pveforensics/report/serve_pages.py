@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import datetime
-import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 from urllib.parse import urlsplit
@@ -11,6 +10,7 @@ from urllib.parse import urlsplit
 from markupsafe import Markup, escape
 from msgspec import Struct
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import count_words
 from pveforensics.report.html import inline_asset, policy_hash, template_environment
 from pveforensics.report.phrases import capitalize, size_in_decimal
@@ -29,7 +29,7 @@ CONTENT_SECURITY_POLICY = (
 _SIZE_UNITS = (("TiB", 2**40), ("GiB", 2**30), ("MiB", 2**20), ("KiB", 2**10))
 _TIME_UNITS = (("day", 86_400), ("hour", 3_600), ("minute", 60))
 # Earlier releases stored the message of the command line, which names the file twice.
-_EARLIER_REASON = re.compile(r".*?: no file was recognized \((?P<reason>.*)\)\. Provide .*")
+_EARLIER_REASON = LazyPattern(r".*?: no file was recognized \((?P<reason>.*)\)\. Provide .*")
 
 
 class PageSettings(Struct, frozen=True):

@@ -1,9 +1,9 @@
 """What the terminal texts of `whatif` and `compare` share: wrapping, color, and lists that -v shows in full."""
 
-import re
 import sys
 from collections.abc import Iterable, Sequence
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.prose import plain_prose
@@ -12,7 +12,7 @@ from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_lines
 from pveforensics.report.terminal import PLAIN
 
 _NARROWEST, _WIDEST_PROSE = 40, 100
-_SHELL_WORD = re.compile(r"""(?:'[^']*'|"[^"]*"|\\.|\S)+""")
+_SHELL_WORD = LazyPattern(r"""(?:'[^']*'|"[^"]*"|\\.|\S)+""")
 _CONTINUATION = " \\"
 
 

@@ -1,11 +1,11 @@
 """Parses the clauses of rule files, with their time windows, field tests and steps."""
 
-import re
 from collections.abc import Callable
 from typing import Any
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.rulepack import clauses, fields
 from pveforensics.rulepack.clauses import Clause, FieldTest
 from pveforensics.rulepack.fields import Parser, Required, Table, YamlPlace
@@ -13,7 +13,7 @@ from pveforensics.rulepack.package_versions import compare, is_version
 from pveforensics.rulepack.vocabulary import vocabulary
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping
 
-_EDGE = re.compile(r"([a-z][a-z0-9_]*)\.(start|end|at)(?:\s*([+-])\s*(\S.*))?")
+_EDGE = LazyPattern(r"([a-z][a-z0-9_]*)\.(start|end|at)(?:\s*([+-])\s*(\S.*))?")
 
 
 def parse_edge(value: Any, origin: YamlPlace) -> clauses.WindowEdge:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from msgspec import Struct
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.rulepack.signatures import compile_once
 
 STRUCTURE_FILE = "error-structure.yaml"
@@ -13,7 +14,7 @@ PROGRAM = "program"
 """In `about`, this stands for the program that logged the error."""
 
 _JUDGED_CHARACTERS = 1_000
-_PERL_MODULE = re.compile(r" at /usr/share/perl5/(\w+(?:/\w+)*)\.pm line \d")
+_PERL_MODULE = LazyPattern(r" at /usr/share/perl5/(\w+(?:/\w+)*)\.pm line \d")
 _UNITS = {"pmxcfs": "pve-cluster"}
 _LABELS = {
     "job": "replication job",

@@ -8,13 +8,14 @@ from typing import Any, NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import RulePackError
 from pveforensics.rulepack.clauses import WORDS, placeholders, stray_braces
 from pveforensics.rulepack.renamed_keys import RENAMED_KEYS
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping
 
 _SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86_400.0}
-_DURATION = re.compile(r"(\d{1,9}(?:\.\d{1,6})?)\s*(ms|s|m|h|d)")
+_DURATION = LazyPattern(r"(\d{1,9}(?:\.\d{1,6})?)\s*(ms|s|m|h|d)")
 
 
 class YamlPlace(Struct, frozen=True):

@@ -2,7 +2,9 @@
 
 import re
 
-_VERSION = re.compile(
+from pveforensics.common.lazy_pattern import LazyPattern
+
+_VERSION = LazyPattern(
     r"(?:(?P<epoch>\d{1,9}):)?(?P<upstream>[0-9A-Za-z.+~:-]{1,200}?)(?:-(?P<revision>[0-9A-Za-z.+~]{1,100}))?", re.ASCII
 )
 _PARTS = re.compile(r"(\D*)(\d*)", re.ASCII)

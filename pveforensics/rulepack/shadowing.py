@@ -11,10 +11,11 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Event
 from pveforensics.rulepack.signatures import Signature
 
-_TAG = re.compile(r"(?<!\S)(?P<program>[^\s:\[]+)(?:\[(?P<pid>\d+)\])?: ")
+_TAG = LazyPattern(r"(?<!\S)(?P<program>[^\s:\[]+)(?:\[(?P<pid>\d+)\])?: ")
 _UPTIME = re.compile(r"^\[ *\d+\.\d+\] ")
 
 

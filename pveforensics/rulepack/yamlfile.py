@@ -11,13 +11,14 @@ from typing import Any
 
 import yaml
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.stored_formats import require_known_format, stated_schema
 from pveforensics.common.user_text import decode_text, plain_spacing
 from pveforensics.errors import RulePackError, UsageError
 
 RULES_SCHEMA = "pveforensics.rules/1"
 
-_PASTED_SYNTAX = re.compile(r"^[ -]*(?:[\w.-]+: *)?[\u00a0\u2000-\u200f\u202f\ufeff]", re.MULTILINE)
+_PASTED_SYNTAX = LazyPattern(r"^[ -]*(?:[\w.-]+: *)?[\u00a0\u2000-\u200f\u202f\ufeff]", re.MULTILINE)
 """This matches a no-break space or an invisible mark where YAML needs a space: in an indentation or after a key."""
 
 

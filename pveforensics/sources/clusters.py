@@ -4,12 +4,13 @@ import itertools
 import re
 from collections.abc import Iterable, Sequence
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import UsageError
 from pveforensics.model import Cluster, Member
 from pveforensics.sources.host_names import is_address, short_host_name
 from pveforensics.sources.readings import Document
 
-_BACKUP_PATH = re.compile(r"~$|[._-](bak|backup|old|orig|save|new|tmp|dpkg-\w+)\b|(^|/)(old|backup)s?/", re.IGNORECASE)
+_BACKUP_PATH = LazyPattern(r"~$|[._-](bak|backup|old|orig|save|new|tmp|dpkg-\w+)\b|(^|/)(old|backup)s?/", re.IGNORECASE)
 """This matches the path of a backup copy, which may describe a cluster that the node belonged to earlier."""
 _MAX_COMPARED = 100
 """At most this many different cluster descriptions are compared with each other."""

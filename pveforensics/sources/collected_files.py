@@ -1,12 +1,12 @@
 """Knows which files are exactly as `pveforensics collect` wrote them, so that nothing is guessed about their form."""
 
 import codecs
-import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps import collect_manifest
 from pveforensics.sources.readings import Document
 
-_STORED_OUTPUT = re.compile(r"(?:^|/)commands/[^/]+\.txt$")
+_STORED_OUTPUT = LazyPattern(r"(?:^|/)commands/[^/]+\.txt$")
 _BYTE_ORDER_MARKS = (codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 """A file begins with one of these only if an editor saved it again."""
 

@@ -9,6 +9,7 @@ from typing import TypeVar
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Member
 from pveforensics.sources.clusters import find_cluster
 from pveforensics.sources.host_names import find_former_names, find_machines, is_address, short_host_name
@@ -18,12 +19,12 @@ from pveforensics.sources.readings import DOUBTFUL, Document, NodeNames, Scanned
 UNKNOWN = "unknown"
 """This name is used for the node of a file if nothing identifies it."""
 
-_NOT_A_NODE = re.compile(
+_NOT_A_NODE = LazyPattern(
     r"(cluster|common|all|mixed|misc|other|logs?|dumps?|outputs?|journals?|survivors?|netconsole|nodes?|hosts?|var|etc|root|tmp|home|files?|"
     r"data|bundle|support|evidence|report|pvereport|console|serial|remote|central|syslog|messages|unknown|\.|)",
     re.IGNORECASE,
 )
-_PLACEHOLDER = re.compile(
+_PLACEHOLDER = LazyPattern(
     r"(x{2,}|y{3,}|\*+|\.+|-+|\[.*\]?|<.*>?|\(.*\)|host(name)?|node|localhost.*|redacted|unknown|none|n/a|_+|migration|"
     r"emerg|alert|crit(ical)?|fatal|severe|err(or)?|warn(ing)?|notice|info|debug|trace)",
     re.IGNORECASE,
@@ -31,7 +32,7 @@ _PLACEHOLDER = re.compile(
 """This includes words that can appear in the host column, such as a migration status or a log level."""
 _PLAIN_HOSTS = frozenset({"node", "host", "hostname"})
 """Placeholders that still read as the name of a node."""
-_LOOPBACK = re.compile(r"127\.|::1$|0\.0\.0\.0$|::$|ff0|fe00::|localhost|ip6-|255\.")
+_LOOPBACK = LazyPattern(r"127\.|::1$|0\.0\.0\.0$|::$|ff0|fe00::|localhost|ip6-|255\.")
 _MIN_HOST_SHARE = 0.1
 """A host with less than this share of a file's lines does not make the file a log of several hosts."""
 

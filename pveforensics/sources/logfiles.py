@@ -3,9 +3,11 @@
 import re
 from collections.abc import Set as AbstractSet
 
-_PACKED = re.compile(r"\.(gz|xz|zst|bz2|lz4|lzma|Z)$")
-_NUMBERED = re.compile(r"^(?P<stem>.+?)\.(?P<number>\d{1,3})(?P<tail>\.log|\.txt)?$")
-_DATED = re.compile(r"^(?P<stem>.+?)[-.](?P<date>20\d{6}(?:-?\d{2,6})?)(?P<tail>\.log|\.txt)?$")
+from pveforensics.common.lazy_pattern import LazyPattern
+
+_PACKED = LazyPattern(r"\.(gz|xz|zst|bz2|lz4|lzma|Z)$")
+_NUMBERED = LazyPattern(r"^(?P<stem>.+?)\.(?P<number>\d{1,3})(?P<tail>\.log|\.txt)?$")
+_DATED = LazyPattern(r"^(?P<stem>.+?)[-.](?P<date>20\d{6}(?:-?\d{2,6})?)(?P<tail>\.log|\.txt)?$")
 
 FEWEST_PROGRAMS = 4
 
@@ -38,7 +40,7 @@ _AUTH = frozenset(
     }
 )
 _CRON = frozenset({"cron", "crond", "anacron", "crontab", "atd"})
-_PARTIAL = re.compile(
+_PARTIAL = LazyPattern(
     r"auth|kern|cron|daemon|corosync|pve-firewall|secure|user-\d|(?:mail|user|debug|error)(?:\.(?:log|err|info|warn)|$)",
     re.IGNORECASE,
 )

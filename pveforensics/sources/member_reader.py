@@ -15,6 +15,7 @@ from msgspec.structs import replace
 
 from pveforensics.bundle.member import HEAD, ReadJob
 from pveforensics.bundle.unpack import read_deferred_file
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import is_binary
 from pveforensics.errors import NO_MEMORY, UsageError, is_out_of_memory
 from pveforensics.model import LIMIT, REMARK, NotRead
@@ -75,7 +76,7 @@ _MOST_CACHED_TEXTS = 256
 _RESAVED = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE, b"<")
 """A task log begins like this only if an editor or a browser saved it."""
 
-_SYSTEM_LOG = re.compile(r"(?:^|/)var/log/(?:syslog|messages|(?:auth|daemon|kern|user)\.log)[^/]*$")
+_SYSTEM_LOG = LazyPattern(r"(?:^|/)var/log/(?:syslog|messages|(?:auth|daemon|kern|user)\.log)[^/]*$")
 """The administrator chooses the format of these logs, with a template of the syslog daemon."""
 
 # Source code, markup and data files begin like this. A daemon's message in them is not evidence of an event.

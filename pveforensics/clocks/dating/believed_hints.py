@@ -1,6 +1,5 @@
 """Checks time hints (dates inside messages) against the timestamps of their own lines, and drops the wrong ones."""
 
-import re
 from collections import Counter
 from collections.abc import Sequence
 
@@ -8,11 +7,12 @@ from msgspec.structs import replace
 
 from pveforensics.clocks.dating.file_stamps import has_no_year, hint_us, is_lower_bound, local_us_with_year
 from pveforensics.clocks.dating.years import nearest_year
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.readings import ScannedLog, TimeHint
 from pveforensics.timebase import DAY, HOUR, SECOND
 
 RTC_READ = "time.rtc_read"
-_SYNCHRONIZED = re.compile(r"\w{3} (\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d)(?:\.\d+)? ([A-Z]{2,5}|[+-]\d\d)")
+_SYNCHRONIZED = LazyPattern(r"\w{3} (\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d)(?:\.\d+)? ([A-Z]{2,5}|[+-]\d\d)")
 
 
 def hint_fits_line(hint: TimeHint) -> bool | None:

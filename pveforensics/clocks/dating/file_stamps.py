@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec import Struct, field
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.readings import Document, ScannedLog, TimeHint, WrittenStamp
 from pveforensics.timebase import DAY, HOUR, SECOND, local_us, parse_local
 
@@ -21,7 +22,7 @@ def real_time(at: int | None) -> int | None:
     return at if at is not None and 946_684_800 * SECOND <= at < 4_102_444_800 * SECOND else None
 
 
-_DATE_IN_PATH = re.compile(r"(?<!\d)(20\d\d)([-_.]?)(0[1-9]|1[0-2])\2(0[1-9]|[12]\d|3[01])(?!\d)", re.ASCII)
+_DATE_IN_PATH = LazyPattern(r"(?<!\d)(20\d\d)([-_.]?)(0[1-9]|1[0-2])\2(0[1-9]|[12]\d|3[01])(?!\d)", re.ASCII)
 
 
 class StampAtLine(Struct, frozen=True):

@@ -10,11 +10,12 @@ from functools import cached_property
 from msgspec import Struct, field
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.options import is_set
 from pveforensics.model import NO_FIELDS, Evidence, join_names
 from pveforensics.timebase import Instant
 
-_BRIDGE = re.compile(r"(?:^|,)bridge=(?P<bridge>[\w.-]+)")
+_BRIDGE = LazyPattern(r"(?:^|,)bridge=(?P<bridge>[\w.-]+)")
 ALWAYS_SHARED = frozenset({"nfs", "cifs", "rbd", "cephfs", "iscsi", "iscsidirect", "zfs", "drbd", "pbs", "glusterfs"})
 """The storage types that are always shared between nodes (pve-storage:src/PVE/Storage/*Plugin.pm)."""
 
@@ -27,7 +28,7 @@ RECOVERY_CLEARS = frozenset(
 """The locks that an HA recovery removes (pve-ha-manager:src/PVE/HA/Manager.pm, since 3.0-5 in PVE 6.1)."""
 
 OLD_RECOVERY_CLEARS = frozenset({"backup", "mounted"})  # Earlier versions removed only these.
-_REPLICATE = re.compile(r"__replicate_(?P<job>\d+-\d+)_(?P<epoch>\d{9,11})__", re.ASCII)
+_REPLICATE = LazyPattern(r"__replicate_(?P<job>\d+-\d+)_(?P<epoch>\d{9,11})__", re.ASCII)
 _INNER_NUMBER = re.compile(r"(?<=\D)\d+(?=\D)")
 
 

@@ -6,6 +6,7 @@ from collections.abc import Callable, Container, Iterable, Mapping
 from functools import partial
 from typing import TypeVar
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.configuration import (
     OLD_RECOVERY_CLEARS,
@@ -39,7 +40,7 @@ from pveforensics.history.outdated_copies import is_from_outdated_copy
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 
-_VOLUME = re.compile(r"(?P<storage>[A-Za-z][\w.-]*):(?P<volume>\S.*)", re.ASCII)
+_VOLUME = LazyPattern(r"(?P<storage>[A-Za-z][\w.-]*):(?P<volume>\S.*)", re.ASCII)
 
 Line = tuple[Mapping[str, str], Evidence | None]
 Row = tuple[Snapshot, Mapping[str, str]]

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actors import actor_of
 from pveforensics.history.configuration import versions
 from pveforensics.history.copies_of_etc_pve import written_files
@@ -28,10 +29,10 @@ MOST = 2_000
 KERNEL = re.compile(r"(?:pve|proxmox)-kernel-(?P<version>\d\S*?)-pve(?:-signed)?$")
 """Matches the name of a kernel package in the formats used before and since PVE 8."""
 
-_CLUSTER_PACKAGE = re.compile(
+_CLUSTER_PACKAGE = LazyPattern(
     r"corosync|lib(?:knet|nozzle|qb|cpg|cmap|cfg|corosync|votequorum)|(?:lib)?pve-cluster|pve-ha-manager"
 )
-_CLUSTER_FILE = re.compile(r"corosync\.conf$|(?:^|/)(?:ha|sdn)/|\.fw$")
+_CLUSTER_FILE = LazyPattern(r"corosync\.conf$|(?:^|/)(?:ha|sdn)/|\.fw$")
 _CLUSTER_SERVICES = frozenset({"corosync", "pve-cluster", "pve-ha-crm", "pve-ha-lrm", "networking"})
 _TOPICS_OF_TASKS = {
     "clustercreate": "cluster",
@@ -48,7 +49,7 @@ _SUBJECTS_OF_EVENTS = {
     "change.node_added": _MEMBERS,
     "change.node_removed": _MEMBERS,
 }
-_SERVICE_COMMAND = re.compile(r"systemctl \w+ (?P<unit>[\w-]+)")
+_SERVICE_COMMAND = LazyPattern(r"systemctl \w+ (?P<unit>[\w-]+)")
 _FILES_OF_NODE = frozenset({"etc/hosts", "etc/hostname", "etc/fstab", "etc/network/interfaces"})
 
 _PAUSE_BETWEEN_RUNS_US = 600 * SECOND

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.configuration import (
     Configuration,
     DatasetSnapshot,
@@ -31,7 +32,7 @@ from pveforensics.timebase import SECOND, Instant, duration_words
 SLACK_S = 900
 NEVER = 1 << 40
 
-_SIZE = re.compile(r"(?P<number>\d{1,15}(?:\.\d{1,4})?)(?P<unit>[KMGTP]?)B?", re.ASCII)
+_SIZE = LazyPattern(r"(?P<number>\d{1,15}(?:\.\d{1,4})?)(?P<unit>[KMGTP]?)B?", re.ASCII)
 
 
 class DivergenceRule(StrEnum):

@@ -1,9 +1,9 @@
 """States that only files and command output show: failed units, packages, certificates and NIC errors."""
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.configuration import Configuration
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows, whole_number
 from pveforensics.history.standalone import reports_no_cluster
@@ -14,7 +14,7 @@ from pveforensics.history.trackers.node.services import OWN, RESULTS, unit_of
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.timebase import DAY, SECOND, Instant
 
-_VIRTUAL = re.compile(r"lo$|vmbr|tap|veth|fwbr|fwpr|fwln|bond|vlan|docker|wg|tun|.*\.\d+$")
+_VIRTUAL = LazyPattern(r"lo$|vmbr|tap|veth|fwbr|fwpr|fwln|bond|vlan|docker|wg|tun|.*\.\d+$")
 """Matches virtual interfaces, whose counters only repeat those of the underlying NIC."""
 
 
@@ -171,7 +171,7 @@ def _is_listed_as_stopped(view: TimelineIndex, node: str, unit: str) -> bool:
     return unit == "pve-cluster.service" and any(row["active"] == "inactive" and row["since"] for row in rows)
 
 
-_ARCHIVE = re.compile(r"/(?:\d{1,4}-)?(?P<package>[a-z0-9][a-z0-9+.-]+)_[^/]*$")
+_ARCHIVE = LazyPattern(r"/(?:\d{1,4}-)?(?P<package>[a-z0-9][a-z0-9+.-]+)_[^/]*$")
 
 NEEDED = frozenset(
     {"proxmox-ve", "pve-manager", "pve-cluster", "corosync", "pve-ha-manager", "qemu-server", "pve-container"}

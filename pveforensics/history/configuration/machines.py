@@ -1,11 +1,10 @@
 """Finds the machine ID of each node, by which a cluster is recognized in another bundle."""
 
-import re
-
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import SourceInfo
 
-_JOURNAL_DIRECTORY = re.compile(r"(?:^|/)journal/(?!0{32})(?P<machine_id>[0-9a-f]{32})/[^/]+\.journal~?$")
+_JOURNAL_DIRECTORY = LazyPattern(r"(?:^|/)journal/(?!0{32})(?P<machine_id>[0-9a-f]{32})/[^/]+\.journal~?$")
 
 
 def find_machine_ids(view: TimelineIndex) -> dict[str, str]:

@@ -1,12 +1,12 @@
 """Names the datasets that make up a replica, and the names under which they can be set aside."""
 
 import itertools
-import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.configuration import Configuration, Guest, NodeDatasets
 
 # Proxmox VE owns every volume with such a name (pve-storage:src/PVE/Storage/ZFSPoolPlugin.pm).
-_OWNED = re.compile(r"(?:vm|base|subvol|basevol)-(?P<vmid>\d+)-")
+_OWNED = LazyPattern(r"(?:vm|base|subvol|basevol)-(?P<vmid>\d+)-")
 
 
 def name_aside(listing: NodeDatasets, dataset: str) -> str:

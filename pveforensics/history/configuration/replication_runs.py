@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.bundle_time import end_of_logs, newest_time
 from pveforensics.history.configuration import Configuration, Guest, ReplicationJob, ReplicationState
 from pveforensics.history.configuration.successful_runs import runs_copied_to
@@ -39,8 +40,8 @@ NAMED_DAYS = {
 
 _NAMED_INTERVALS_S = {"minutely": 60.0, "hourly": 3600.0} | {name: days * DAY_S for name, days in NAMED_DAYS.items()}
 
-_PART = re.compile(r"(?P<first>\*|\d{1,2})(?:\.\.(?P<last>\d{1,2}))?(?:/(?P<step>\d{1,2}))?$", re.ASCII)
-_DAY = re.compile(rf"({'|'.join(DAYS)})[a-z]*")
+_PART = LazyPattern(r"(?P<first>\*|\d{1,2})(?:\.\.(?P<last>\d{1,2}))?(?:/(?P<step>\d{1,2}))?$", re.ASCII)
+_DAY = LazyPattern(rf"({'|'.join(DAYS)})[a-z]*")
 _MINUTES_PER_DAY = 24 * 60
 
 

@@ -1,11 +1,11 @@
 """Identifies an LVM thin pool, and reads the sizes that `lvs` and `pvs` print."""
 
-import re
 from collections.abc import Mapping, Sequence
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.configuration import Configuration
 
-_SIZE = re.compile(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
+_SIZE = LazyPattern(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
 _MIB_PER_UNIT = {"": 0, "m": 1, "g": 1024, "t": 1024**2}
 
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import group_neighbours
 from pveforensics.history.configuration import Configuration
 from pveforensics.history.evidence import distinct_lines, evidence_of_row
@@ -11,8 +12,8 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, Snapshot
 from pveforensics.timebase import DAY, Instant
 
-_STORAGE = re.compile(r"--storage[ =](?P<id>[\w.-]+)")
-_NO_SPACE = re.compile(r"no space left|disk is full", re.IGNORECASE)
+_STORAGE = LazyPattern(r"--storage[ =](?P<id>[\w.-]+)")
+_NO_SPACE = LazyPattern(r"no space left|disk is full", re.IGNORECASE)
 
 
 class _FullDisk(NamedTuple):

@@ -1,10 +1,10 @@
 """Groups the messages about one problem into an episode, and determines when that episode ended."""
 
-import re
 from collections.abc import Callable, Iterator, Mapping
 
 from msgspec import Struct, field
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.history.by_node import remembered
 from pveforensics.history.timeline_index import TimelineIndex
@@ -14,7 +14,7 @@ from pveforensics.model import LAPSED_AT, BootManner, ClosedBy, Event, Evidence,
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, longest_pause_us
 
 _SECONDS_OF = {"min": 60, "h": 3600, "day": 86_400, "week": 7 * 86_400, "month": 30 * 86_400, "year": 365 * 86_400}
-_AGE = re.compile(rf"(\d{{1,3}}) ?({'|'.join(_SECONDS_OF)})")
+_AGE = LazyPattern(rf"(\d{{1,3}}) ?({'|'.join(_SECONDS_OF)})")
 
 
 class Episode(Struct):

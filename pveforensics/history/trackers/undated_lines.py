@@ -1,10 +1,10 @@
 """Estimates the time of undated lines from the dated lines around them in the same file."""
 
-import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Mapping, Sequence
 from itertools import pairwise
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import open_span
 from pveforensics.history.by_node import remembered
 from pveforensics.history.sorted_times import line_time_on_common_clock
@@ -15,7 +15,7 @@ from pveforensics.sources.logs.formats.line_reader import LineReader
 from pveforensics.timebase import DAY, SECOND, Instant, parse_moment
 
 _reader = LineReader()
-_UPTIME = re.compile(r"(?:^[^\d\[]*|kernel: +)\[ *(\d{1,9})\.\d+\]")
+_UPTIME = LazyPattern(r"(?:^[^\d\[]*|kernel: +)\[ *(\d{1,9})\.\d+\]")
 """Matches the uptime at the start of a kernel line, which may be the only timestamp that a console shows."""
 
 

@@ -6,7 +6,6 @@ WAL frames).
 
 import contextlib
 import itertools
-import re
 import struct
 from collections.abc import Iterator, Mapping
 from typing import Annotated, NamedTuple
@@ -14,6 +13,7 @@ from typing import Annotated, NamedTuple
 import msgspec
 from msgspec import Meta, Struct
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.foreign_database import DAMAGE, MOST_BYTES, has_table, open_foreign_database
 
 WAL_MAGIC = (b"\x37\x7f\x06\x82", b"\x37\x7f\x06\x83")
@@ -26,7 +26,7 @@ LOST = "?"
 LONGEST_FILE = 2 << 20
 """The size limit of a file. pmxcfs itself allows only 1 MiB."""
 
-_SECRET = re.compile(r"(?:^|/)priv(?:/|$)|\.(?:key|pw)$|(?:^|/)(?:authkey|pve-root-ca)")
+_SECRET = LazyPattern(r"(?:^|/)priv(?:/|$)|\.(?:key|pw)$|(?:^|/)(?:authkey|pve-root-ca)")
 # The content of an oversized file is not selected, because SQLite would end the query with an error.
 _ROWS = """SELECT inode, parent, version, writer, mtime, type, CAST(name AS TEXT),
     CASE WHEN length(data) <= :longest THEN CAST(data AS BLOB) END, coalesce(length(data), 0) FROM tree"""

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from msgspec import Struct
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.readings import DocumentReading
 
 LONGEST_LINE = 4096
@@ -23,9 +24,9 @@ _MAX_PROMPT_LENGTH = 1000
 _JSON_OR_YAML_START = re.compile(rb"^[ \t\r]*(?=[\[{]|---\s|- [a-z][\w-]*: )", re.MULTILINE)
 _QUOTED = re.compile(r'"(?:[^"\\]|\\.)*+"')
 _PROMPT = re.compile(r"[#$](?: |$)")
-_LAST_PROMPT = re.compile(r"\n[^\n:]{1,80}:[^\n]{0,80}[#$]\s*$")
+_LAST_PROMPT = LazyPattern(r"\n[^\n:]{1,80}:[^\n]{0,80}[#$]\s*$")
 _ANCHOR = re.compile(r"(?:^|[:-]\s+)[&*]\w", re.MULTILINE)
-_OPENED = re.compile(r"[\[{](?!\s*[\]}])|[?-]\s+(?=[?-]\s)")
+_OPENED = LazyPattern(r"[\[{](?!\s*[\]}])|[?-]\s+(?=[?-]\s)")
 _MOST_OPENED = 500
 """The limit on nested lists and objects. libyaml needs quadratic time for them and crashes if they are too deep."""
 

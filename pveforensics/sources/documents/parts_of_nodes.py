@@ -6,10 +6,11 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.bundle.layouts import guess_node_from_path
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import node_asked, prompt_command
 
 _HOST = r"[A-Za-z0-9](?:[\w.-]{0,252}\w)?"
-_HEADING = re.compile(
+_HEADING = LazyPattern(
     rf"(?P<before>(?P<drawn>[=*#+>~-]{{2,40}}|#)? *(?P<word>(?:[Nn]ode|NODE|[Hh]ost|HOST|[Ss]erver|[\w /-]{{2,40}} on)\b:? +)?)(?P<host>{_HOST})"
     rf"(?P<after>(?(drawn)(?: \([\d.:a-f]+\))?(?::? [a-z][\w /-]{{1,40}})?)(?: *[=*#+<~-]{{2,40}}|:)?)$",
     re.ASCII,

@@ -6,6 +6,7 @@ from itertools import takewhile
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import caption_command, node_of_prompts, prompt_command
 from pveforensics.sources.documents.dumps.dates import find_date
 from pveforensics.sources.documents.page import LOG_LINE, DocumentPage
@@ -22,9 +23,9 @@ _SHOWN = (
 )
 """Commands that print a file unchanged, each with the path of that file."""
 
-_PROSE = re.compile(r"#{2,6} |\*\*|[A-Z][\w']*,?(?: \S+){2}")
+_PROSE = LazyPattern(r"#{2,6} |\*\*|[A-Z][\w']*,?(?: \S+){2}")
 """A heading or a sentence, which ends a file in a page of notes. No setting begins with a capitalized word."""
-_SETTING = re.compile(r"[a-z][\w.-]*(?::| \{)|[\s#\[}]")
+_SETTING = LazyPattern(r"[a-z][\w.-]*(?::| \{)|[\s#\[}]")
 
 
 def path_shown_by(command: str) -> str:
@@ -66,11 +67,11 @@ def _introduced_command(line: str) -> tuple[str, str] | None:
 
 
 _MOST_LINES = 100
-_ODD_DAY = re.compile(r"(?<!\d)(20\d\d)[./](\d\d)[./](\d\d)(?=[ T]\d\d:)")
+_ODD_DAY = LazyPattern(r"(?<!\d)(20\d\d)[./](\d\d)[./](\d\d)(?=[ T]\d\d:)")
 _CLOCK_TIME = re.compile(r"\d:\d\d")
 """Every date that counts has a time of day. This quick search spares most lines the slower ones."""
-_NO_SECONDS = re.compile(r"(?<![\d:])(\d\d:\d\d)(?![\d:])")
-_UNRELATED_DATE = re.compile(
+_NO_SECONDS = LazyPattern(r"(?<![\d:])(\d\d:\d\d)(?![\d:])")
+_UNRELATED_DATE = LazyPattern(
     r"Linux version|#\d+ SMP|not ?(?:before|after)|valid|expires|\b(?:since|until|before|ago|installed|bought|built|created|updated|upgraded|released)\b",
     re.IGNORECASE,
 )

@@ -1,9 +1,10 @@
 """Resolves the character references of HTML and XML, such as `&#228;`, in text that may be damaged."""
 
 import html
-import re
 
-_LONG_NUMBER = re.compile(r"&#(?=[0-9]{9})0*([0-9]{1,8})[0-9]*")
+from pveforensics.common.lazy_pattern import LazyPattern
+
+_LONG_NUMBER = LazyPattern(r"&#(?=[0-9]{9})0*([0-9]{1,8})[0-9]*")
 
 
 def shorten_references(text: str) -> str:

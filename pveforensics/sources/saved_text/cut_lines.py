@@ -3,6 +3,7 @@
 import itertools
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_order import stamp_of
 from pveforensics.sources.saved_text.whole_lines import STAMP, TERMINALS
 
@@ -14,14 +15,14 @@ _MARKS = (
 _NARROWEST = 40
 _MIN_LINES = 3
 _WITHIN_WORDS = re.compile(r"(?:[\w:=/,-]|\.\.\.)$")
-_LAST_HEADING = re.compile(r"^\s*[A-Z].* (?:USED|AVAIL|REFER|WRITTEN|GUID|CREATION|VOLSIZE|RATIO|[PV]Free|%)$")
+_LAST_HEADING = LazyPattern(r"^\s*[A-Z].* (?:USED|AVAIL|REFER|WRITTEN|GUID|CREATION|VOLSIZE|RATIO|[PV]Free|%)$")
 """This matches a heading that ends with the full name of a right-aligned column, so that all rows have its width."""
-_RECORD = re.compile(r"\s*[A-Z_]+=|(?:info|noti|warn|erro|emai) +\d+ ")
+_RECORD = LazyPattern(r"\s*[A-Z_]+=|(?:info|noti|warn|erro|emai) +\d+ ")
 """This matches the beginning of a journal field or of a line in the HA simulator's log."""
 _CONTINUATION_INDENT = " " * 8
 """A line with this indent continues the value or message of the line above."""
-_STAMPED = re.compile(rf"""(?<!\w){STAMP}(?: \S+ |["']?[,;|\t])""")
-_NUMBER = re.compile(r"\b(?:[0-9a-f]+|\w*\d\w*|Mon|Tue|Wed|Thu|Fri|Sat|Sun|[A-Z][a-z]{2}(?= [ \d]\d )|[A-Z]{2,4}T)\b")
+_STAMPED = LazyPattern(rf"""(?<!\w){STAMP}(?: \S+ |["']?[,;|\t])""")
+_NUMBER = LazyPattern(r"\b(?:[0-9a-f]+|\w*\d\w*|Mon|Tue|Wed|Thu|Fri|Sat|Sun|[A-Z][a-z]{2}(?= [ \d]\d )|[A-Z]{2,4}T)\b")
 """This matches what varies between the rows of a fixed-width table: numbers and the words of a date."""
 
 

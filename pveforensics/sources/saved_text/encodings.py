@@ -2,12 +2,13 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import CODE_PAGE, encoding_of
 from pveforensics.sources.logs.formats.months import month_number
 
 _CODE_PAGES = ("cp1252", "cp1251", "koi8-r", "cp1250", "cp866", "cp850", "cp1254")
-_FIRST_WORD = re.compile(r"^([^\W\d_]{2,10})\.? +\d{1,2}\.? \d\d:\d\d:\d\d", re.MULTILINE)
-_HALF_CHARACTER = re.compile(r"[\ud800-\udc7f\udd00-\udfff]")
+_FIRST_WORD = LazyPattern(r"^([^\W\d_]{2,10})\.? +\d{1,2}\.? \d\d:\d\d:\d\d", re.MULTILINE)
+_HALF_CHARACTER = LazyPattern(r"[\ud800-\udc7f\udd00-\udfff]")
 """This matches all surrogates except those that represent undecodable bytes."""
 
 

@@ -4,11 +4,12 @@ import itertools
 import re
 from collections.abc import Callable, Iterable, Iterator
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.encodings import encode_text
 from pveforensics.sources.saved_text.line_changes import LineChange
 
 _FRAME = re.compile(r"(\d{1,6})\s(?=<\d{1,3}>)")
-_BEGIN = re.compile(r"\d{1,6}\s(?=<\d{1,3}>(?:1 \d{4}-|[A-Z][a-z]{2} [ \d]\d ))")
+_BEGIN = LazyPattern(r"\d{1,6}\s(?=<\d{1,3}>(?:1 \d{4}-|[A-Z][a-z]{2} [ \d]\d ))")
 _LONGEST = 1 << 20
 _FARTHEST = 512
 """After a wrong length, the next frame is searched for within this many characters."""

@@ -5,6 +5,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.json_exports import read_object
 from pveforensics.sources.saved_text.line_changes import LineChange, take_document
 from pveforensics.sources.saved_text.line_order import stamp_of
@@ -12,7 +13,7 @@ from pveforensics.sources.saved_text.printed_objects import write_json
 from pveforensics.sources.saved_text.table_exports import read_rows
 
 _Split = Callable[[str], tuple[str, ...]]
-_DOCUMENT = re.compile(r"""^(?:[\w. -]{1,40}:(?: ['"]|$)|\s*\[?\{\s*(?:["']|$)|\s*\[\s*["'])""", re.MULTILINE)
+_DOCUMENT = LazyPattern(r"""^(?:[\w. -]{1,40}:(?: ['"]|$)|\s*\[?\{\s*(?:["']|$)|\s*\[\s*["'])""", re.MULTILINE)
 _OF_PYTHON = re.compile(r"\s*[\[{]\s*'")
 _ENDS = ("", '"', "'")
 """The first lines of a document may end within a string, so parsing is tried with each of these appended."""

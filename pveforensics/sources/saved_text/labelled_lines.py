@@ -7,6 +7,7 @@
 import re
 from collections import Counter
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats.line import program_name
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each, share_of_lines
 from pveforensics.sources.saved_text.log_records import RecordReader
@@ -17,10 +18,10 @@ _LINE = re.compile(
     re.DOTALL,
 )
 _LABELS = re.compile(_LABEL)
-_NAMED = re.compile(r'(?:^|(?<=\s))([\w.@-]+)=("(?:[^"\\]|\\.)*"|\S*)')
+_NAMED = LazyPattern(r'(?:^|(?<=\s))([\w.@-]+)=("(?:[^"\\]|\\.)*"|\S*)')
 # The group is atomic to prevent catastrophic backtracking on long lines.
 _ALL_NAMED = re.compile(r'(?>[\w.@-]+=(?:"(?:[^"\\]|\\.)*"|\S*)(?:\s+|$)){3,}$')
-_WITH_COLON = re.compile(r"(?:^|(?<=[\s\[]))(@?[A-Za-z_][\w.@-]{0,60}):")
+_WITH_COLON = LazyPattern(r"(?:^|(?<=[\s\[]))(@?[A-Za-z_][\w.@-]{0,60}):")
 _VIEWER_ROW = re.compile(
     r"(?P<day>\d{4}-\d\d-\d\d[ T])?(?P<hour>\d{1,2})(?P<rest>:\d\d:\d\d)(?:\.\d+)?(?: (?P<half>[AP])M)?\s+\[(?P<host>[\w.-]+) (?P<unit>[\w.@-]+)\]\s+(?P<line>.*)",
     re.DOTALL,

@@ -5,6 +5,7 @@ import re
 import tempfile
 from collections.abc import Iterable, Iterator
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats.months import month_number
 from pveforensics.sources.saved_text.encodings import encode_text
 from pveforensics.sources.saved_text.line_changes import LineChange
@@ -15,13 +16,13 @@ _PIECE = 16 << 20
 _IN_MEMORY = 32 << 20
 """The pieces of a log with more bytes than this are kept in a temporary file."""
 
-_ISO = re.compile(r"(?:[A-Z][a-z]{2} )?(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d+)?)")
-_DAY = re.compile(r"([^\W\d_]{2,10})\.? +(\d{1,2})\.? (\d\d:\d\d:\d\d(?:[.,]\d+)?)")
-_TIME_OF_DAY = re.compile(r"\d\d:\d\d:\d\d(?:[.,]\d+)?(?= )")
+_ISO = LazyPattern(r"(?:[A-Z][a-z]{2} )?(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d+)?)")
+_DAY = LazyPattern(r"([^\W\d_]{2,10})\.? +(\d{1,2})\.? (\d\d:\d\d:\d\d(?:[.,]\d+)?)")
+_TIME_OF_DAY = LazyPattern(r"\d\d:\d\d:\d\d(?:[.,]\d+)?(?= )")
 _UPTIME = re.compile(r"\[ *(\d{1,9})\.(\d{6})\]")
 _NOT_A_RECORD = re.compile(r"-- |$")
 """This matches lines that belong to no record: empty lines and journalctl's boot separators."""
-_BOOT = re.compile(r"-- Boot [0-9a-f]{32} --(?: (?=\S)|$)")
+_BOOT = LazyPattern(r"-- Boot [0-9a-f]{32} --(?: (?=\S)|$)")
 
 
 def find_change(lines: list[str]) -> LineChange | None:

@@ -3,11 +3,10 @@
 A newer output may overwrite them, except for a post-mortem that was edited.
 """
 
-import re
-
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.postmortems import is_own_postmortem
 
-_BEGINNINGS = re.compile(
+_BEGINNINGS = LazyPattern(
     r"PAR1|#!/bin/sh\n# pveforensics collect"
     r'|[^\0]{0,600}(?:"schema": ?"pveforensics\.|<meta name="generator" content="pveforensics|"time","basis","error_s","node","kind","program","message")'
     r'|\ufeff?"guest","name","effect","planned",'
@@ -22,11 +21,11 @@ _BEGINNINGS = re.compile(
 """This matches the collection script, the JSON and HTML reports, a timeline as Parquet, CSV, JSON or text, the downtime table,
 and the terminal output and Markdown of `whatif`."""
 
-_STATUS = re.compile(
+_STATUS = LazyPattern(
     r"\n\n\*{0,2}(?:Status: )?(?:Ongoing|Recovered|Unknown|Recovery not confirmed|Status unknown|No (?:other )?failure)"
     r"(?:\s(?:at|as\sof)\s[^.]{5,40})?(?:\s\(incomplete\sanalysis\))?\."
 )
-_ACTIONS = re.compile(r"\n(?:WHAT TO DO|(?:###|h3\.) What to do)\n")
+_ACTIONS = LazyPattern(r"\n(?:WHAT TO DO|(?:###|h3\.) What to do)\n")
 """The terminal summary and the tickets have both a status and this heading."""
 
 _SECTIONS = (

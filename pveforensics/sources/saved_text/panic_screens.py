@@ -7,11 +7,12 @@ import re
 import zlib
 from collections.abc import Iterable, Iterator
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange, take_document
 
 _TITLE = re.compile(r"\W*KERNEL PANIC ?!\W*$", re.IGNORECASE)
-_REQUEST = re.compile(r"\W*Please reboot your computer", re.IGNORECASE)
-_ADDRESS = re.compile(r"[?&]v=[^\s&]+&z=(?P<digits>\d{17,8000})")
+_REQUEST = LazyPattern(r"\W*Please reboot your computer", re.IGNORECASE)
+_ADDRESS = LazyPattern(r"[?&]v=[^\s&]+&z=(?P<digits>\d{17,8000})")
 _PANIC = "Kernel panic - not syncing: "
 _NO_REASON = "no reason was noted from the panic screen"
 _BYTES_BY_DIGITS = {3: 1, 5: 2, 8: 3, 10: 4, 13: 5, 15: 6, 17: 7}

@@ -2,12 +2,13 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each, share_of_lines
 from pveforensics.sources.saved_text.whole_lines import STAMP
 
-_TAG = re.compile(rf"(?P<head>{STAMP} \S+ [\w./@-]+) ?\[ ?(?P<pid>\d+) ?\] ?[:;] *")
+_TAG = LazyPattern(rf"(?P<head>{STAMP} \S+ [\w./@-]+) ?\[ ?(?P<pid>\d+) ?\] ?[:;] *")
 _WHOLE_TAG = re.compile(rf"{STAMP} \S+ [\w./@-]+\[\d+\]:(?:\s|$)")
-_SUBSYSTEM = re.compile(r"\[ ?(MAIN|TOTEM|QUORUM|KNET|CFG|CPG|VOTEQ|SERV|WD|CMAP) ?\]")
+_SUBSYSTEM = LazyPattern(r"\[ ?(MAIN|TOTEM|QUORUM|KNET|CFG|CPG|VOTEQ|SERV|WD|CMAP) ?\]")
 
 _MAX_INTACT_SHARE = 0.8
 """A log with at most this share of intact lines comes from OCR. A single odd line is merely damage."""

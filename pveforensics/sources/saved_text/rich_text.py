@@ -1,9 +1,10 @@
 """Extracts the text from RTF files, which WordPad and TextEdit save by default."""
 
-import re
 from collections.abc import Iterator
 
-_TOKEN = re.compile(r"\\'([0-9a-fA-F]{2})|\\([a-z]{1,32})(-?\d{1,10})? ?|\\([^a-z'])|([{}])|[\r\n]+|([^\\{}\r\n]+)")
+from pveforensics.common.lazy_pattern import LazyPattern
+
+_TOKEN = LazyPattern(r"\\'([0-9a-fA-F]{2})|\\([a-z]{1,32})(-?\d{1,10})? ?|\\([^a-z'])|([{}])|[\r\n]+|([^\\{}\r\n]+)")
 _HIDDEN = frozenset(
     {
         "fonttbl",

@@ -4,6 +4,7 @@ import functools
 import re
 from collections.abc import Iterable, Iterator
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats.months import month_number
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each, share_of_lines
 from pveforensics.sources.saved_text.moments import read_moment
@@ -19,7 +20,7 @@ _OTHER = re.compile(
 _HALF_DAY = re.compile(
     r"^(?P<day>\w{3} +\d{1,2} |\d{4}-\d\d-\d\d )(?P<hour>\d{1,2})(?P<rest>:\d\d:\d\d(?:\.\d+)?) (?P<half>[AP])M(?= )"
 )
-_ABOVE = re.compile(rf"(?P<stamp>\d{{4}}-\d\d-\d\d[T ]{TIME}{_ZONE})\s+(?P<host>[\w.-]+)\s*")
+_ABOVE = LazyPattern(rf"(?P<stamp>\d{{4}}-\d\d-\d\d[T ]{TIME}{_ZONE})\s+(?P<host>[\w.-]+)\s*")
 _MESSAGE = re.compile(TAG)
 _DECODED = re.compile(
     r"^(?:kern|user|mail|daemon|auth|syslog|lpr|news|uucp|cron|authpriv|ftp|local\d) *:(?:emerg|alert|crit|err|warn|notice|info|debug) *: ?"

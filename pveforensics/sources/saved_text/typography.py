@@ -5,14 +5,15 @@ import re
 from collections.abc import Mapping
 from urllib.parse import unquote
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import PLAIN_SPACING
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each
 
-_COLOR = re.compile(
+_COLOR = LazyPattern(
     r"(?:\x1b|\u241b|\^\[)(?:\[[0-9;:?<=>]*[ -/]*[@-~]|\][^\x07\x1b]{0,200}(?:\x07|\x1b\\)|[()][A-Z0-9]|[=>78M])|\[(?:(?:\d{1,3};)+\d{1,3}|[01]|[349]\d)m(?!\]|in\b)"
 )
 """This matches a terminal escape sequence, including a color code that has lost its escape character."""
-_ESCAPES = re.compile(r"&(?:lt|gt|amp|quot|apos|nbsp|#\d{2,5}|#x[0-9a-fA-F]{2,4});")
+_ESCAPES = LazyPattern(r"&(?:lt|gt|amp|quot|apos|nbsp|#\d{2,5}|#x[0-9a-fA-F]{2,4});")
 
 _CURLED = {
     **dict.fromkeys(map(ord, "\u2018\u2019\u201a\u201b\u2032\u02bc"), "'"),

@@ -3,11 +3,12 @@
 import itertools
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 
 _TABLE = read_table(__file__, "unreadable.toml")
 _INSTEAD = _TABLE["instead"]
-_PARTS = re.compile(r"\.iwa$|(?:^|/)xl/\w+/\w+\.bin$")
+_PARTS = LazyPattern(r"\.iwa$|(?:^|/)xl/\w+/\w+\.bin$")
 """This matches the binary parts of Pages, Numbers and .xlsb files."""
 _TABLE_OF_LOG = re.compile(rb'\W{0,4}(?:@?timestamp|_?time|date)"?[,;\t]', re.IGNORECASE)
 _DATED = re.compile(rb"\d\d:\d\d:\d\d")

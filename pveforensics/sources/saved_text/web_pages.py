@@ -4,10 +4,11 @@ import re
 from collections.abc import Iterator
 from html.parser import HTMLParser
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.character_references import resolve_references, shorten_references
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
-_PAGE = re.compile(
+_PAGE = LazyPattern(
     r"(?:<\?xml[^>]*>|<!--.*?-->|\s)*+<(?:!doctype html|html|head|body|pre|table|div|meta)\b", re.IGNORECASE | re.DOTALL
 )
 _ENDS_LINE = frozenset(

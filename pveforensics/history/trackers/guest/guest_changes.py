@@ -9,6 +9,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.nodes import state_at, unproven_fence, was_up_when_lost, went_down
 from pveforensics.history.sorted_times import SortedTimes, TimeSequence
@@ -84,7 +85,7 @@ _KINDS = (
     "task.end",
 )
 _NUMBER = re.compile(r"[1-9]\d{0,8}", re.ASCII)
-_UNIT = re.compile(r"(?:(?P<vm>[1-9]\d{0,8})\.scope|pve-container@(?P<ct>[1-9]\d{0,8})\.service)", re.ASCII)
+_UNIT = LazyPattern(r"(?:(?P<vm>[1-9]\d{0,8})\.scope|pve-container@(?P<ct>[1-9]\d{0,8})\.service)", re.ASCII)
 
 
 class GuestChange(Struct, frozen=True):

@@ -4,6 +4,7 @@ import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind, guest_changes
 from pveforensics.model import Event
@@ -11,8 +12,8 @@ from pveforensics.timebase import SECOND, Instant
 
 _OOM_KINDS = ("host.oom_detail", "oom_kill", "service.oom_killed")
 _CRASH_KINDS = ("process.segfault", "process.trap")
-_SCOPE = re.compile(r"(?:^|/)(?P<vmid>[1-9]\d{2,8})\.scope$", re.ASCII)
-_QEMU = re.compile(r"kvm|qemu-system-\w*|CPU \d+/KVM", re.ASCII)
+_SCOPE = LazyPattern(r"(?:^|/)(?P<vmid>[1-9]\d{2,8})\.scope$", re.ASCII)
+_QEMU = LazyPattern(r"kvm|qemu-system-\w*|CPU \d+/KVM", re.ASCII)
 _CLEANUP_FOLLOWS_US = 15 * SECOND
 _SAME_KILL_US = 5 * SECOND
 

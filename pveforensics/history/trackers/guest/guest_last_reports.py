@@ -1,10 +1,10 @@
 """What the peers of a node without logs know about its guests, from the metrics and the cluster log in /etc/pve."""
 
-import re
 from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
@@ -15,7 +15,7 @@ from pveforensics.model import Evidence
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import Instant
 
-_START_AT_BOOT = re.compile(r"starting task UPID:(?:[^:]+:){4}(?P<type>qmstart|vzstart):(?P<vmid>\d+):")
+_START_AT_BOOT = LazyPattern(r"starting task UPID:(?:[^:]+:){4}(?P<type>qmstart|vzstart):(?P<vmid>\d+):")
 
 
 class GuestReport(Struct, frozen=True):

@@ -7,6 +7,7 @@ from operator import itemgetter
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
@@ -14,7 +15,7 @@ from pveforensics.history.trackers.guest.guest_changes import GuestChange, Guest
 from pveforensics.model import Interval, Snapshot
 
 _GUEST_TYPES = {"qm_list": "vm", "pct_list": "ct"}
-_NAME_IN_COMMAND = re.compile(r"/usr/bin/kvm -id (?P<vmid>\d+) -name '?(?P<name>[\w.-]+)[ ,']", re.ASCII)
+_NAME_IN_COMMAND = LazyPattern(r"/usr/bin/kvm -id (?P<vmid>\d+) -name '?(?P<name>[\w.-]+)[ ,']", re.ASCII)
 
 
 def _listed_guests(

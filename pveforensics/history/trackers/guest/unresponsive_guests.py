@@ -1,11 +1,11 @@
 """Finds the VMs whose QEMU process did not respond to QMP commands."""
 
-import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import for_every_node
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes
@@ -28,7 +28,7 @@ LEAST_TIMEOUTS = 4
 _QEMU_THREADS = ("kvm", "CPU ", "iou-wrk")
 _MOST_LINES = 10_000
 _ROUND_US = MINUTE
-_TIMEOUT = re.compile(r"got timeout|socket - timeout")
+_TIMEOUT = LazyPattern(r"got timeout|socket - timeout")
 
 
 @for_every_node

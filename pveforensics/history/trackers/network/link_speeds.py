@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import first_field, for_every_node
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import is_stopping
@@ -12,7 +13,7 @@ from pveforensics.history.trackers.network.network_cards import BACK, LOST, expl
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.timebase import MINUTE, Instant
 
-_SPEED = re.compile(r"(?P<number>\d{1,6}(?:\.\d)?) ?(?P<unit>[MG])b", re.IGNORECASE)
+_SPEED = LazyPattern(r"(?P<number>\d{1,6}(?:\.\d)?) ?(?P<unit>[MG])b", re.IGNORECASE)
 _GIGABIT = 1000
 """The speed in Mbit/s that a NIC is assumed to have had if no earlier line states one."""
 

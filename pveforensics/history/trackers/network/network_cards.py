@@ -1,9 +1,9 @@
 """Finds NICs that hang, drop off their bus, lose their links, or are taken from the host by PCI passthrough."""
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.history.by_node import (
     first_field,
@@ -46,7 +46,7 @@ _LEAST_PORTS = 2
 _LEAST_SHARE = 0.8
 """A NIC is suspect if its ports drop together this often, and that makes up this share of the node's losses."""
 
-_PORT = re.compile(r"(?P<card>en(?:p\d+|s\d+|o\d+)(?:s\d+)?)f\d+(?:np\d+)?(?:d\d+)?$")
+_PORT = LazyPattern(r"(?P<card>en(?:p\d+|s\d+|o\d+)(?:s\d+)?)f\d+(?:np\d+)?(?:d\d+)?$")
 """Matches the udev name of one port of a multi-port NIC, such as `enp3s0f1` (systemd.net-naming-scheme(7))."""
 
 NOTHING_TOLD = {

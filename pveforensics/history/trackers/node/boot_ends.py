@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.by_node import first_lines, remembered
 from pveforensics.history.meanings import meaning_of
@@ -209,7 +210,7 @@ _NEXT_BOOT_TRACES_S = {
 The file system of a container or snapshot is recovered whenever it is mounted, so only a recovery in the first two
 minutes is attributed to the node.
 """
-_PREVIOUS_BOOT_FILE_NAME = re.compile(r"(?<![a-z0-9])b(?:oot)?[-_ ]{0,2}-?1(?![0-9])[^/]*$", re.IGNORECASE)
+_PREVIOUS_BOOT_FILE_NAME = LazyPattern(r"(?<![a-z0-9])b(?:oot)?[-_ ]{0,2}-?1(?![0-9])[^/]*$", re.IGNORECASE)
 """A file named after `journalctl -b -1`, which shows a boot to its last line."""
 
 _TRACES_OF_OPEN_FILES = frozenset({"journal_unclean", "filesystem_recovery", "syslog_nul_bytes"})

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import lines_of_rows, whole_number
 from pveforensics.history.timeline_index import TimelineIndex
@@ -27,7 +28,7 @@ from pveforensics.timebase import (
     parse_offset,
 )
 
-_LENGTH = re.compile(r"\((?:(\d{1,5})\+)?(\d{1,2}):(\d\d)(?::\d\d)?\)", re.ASCII)
+_LENGTH = LazyPattern(r"\((?:(\d{1,5})\+)?(\d{1,2}):(\d\d)(?::\d\d)?\)", re.ASCII)
 _RECORD_DELAY_US = 5 * MINUTE
 """The login record of a boot and its first journal entry are at most this far apart."""
 

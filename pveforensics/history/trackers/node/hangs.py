@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import for_every_node, remembered
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
@@ -23,7 +24,7 @@ _LAYER_OF_PROGRAM = {"df": "", "zpool": "zfs", "zfs": "zfs", "lvs": "disk", "pvs
 
 _LISTS_SNAPSHOTS = re.compile(r"-t (?:snapshot|all)")
 _LAYER_OF_MOUNT = {"nfs": "nfs", "nfs4": "nfs", "cifs": "cifs", "smb3": "cifs", "ceph": "cephfs", "fuse": "fuse"}
-_SYSTEM_MOUNT = re.compile(r"/etc/pve$|/var/lib/lxcfs$|/(?:proc|sys|run)/")
+_SYSTEM_MOUNT = LazyPattern(r"/etc/pve$|/var/lib/lxcfs$|/(?:proc|sys|run)/")
 
 _BACKUP_PROGRAMS = frozenset({"vzdump", "cstream", "tar", "rsync", "vma", "zstd", "lzop", "gzip", "pigz"})
 

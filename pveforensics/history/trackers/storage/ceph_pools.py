@@ -1,12 +1,11 @@
 """Finds the Ceph pools that block I/O as soon as one replica is missing."""
 
-import re
-
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 
-_INACTIVE_GROUP = re.compile(r"\bpg (\d+)\.[0-9a-f]+ is stuck inactive")
+_INACTIVE_GROUP = LazyPattern(r"\bpg (\d+)\.[0-9a-f]+ is stuck inactive")
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:

@@ -1,9 +1,9 @@
 """Finds the successful runs of a replication job in the logs."""
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import whole_number
 from pveforensics.history.timeline_index import TimelineIndex
@@ -16,7 +16,7 @@ _RUN_EVENTS = (
     "replication.job_failed",
     "replication.sync_incremental",
 )
-_EARLIER_RUN = re.compile(
+_EARLIER_RUN = LazyPattern(
     r"-base __replicate_(?P<base_of>[^\s_]+)_(?P<base>\d{9,11})"
     r"|prepare-local-job (?P<job>\S+) (?=.*--last_sync (?P<last_sync>\d{9,11}))"
 )

@@ -1,6 +1,5 @@
 """Finds the runs of storage replication that failed, and those whose log has no end."""
 
-import re
 from bisect import bisect_right
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache, partial
@@ -8,6 +7,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import for_every_node
 from pveforensics.history.meanings import replication_cause
 from pveforensics.history.nodes import is_off_on_purpose
@@ -72,8 +72,8 @@ _RUN_ENDS_US = 30 * SECOND
 """A run logs its end within this time after its error."""
 _BOOT_GRACE_S = 120.0
 """A node may still refuse connections for this long after its boot."""
-_CLEANUP = re.compile(r"(?i)\b(?:delete|removing|stale|warning)\b")
-_JOB_LOG_LINE = re.compile(r"\b(?P<jobid>\d{3,9}-\d{1,9}): (?P<reason>.+)")
+_CLEANUP = LazyPattern(r"(?i)\b(?:delete|removing|stale|warning)\b")
+_JOB_LOG_LINE = LazyPattern(r"\b(?P<jobid>\d{3,9}-\d{1,9}): (?P<reason>.+)")
 
 
 @for_every_node

@@ -10,6 +10,7 @@ from itertools import filterfalse, islice
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import for_every_node, remembered
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
@@ -66,7 +67,7 @@ _NAMED_BY = {
 _PLACEHOLDERS = {"vg": ("LVM",), "thin": ("LVM",), "server": ("ceph", "rbd", "iscsi", "backup-server")}
 """The generic names that a sign gets if its line has none, by what the name refers to."""
 
-_NOT_MOUNTED = re.compile(
+_NOT_MOUNTED = LazyPattern(
     r"directory (?:is expected to be a mount point but is not mounted: '[^']+'|'[^']+' does not exist or is unreachable)"
     r"|Host is down"
 )

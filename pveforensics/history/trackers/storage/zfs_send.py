@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec import Struct, field
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import for_every_node
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
@@ -38,7 +39,7 @@ _MOST_HARMLESS_SKIPS = 2
 _SOURCE = re.compile(r"\bzfs (?:send|snapshot) (?:-t \S+ |-\S* +|@\S+ )*(?P<name>[\w][^\s@|]*)@")
 _TARGET = re.compile(r"\bzfs (?:recv|receive) +(?:-[ox] \S+ +|-\S* +)*(?P<name>[\w][^\s@|;]*)")
 _SSH_HOST = re.compile(r"\| *(?:\S*/)?ssh +(?:-[bcFiJlmopS] *\S+ +|-\S+ +)*(?P<name>[\w\[][^\s|]*)")
-_DISK = re.compile(r"(?:^|/)(?:(?:vm|base)-(?P<vm>\d{3,9})|(?:subvol|basevol)-(?P<ct>\d{3,9}))-[^/]+$")
+_DISK = LazyPattern(r"(?:^|/)(?:(?:vm|base)-(?P<vm>\d{3,9})|(?:subvol|basevol)-(?P<ct>\d{3,9}))-[^/]+$")
 
 
 class _ZfsTransfer(Struct):

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from itertools import pairwise
 from typing import Any
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, prompt_command, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
@@ -12,11 +13,11 @@ from pveforensics.sources.readings import DocumentReading
 KIND = "ceph_status"
 
 _HEALTH = re.compile(r"^\s*(?:health:? )?(?P<health>HEALTH_(?:OK|WARN|ERR))\b[;\s]*(?P<rest>.*)$")
-_SECTION = re.compile(r"^\s*(?:(?:services|data|io|progress|id|mon|osd|mgr):|(?:mon|mgr|mds|fs|osd|pg)map\b)")
+_SECTION = LazyPattern(r"^\s*(?:(?:services|data|io|progress|id|mon|osd|mgr):|(?:mon|mgr|mds|fs|osd|pg)map\b)")
 _OSD_TREE_ROW = re.compile(
     r"^\s*-?\d+\s+(?:[a-z]\w*\s+)?[\d.]+\s+(?:host (?P<host>[\w.-]+)\s*$|(?P<osd>osd\.\d+)\s+(?P<state>up|down)\s)"
 )
-_OSD_TOTALS = re.compile(r"\b(?P<osds>\d{1,6}) (?:osds?:|total,) (?P<up>\d{1,6}) up\b")
+_OSD_TOTALS = LazyPattern(r"\b(?P<osds>\d{1,6}) (?:osds?:|total,) (?P<up>\d{1,6}) up\b")
 _MONITORS_UNREACHABLE = re.compile(
     r"RADOS timed out|monclient\(hunting\): authenticate timed out|error connecting to the cluster"
 )

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.dumps.dates import find_date
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -15,8 +16,8 @@ from pveforensics.timebase import SECOND, parse_local
 KIND = "certificate"
 
 _BEGIN, _END = "-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----"
-_DATE = re.compile(r"^\s*(?P<key>notBefore|notAfter)=(?P<date>\S.*?)\s*$")
-_NAME = re.compile(r"^\s*(?P<key>subject|issuer)=\s*(?P<name>\S.*?)\s*$")
+_DATE = LazyPattern(r"^\s*(?P<key>notBefore|notAfter)=(?P<date>\S.*?)\s*$")
+_NAME = LazyPattern(r"^\s*(?P<key>subject|issuer)=\s*(?P<name>\S.*?)\s*$")
 _TIME = rb"(?:\x17\x0d(\d{12})|\x18\x0f(\d{14}))Z"
 _VALIDITY = re.compile(_TIME + _TIME)
 """The validity period in DER (RFC 5280, 4.1.2.5). Times are `YYMMDDHHMMSSZ` until 2049, then `YYYYMMDDHHMMSSZ`."""

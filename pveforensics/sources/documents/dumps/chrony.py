@@ -2,6 +2,7 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
@@ -11,7 +12,7 @@ TRACKING, SOURCES = "chrony_tracking", "chrony_sources"
 _OFFSET = re.compile(r"^\s*System time\s*: (?P<seconds>\d{1,12}\.\d+) seconds (?P<side>fast|slow) of NTP", re.ASCII)
 _LEAP = re.compile(r"^\s*Leap status\s*: (?P<status>Normal|Insert second|Delete second|Not synchroni[sz]ed)")
 _HEADER = re.compile(r"^\s*MS Name/IP address\s+Stratum\s+Poll\s+Reach\b")
-_SOURCE = re.compile(r"^\s*[\^=#][*+?x~-]\s+\S+\s+\d+\s+-?\d+\s+(?P<reach>[0-7]{1,3})\s", re.ASCII)
+_SOURCE = LazyPattern(r"^\s*[\^=#][*+?x~-]\s+\S+\s+\d+\s+-?\d+\s+(?P<reach>[0-7]{1,3})\s", re.ASCII)
 
 
 def read_tracking(page: DocumentPage) -> DocumentReading:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.bundle.names import printable
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.stored_formats import require_known_format, stated_schema
 from pveforensics.model import NOT_COLLECTED, join_names
 from pveforensics.sources.documents.cut_lists import mark_cut
@@ -26,9 +27,9 @@ The first is for a command that failed or was stopped. The second is for output 
 STORED = re.compile(r"collect/manifest\.tsv$")
 """The path at which the script stores its manifest."""
 
-_TITLE = re.compile(r"# pveforensics collect (?P<version>\S+)(?: on (?P<node>\S+))?")
+_TITLE = LazyPattern(r"# pveforensics collect (?P<version>\S+)(?: on (?P<node>\S+))?")
 _MOMENT = re.compile(r"# (began|ended) ")
-_ETC_PVE_TIMEOUT = re.compile(r"/etc/pve (?:does not respond|could not be read \(find exit status 1(?:24|37)\))")
+_ETC_PVE_TIMEOUT = LazyPattern(r"/etc/pve (?:does not respond|could not be read \(find exit status 1(?:24|37)\))")
 _MOST_NAMED_LOGS = 2
 _COLUMNS = "outcome\twhat\twhy"
 
@@ -118,9 +119,9 @@ READER = DocumentReader(KIND, lambda page: 0.95 if is_original(page) else 0.0, r
 READERS = (READER,)
 
 
-_COMMAND_LINE = re.compile(r"### \[(?P<node>[A-Za-z0-9-]{1,63})\] (?P<command>\S.{0,400}) ###", re.ASCII)
-_BEGAN_LINE = re.compile(r"# began (?P<moment>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[+-]\d{4}), limit \d+ s", re.ASCII)
-_ENDED_LINE = re.compile(r"# ended \S+, (?P<outcome>\w+), exit (?P<code>\w+)", re.ASCII)
+_COMMAND_LINE = LazyPattern(r"### \[(?P<node>[A-Za-z0-9-]{1,63})\] (?P<command>\S.{0,400}) ###", re.ASCII)
+_BEGAN_LINE = LazyPattern(r"# began (?P<moment>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[+-]\d{4}), limit \d+ s", re.ASCII)
+_ENDED_LINE = LazyPattern(r"# ended \S+, (?P<outcome>\w+), exit (?P<code>\w+)", re.ASCII)
 _UNFINISHED = {
     "cut": "the output is cut off before the end of the command",
     "limit": "the command was stopped at its time limit, so its output is incomplete",

@@ -2,6 +2,7 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -11,7 +12,7 @@ KIND = "edac_counters"
 
 _PART = r"(?a)^/?sys/devices/system/edac/mc/(?P<part>mc\d+(?:/(?:dimm|rank)\d+)?)/"
 _COUNT = re.compile(rf"{_PART}(?:dimm_)?(?P<counter>ce|ue)_count:(?P<count>\d{{1,10}})$")
-_LABEL = re.compile(rf"{_PART}dimm_label:(?P<label>.{{1,80}})$")
+_LABEL = LazyPattern(rf"{_PART}dimm_label:(?P<label>.{{1,80}})$")
 
 
 def read(page: DocumentPage) -> DocumentReading:

@@ -5,6 +5,7 @@ A lost neighbor disappears from its list, so only the two lists together show th
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -15,8 +16,8 @@ KIND = "fabric_neighbors"
 _INTERFACES = re.compile(r"^\s*Interface\s+CircId\s+State\s+Type\s+Level")
 _NEIGHBORS = re.compile(r"^\s*System Id\s+Interface\s+L\s+State\s+Holdtime")
 # FRR pads its columns without separating them, so a long name touches the next column.
-_INTERFACE = re.compile(r"^\s*(?P<iface>\S{1,15}?)\s*0x[0-9a-f]+\s+(?:Up|Down|Init|Config)\s+(?P<type>\w+)\s+L\d")
-_NEIGHBOR_UP = re.compile(r"^\s*(?P<names>\S.{0,280}?)[123]\s+Up\s")
+_INTERFACE = LazyPattern(r"^\s*(?P<iface>\S{1,15}?)\s*0x[0-9a-f]+\s+(?:Up|Down|Init|Config)\s+(?P<type>\w+)\s+L\d")
+_NEIGHBOR_UP = LazyPattern(r"^\s*(?P<names>\S.{0,280}?)[123]\s+Up\s")
 _PASSIVE = ("lo", "dummy_")
 """How the names of the interfaces begin that only hold the node's own address."""
 

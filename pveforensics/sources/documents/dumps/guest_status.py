@@ -1,15 +1,14 @@
 """Reads the output of `qm status`, whose VM is named only in the command or in the file name."""
 
-import re
-
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, plain_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
 KIND = "qm_status"
 
-_COMMAND = re.compile(r"(?a)\bqm[-_ ]+status[-_ ]+(?P<vmid>[1-9]\d{2,8})(?!\d)")
-_STATUS = re.compile(r"(?a)status: (?P<status>[a-z-]{3,20})\s*$")
+_COMMAND = LazyPattern(r"(?a)\bqm[-_ ]+status[-_ ]+(?P<vmid>[1-9]\d{2,8})(?!\d)")
+_STATUS = LazyPattern(r"(?a)status: (?P<status>[a-z-]{3,20})\s*$")
 
 
 def _score(page: DocumentPage) -> float:

@@ -4,6 +4,7 @@ import re
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.dumps.dates import find_date
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -14,8 +15,8 @@ KIND = "ha_status"
 _LINE = re.compile(
     r"^\W{0,4}(?P<type>quorum|master|fencing|lrm|service)\s+(?P<rest>(?:OK|No quorum\b|armed|standby|disarm|[\w.-]+ \(|(?:vm|ct):\d+ \().*)$"
 )
-_NAMED = re.compile(r"^(?P<name>\S+) \((?P<inside>.*)\)\s*(?P<tail>\S.*)?$")
-_DATE = re.compile(r",\s*((?:[A-Z][a-z]{2} ){2}[ \d]?\d \d\d:\d\d:\d\d \d{4})")
+_NAMED = LazyPattern(r"^(?P<name>\S+) \((?P<inside>.*)\)\s*(?P<tail>\S.*)?$")
+_DATE = LazyPattern(r",\s*((?:[A-Z][a-z]{2} ){2}[ \d]?\d \d\d:\d\d:\d\d \d{4})")
 
 
 def read(page: DocumentPage) -> DocumentReading:

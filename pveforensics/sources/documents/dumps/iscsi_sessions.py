@@ -2,6 +2,7 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -10,7 +11,7 @@ from pveforensics.sources.readings import DocumentReading
 KIND = "iscsi_sessions"
 
 _TARGET = re.compile(r"^\s*Target: (?P<target>(?:iqn|eui|naa)\.\S+)")
-_PORTAL = re.compile(r"^\s*Current Portal: (?P<portal>[^\s,]+)")
+_PORTAL = LazyPattern(r"^\s*Current Portal: (?P<portal>[^\s,]+)")
 _STATE = re.compile(r"^\s*iSCSI Session State: (?P<state>\w+)")
 _DOWN = frozenset({"FAILED", "FREE"})
 """The kernel's states other than LOGGED_IN. iscsiadm prints `Unknown` if it cannot read the state."""

@@ -7,13 +7,14 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.dates import time_in_file_name
 from pveforensics.sources.documents.dumps.ha_status import row_of_status
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 from pveforensics.timebase import SECOND
 
-_LRM_PATH = re.compile(r"(?:^|/)nodes/([\w.-]+)/lrm_status$")
+_LRM_PATH = LazyPattern(r"(?:^|/)nodes/([\w.-]+)/lrm_status$")
 _BEGINNINGS = re.compile(
     rb'\s*\{\s*"(?:(?:nodename|master_node|node_status|service_status)"|\d+":\s*\{\s*"local/[\w.-]+":\s*\{)'
 )

@@ -2,6 +2,7 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
@@ -9,8 +10,8 @@ from pveforensics.sources.readings import DocumentReading
 KIND = "link_settings"
 
 _HEADING = re.compile(r"^\s*Settings for (?P<iface>[\w.-]{1,15}):\s*$", re.ASCII)
-_PAIR = re.compile(r"^\s*(?P<key>[A-Z][A-Za-z -]{2,50}):\s*(?P<value>.*)$")
-_MODE = re.compile(r"\b(?P<speed>\d{2,7})base\S+/(?P<duplex>Half|Full)\b", re.ASCII)
+_PAIR = LazyPattern(r"^\s*(?P<key>[A-Z][A-Za-z -]{2,50}):\s*(?P<value>.*)$")
+_MODE = LazyPattern(r"\b(?P<speed>\d{2,7})base\S+/(?P<duplex>Half|Full)\b", re.ASCII)
 _SPEED = re.compile(r"(?P<speed>\d{2,7})Mb/s", re.ASCII)
 _FAST_ETHERNET = 100
 _SUPPORTED = "Supported link modes"

@@ -4,6 +4,7 @@ import re
 
 from msgspec import Struct
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, decimal_node_id, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
@@ -12,8 +13,8 @@ KIND = "link_status"
 
 _LOCAL = re.compile(r"^\s*Local node ID (?P<id>0x[0-9a-fA-F]{1,8}|\d{1,10})(?:, transport (?P<transport>\w+))?")
 _LINK = re.compile(r"^\s*(?:LINK|RING) ID (?P<link>\d{1,2})(?:\s+(?P<proto>\w+))?\s*$")
-_ADDRESS = re.compile(r"^\s*(?:addr|id)\s*=\s*(?P<address>\S+)")
-_STATUS = re.compile(r"^\s*status\s*=\s*(?P<status>\S.*)$")
+_ADDRESS = LazyPattern(r"^\s*(?:addr|id)\s*=\s*(?P<address>\S+)")
+_STATUS = LazyPattern(r"^\s*status\s*=\s*(?P<status>\S.*)$")
 _ROW = re.compile(
     r"^\s*(?P<word>nodeid|node)\s*:?\s*(?P<id>\d{1,10}):\s*(?:link enabled:(?P<enabled>\d)\s+link connected:(?P<connected>\d)"
     r"|(?P<state>connected|disconnected|localhost)(?P<off>\s*\(not enabled\))?)"

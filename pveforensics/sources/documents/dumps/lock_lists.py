@@ -5,6 +5,7 @@ A held lock is no fault, because every task takes one. The snapshots only add to
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
@@ -17,7 +18,7 @@ _DIRECTORY = re.compile(
     re.ASCII,
 )
 _FILE = re.compile(r"^(?P<device>\d{1,20}) (?P<inode>\d{1,20}) run/lock/(?P<name>\S+)$", re.ASCII)
-_HOLDER = re.compile(
+_HOLDER = LazyPattern(
     r"^\d+: FLOCK +ADVISORY +(?:READ|WRITE) +(?P<pid>[1-9]\d*)"
     r" (?P<major>[0-9a-f]{2,3}):(?P<minor>[0-9a-f]{2,5}):(?P<inode>\d+) ",
     re.ASCII,

@@ -2,6 +2,7 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
@@ -10,7 +11,7 @@ MACHINE_ID = "machine_id"
 BIOS_VERSION = "bios_version"
 NIC_DRIVER = "nic_driver"
 
-_MACHINE_ID_NAME = re.compile(r"(?:etc[-_])?machine[-_]id(?:\.txt)?")
+_MACHINE_ID_NAME = LazyPattern(r"(?:etc[-_])?machine[-_]id(?:\.txt)?")
 _MACHINE_ID = re.compile(r"[0-9a-f]{32}")
 _NOT_YET_SET = ("", "uninitialized")
 
@@ -20,7 +21,7 @@ _NO_BIOS_VERSION = ("not specified", "default string", "to be filled by o.e.m.")
 
 _DRIVER = re.compile(r"^\s*driver: (?P<driver>[\w-]+)\s*$", re.ASCII)
 _FIRMWARE = re.compile(r"^\s*firmware-version:\s*(?P<version>.*)$")
-_BUS = re.compile(r"^\s*bus-info:\s*(?P<address>\S*)\s*$")
+_BUS = LazyPattern(r"^\s*bus-info:\s*(?P<address>\S*)\s*$")
 
 _LONGEST_VERSION = 100
 

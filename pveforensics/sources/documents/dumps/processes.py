@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -13,7 +14,7 @@ WAITS = "process_waits"
 VMS = "vm_processes"
 
 _HEADING = re.compile(r"^(?=.*\bPID\b)(?=.*\b(?:STAT|S)\b)(?=.*\bELAPSED\b)(?=.*\b(?:COMMAND|CMD)\b)[A-Z%\s]+$")
-_AGE = re.compile(r"(?:(?:(?P<days>\d+)-)?(?:(?P<hours>\d+):)?(?P<minutes>\d+):)?(?P<seconds>\d+)", re.ASCII)
+_AGE = LazyPattern(r"(?:(?:(?P<days>\d+)-)?(?:(?P<hours>\d+):)?(?P<minutes>\d+):)?(?P<seconds>\d+)", re.ASCII)
 _SECONDS = {"days": 86_400, "hours": 3600, "minutes": 60, "seconds": 1}
 _KTHREADD = "2"
 _OLD_S = 120

@@ -2,6 +2,7 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
@@ -18,7 +19,7 @@ _ERROR_LINES = 5
 _MAIL = re.compile(
     r"^\s*Replication job '?(?P<job>\d{3,9}-\d{1,9})'? with target '(?P<target>[\w.-]+)' and schedule .* failed"
 )
-_MAIL_FIELD = re.compile(
+_MAIL_FIELD = LazyPattern(
     r"^\s*(?:Last successful sync: *(?P<last_sync>\d[\d-]+ [\d:]+)|Next sync try: *(?P<next_sync>\d[\d-]+ [\d:]+)"
     r"|Failure count: *(?P<fail_count>\d{1,6})|Error:(?P<state>.*))"
 )

@@ -6,6 +6,7 @@ status`, and the errors that tools print when their daemon is not running.
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.dumps.dates import find_date
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -21,11 +22,11 @@ _UNIT_LIST_ROW = re.compile(
     r"deactivating)\s+(?P<sub>[a-z-]+)(?:\s+(?P<desc>\S.*))?$"
 )
 _STATUS_TITLE = re.compile(rf"^\s*[●○×*x↻]\s+(?P<unit>[\w@:.\\-]+\.(?:{_SUFFIX}))(?: - (?P<desc>.*))?\s*$")
-_LOADED = re.compile(r"^\s*Loaded: (?P<load>[a-z-]+) \((?:[^;)]*; (?P<startup>[a-z-]+))?")
+_LOADED = LazyPattern(r"^\s*Loaded: (?P<load>[a-z-]+) \((?:[^;)]*; (?P<startup>[a-z-]+))?")
 _ACTIVE = re.compile(
     r"^\s*Active: (?P<active>[a-z]+)(?: \((?:Result: (?P<result>[^)]*)|[^)]*)\))?(?: \(Result: (?P<late>[a-z-]+)\))?(?: since (?P<since>[^;]+)(?:; *(?P<age>.*))?)?\s*$"
 )
-_PROPERTY = re.compile(r"^(?P<name>Id|ActiveState|UnitFileState|Result)=(?P<value>\S*)\s*$")
+_PROPERTY = LazyPattern(r"^(?P<name>Id|ActiveState|UnitFileState|Result)=(?P<value>\S*)\s*$")
 """A line of `systemctl show`."""
 _SHOW_ACTIVE_STATE = re.compile(r"^ActiveState=\w+\s*$")
 _UNIT_FILE_ROW = re.compile(

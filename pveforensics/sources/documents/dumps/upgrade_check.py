@@ -2,6 +2,7 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import count_words
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -13,7 +14,7 @@ _TOOL = re.compile(r"\bpve\dto\d{1,2}\b")
 _HEADING = re.compile(r"^\s*= (?:CHECKING [A-Z /-]+|MISCELLANEOUS CHECKS|SUMMARY) =$")
 _PASSED = re.compile(r"^\s*(?:PASS|SKIP): \S")
 _FAILED = re.compile(r"^\s*FAIL: (?P<text>\S.*)")
-_BROKEN = re.compile(
+_BROKEN = LazyPattern(
     r"(?i)is in state|not (?:configured or )?active|quor|offline|unhealthy|health|unable to|cannot|failed to"
 )
 """These failures describe a fault of the running node. The others only prevent the upgrade."""

@@ -1,16 +1,16 @@
 """Reader of /var/lib/pve-zsync/sync_state. pve-zsync runs from cron, so only this file records a failed job."""
 
 import json
-import re
 from collections.abc import Iterator, Mapping
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.json_state import as_texts
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
 KIND = "zsync_state"
 
-_LAST_SYNC = re.compile(r"\d{4}-\d\d-\d\d_\d\d:\d\d:\d\d")
+_LAST_SYNC = LazyPattern(r"\d{4}-\d\d-\d\d_\d\d:\d\d:\d\d")
 _GUEST_TYPES = {"qemu": "vm", "lxc": "ct"}
 
 

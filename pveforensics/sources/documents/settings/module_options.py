@@ -2,14 +2,15 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
 KIND = "module_options"
 
-_PLACE = re.compile(r"(?:^|/)modprobe\.d/[^/]+\.conf$")
+_PLACE = LazyPattern(r"(?:^|/)modprobe\.d/[^/]+\.conf$")
 """The path of such a file. modprobe ignores other extensions."""
-_OPTIONS = re.compile(r"\s*options\s+(?P<module>[\w-]+)\s+(?P<options>[^#]*)", re.ASCII)
+_OPTIONS = LazyPattern(r"\s*options\s+(?P<module>[\w-]+)\s+(?P<options>[^#]*)", re.ASCII)
 _NO_RESET = {"ipmi_watchdog": ("action", "none"), "softdog": ("soft_noboot", "1")}
 """The option and value with which a module does nothing when its timer expires."""
 

@@ -1,13 +1,13 @@
 """Reads user.cfg for its names alone, so that --redact finds them in other files. No report shows its content."""
 
-import re
 import urllib.parse
 from collections.abc import Iterator
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
-_ENTRY = re.compile(r"(?:user|token|group|pool|role|acl):\S")
+_ENTRY = LazyPattern(r"(?:user|token|group|pool|role|acl):\S")
 _COLUMNS = {
     "user": {1: "user", 4: "person", 5: "person", 6: "user", 7: "text"},
     "token": {1: "user", 4: "text"},
