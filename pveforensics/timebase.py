@@ -174,8 +174,8 @@ def merge_spans(spans: Iterable[tuple[Instant, Instant]], gap_us: int = 0) -> tu
 @functools.lru_cache(maxsize=4096)
 def rfc3339(us: int) -> str:
     """Format microseconds since 1970 as RFC 3339 with milliseconds. It is cached, because reports repeat times."""
-    moment = _EPOCH_WITHOUT_ZONE + dt.timedelta(microseconds=us)
-    return moment.isoformat(timespec="milliseconds") + "Z"
+    moment = _EPOCH_WITHOUT_ZONE + dt.timedelta(0, 0, us)
+    return moment.isoformat("T", "milliseconds") + "Z"
 
 
 # --- calendars and zones -----------------------------------------------------------------------

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.case.cited_lines import CitedLines
-from pveforensics.common.masking import mask_secrets, mask_texts
+from pveforensics.common.masking import mask_fields, mask_secrets, mask_texts
 from pveforensics.findings.subjects import subject_from_lists
 from pveforensics.timebase import Instant, Meaning
 
@@ -44,6 +44,8 @@ class TwinMaker:
             return self._recurring_twin(value)
         if kind is model.Evidence:
             return self.cited.cite([value])[0]
+        if kind is dict and all(type(item) is str for item in value.values()):
+            return mask_fields(value)
         if isinstance(value, Struct):
             return self.twin(value)
         return value.value if isinstance(value, enum.Enum) else mask_texts(value)
@@ -57,7 +59,8 @@ class TwinMaker:
         differing = _DIFFERING_FIELDS[kind](value) if kind in _DIFFERING_FIELDS else {}
         for name in twin.__struct_fields__:
             if name not in converted:
-                converted[name] = self.convert(differing[name] if name in differing else getattr(value, name))
+                field = differing[name] if name in differing else getattr(value, name)
+                converted[name] = field if type(field) in _WITHOUT_CHANGE else self.convert(field)
         return twin(**converted)
 
     def _recurring_twin(self, value: Struct) -> Any:

@@ -41,7 +41,7 @@ _SEARCHES = tuple((needed, LazyPattern(hint)) for needed, hint in _HINTS)
 """Each hint as a substring that a text must contain and its expression."""
 
 
-@functools.lru_cache(maxsize=2**12)  # Several events and intervals often cite the same line.
+@functools.lru_cache(maxsize=2**13)  # Several events and intervals often cite the same line.
 def _may_hold_secret(text: str) -> bool:
     """Return whether a text may hold a secret. This cheap test spares most texts the full set of patterns."""
     if _PLAIN.fullmatch(text) is not None:
@@ -65,7 +65,7 @@ def _has_word(lower: str) -> bool:
     return any(map(lower.__contains__, _WORDS))
 
 
-@functools.lru_cache(maxsize=2**12)
+@functools.lru_cache(maxsize=2**14)
 def _shape_has_hint(shape: bytes) -> bool:
     """Return the verdict for all texts that differ only in digits, as most lines and sentences of a report do."""
     return _has_hint(shape.decode("utf-8", "surrogatepass"))
@@ -281,7 +281,7 @@ def mask_lines(lines: Sequence[str]) -> tuple[str, ...]:
 
 def mask_fields(fields: Mapping[str, str]) -> Mapping[str, str]:
     """Return the fields of an event or interval with the secrets in their values masked."""
-    if not any(_may_hold_secret(value) for value in fields.values()):
+    if not any(map(_may_hold_secret, fields.values())):
         return fields
     return {name: mask_secrets(value) for name, value in fields.items()}
 

@@ -87,7 +87,7 @@ def local_time(moment: Instant, clock: WallClock = WallClock()) -> datetime.date
 
 def time_words(moment: Instant, clock: WallClock = WallClock(), *, seconds: bool = False) -> str:
     """Return `02:16` or `02:16:05`."""
-    return local_time(moment, clock).strftime("%H:%M:%S" if seconds else "%H:%M")
+    return local_time(moment, clock).time().isoformat("seconds" if seconds else "minutes")
 
 
 def date_words(moment: Instant, clock: WallClock = WallClock(), *, year: bool = False) -> str:

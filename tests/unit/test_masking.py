@@ -1,12 +1,14 @@
 """Masking: which parts of a text are secrets, and which only look like some."""
 
 import re
+import re._parser as regex_parser
 
 import msgspec
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from pveforensics.common import masking
 from pveforensics.common.masking import (
     MASK,
     MAY_HOLD_SECRET,
@@ -17,6 +19,7 @@ from pveforensics.common.masking import (
     mask_texts,
     secrets_in,
 )
+from pveforensics.resources import read_table
 from tests.fixtures.secret_forms import CLEAN, SECRETS
 
 HEAD = "2026-11-22T11:13:10.208308+00:00 pve1 app[7]: "
@@ -123,3 +126,11 @@ def test_needles_skip_only_the_items_without_them(text, extra):
 
     assert changed[0] is plain
     assert changed[1]["key"].text == text.swapcase()
+
+
+def test_each_form_requires_the_string_that_selects_it():
+    table = read_table(masking.__file__, "masking.toml")
+    for expression, _, needed in table["forms"]["secrets"]:
+        elements = regex_parser.parse(masking._with_parts(expression).replace(r"\K", ""))
+        literals = "".join(chr(code) if kind is regex_parser.LITERAL else "\0" for kind, code in elements)
+        assert needed in literals.lower(), expression

@@ -76,8 +76,9 @@ class NodeZone(Struct, frozen=True):
         """Return the offset that was seen closest to a local time, or the earlier of two equally close ones."""
         following = bisect_left(self.seen, (local,))
         neighbors = self.seen[max(following - 1, 0) : following + 1]
-        _, offset = min(neighbors, key=lambda pair: abs(pair[0] - local))
-        return offset
+        before, offset_before = neighbors[0]
+        after, offset_after = neighbors[-1]
+        return offset_before if local - before <= after - local else offset_after
 
 
 class ZonesByNode(Struct, frozen=True):

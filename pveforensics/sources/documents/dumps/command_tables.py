@@ -27,7 +27,7 @@ class CommandTable(Struct, frozen=True):
     """
 
     kind: str
-    row: re.Pattern[str]
+    row: LazyPattern
     heading: re.Pattern[str] | None
     columns: Callable[[re.Match[str]], dict[str, str]]
     may_be_empty: bool = False
@@ -197,7 +197,7 @@ COLUMNS: dict[str, Callable[[re.Match[str]], dict[str, str]]] = {
 TABLES = tuple(
     CommandTable(
         kind,
-        re.compile(table.pop("row")),
+        LazyPattern(table.pop("row")),
         re.compile(table.pop("heading")) if "heading" in table else None,
         COLUMNS.get(kind, lambda found: found.groupdict(default="")),
         **table,

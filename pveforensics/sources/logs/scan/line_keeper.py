@@ -35,7 +35,7 @@ class _RawBlock(Struct, frozen=True, gc=False):
 
     first: int
     lines: int
-    data: bytes
+    data: bytes | memoryview
     signatures: frozenset[str]
 
 
@@ -66,7 +66,8 @@ class _KeptTexts:
         for signature in reasons:
             self._blocks_of[signature].add(index)
         if len(self.texts) > MOST_BLOCKS:
-            self._remove(max(self._rarest_counts, key=self._rarest_counts.__getitem__))
+            highest = max(self._rarest_counts.values())
+            self._remove(next(block for block, count in self._rarest_counts.items() if count == highest))
 
     def _rate(self, index: int) -> None:
         self._rarest_counts[index] = min(map(self.counts.__getitem__, self._reasons[index]))
@@ -99,6 +100,13 @@ class LineKeeper:
 
     def take(self, piece: bytes, line_starts: Sequence[int] = ()) -> None:
         """Receive the next complete lines, without the last newline. Known `line_starts` save counting the lines."""
+        self._split(piece, line_starts)
+        # A view would keep the whole piece in memory.
+        self._waiting = deque(replace(block, data=bytes(block.data)) for block in self._waiting)
+
+    def _split(self, piece: bytes, line_starts: Sequence[int]) -> None:
+        """Add the blocks of a piece. Most of them are dropped at once, so their text is not copied."""
+        view = memoryview(piece)
         start = lines_above = 0
         while True:
             least_end = start + max(BLOCK - len(self._rest), 0)
@@ -106,10 +114,13 @@ class LineKeeper:
                 self._rest += piece[start:] + b"\n"
                 return
             end = piece.find(b"\n", least_end)
-            data = self._rest + piece[start : end if end >= 0 else None]
+            text = view[start : end if end >= 0 else None]
             lines_so_far = bisect_right(line_starts, end, lines_above) if end >= 0 else len(line_starts)
-            is_counted = bool(line_starts) and not self._rest
-            self._add(data, lines_so_far - lines_above if is_counted else data.count(b"\n") + 1)
+            if line_starts and not self._rest:
+                self._add(text, lines_so_far - lines_above)
+            else:
+                data = self._rest + text
+                self._add(data, data.count(b"\n") + 1)
             lines_above = lines_so_far
             self._rest = b""
             if end < 0:
@@ -125,10 +136,10 @@ class LineKeeper:
             self._blocks[index] = _with_text(self._blocks[index], text)
         for block in self._waiting:
             self._note_position(block)
-            self._blocks[-1] = _with_text(self._blocks[-1], _shortened(block.data))
+            self._blocks[-1] = _with_text(self._blocks[-1], _shortened(bytes(block.data)))
         return tuple(self._blocks), isal_zlib.compress(msgpack.encode(self._heads), 1)
 
-    def _add(self, data: bytes, lines: int) -> None:
+    def _add(self, data: bytes | memoryview, lines: int) -> None:
         """Add a block. Once the log is known to be long, decide about each block that has two others after it."""
         first = self._next_line
         self._next_line += lines
@@ -159,7 +170,7 @@ class LineKeeper:
 
     def _keep(self, block: _RawBlock, reasons: frozenset[str]) -> None:
         """Keep the position of a block, and its text for as long as there is space."""
-        self._texts.add(len(self._blocks), _shortened(block.data), reasons)
+        self._texts.add(len(self._blocks), _shortened(bytes(block.data)), reasons)
         self._note_position(block)
         self._joined = 0
 
@@ -175,7 +186,7 @@ class LineKeeper:
 
     def _note_position(self, block: _RawBlock) -> None:
         self._blocks.append(LineBlock(block.first, block.lines))
-        self._heads.append(block.data.lstrip(b"\0\r\n")[:_HEAD])
+        self._heads.append(bytes(block.data).lstrip(b"\0\r\n")[:_HEAD])
 
 
 def _with_text(block: LineBlock, text: bytes) -> LineBlock:

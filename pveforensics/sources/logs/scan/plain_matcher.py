@@ -28,7 +28,10 @@ class PlainMatcher:
         ]
         lower = buffer.lower() if self._alarms else b""
         return found + [
-            end << LITERAL_BITS | len(self._literals) for word in self._alarms for end in _once_a_line(word, lower)
+            end << LITERAL_BITS | len(self._literals)
+            for word in self._alarms
+            if word in lower
+            for end in _once_a_line(word, lower)
         ]
 
 
