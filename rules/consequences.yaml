@@ -1,4 +1,25 @@
-# What leads to what: findings of one class cause findings of another, if time and nodes allow it. docs/development/rules-format.md has the keys.
+# What leads to what: findings of one class cause findings of another, if time and nodes allow it.
+#
+# - `causes`, `effects`: The finding classes on each side of the link.
+# - `cause_rules`, `effect_rules`: Restricts one side to rules whose IDs start with these prefixes.
+# - `except_rules`: Excludes rules whose IDs start with these prefixes from both sides.
+# - `cause_units`, `effect_units`: Restricts the findings of one side that are about a service to these systemd units.
+# - `shared`: What the findings must have in common: a node (`same`), a `guest`, a `vmid` (also that of a subject), a `storage`, a replication
+#   `job`, a `device` of one node, a cited `line`, or nothing (`any`). With `other`, the effect must be on a node that the cause does not
+#   involve.
+# - `within`: The maximum time between the end of the cause and the start of the effect.
+# - `after_recovery`: How long a cause that is known to be over can still have this effect, up to `within`. The default is 0.
+# - `while_it_lasts`: The effect ends with its cause. `within` then applies only to a cause without a duration.
+# - `blocks_io`: The cause is a storage failure. Without a logged end, it lasts until the end of the logs. If it names guests, the effect must
+#   involve one of them. Catastrophic command output without a time explains an effect that has no other link and no end.
+# - `lasted`: The minimum duration of the cause.
+# - `logged_late`: The maximum time by which the first line of the cause may follow its effects. Unless the path is `standing`, a fault that
+#   ended over a minute before that line is not linked.
+# - `standing`: The cause is a setting that applies at all times. It is linked if the effect lists it among its own causes, or if both involve
+#   the same guest.
+# - `undated`: The effect may also be an undated status. It is linked to the latest cause without a logged recovery.
+# - `only_related`: The findings form one incident, but the report does not claim a causal link.
+# - `because`: The mechanism that the report describes. It must be true for every pair of rules that the entry can link.
 #
 # Times: corosync may need up to 50 s to see a loss (corosync:exec/totemconfig.c), a watchdog fires 60 s after the last renewal and resets within
 # 10 s more (pve-ha-manager:src/watchdog-mux.c), the master fences 60 s after it lost sight of a node. A card that stopped sending is reported when

@@ -1,5 +1,5 @@
 # What error texts mean, each with its wording and its remedy. The first entry that matches counts.
-# docs/development/rules-format.md describes the keys. Most texts are those of `die` in proxmox/qemu-server, pve-container,
+# docs/development/rule-files.md describes the keys. Most texts are those of `die` in proxmox/qemu-server, pve-container,
 # pve-storage, pve-manager and pve-guest-common. The others come from the programs that these run.
 
 # Replicas

@@ -1,5 +1,23 @@
 # Known bugs of package versions. A bug is added to a finding of its `rules` only if the bundle shows the symptom (`where`, `trace`, `when`)
-# and an installed version from `since` on and before `cured`. docs/development/rules-format.md has the keys.
+# and an installed version from `since` on and before `cured`.
+#
+# - id: aacraid-resets
+#   package: kernel                      # Or a package from `pveversion -v`. Use a list if it has several names.
+#   since: "6.5"                         # The first affected version.
+#   cured: "6.5.11-8"                    # The first fixed version. Omit it if no fix is known.
+#   cured_release: "6.5.11-8"            # optional: the first kernel release (`uname -r`) that may have the fix
+#   other_series: [{since: "6.8", cured: "6.8.4-1"}]  # Further series that have the bug and a fix of their own.
+#   rules: [disk-controller-fails]       # The findings that this fault can explain.
+#   where: {device: {contains: aacraid}} # Field tests for the primary match.
+#   trace: {function: aac_eh_host_reset} # Tests of `function` and `module` for one frame of the kernel's call trace.
+#   when: {event: ..}                    # An additional clause, in which the primary match is named `trouble`.
+#   says: "the aacraid driver repeatedly resets its controller"
+#   until: "Until then, ..."             # A workaround.
+#   sources: ["https://.."]
+#
+# `trace` sees the faulting function (`RIP:`) and the frames of common modules within 10 s of the primary match. Kernel versions are those of
+# the package. Up to Proxmox VE 7, one release can be several packages (5.15.35-1-pve is 5.15.35-1 to -3). The package version then comes from
+# the boot banner or `pveversion -v`; without either, the release is compared with `cured_release`.
 
 # --- the kernel and its drivers ---------------------------------------------------------------
 

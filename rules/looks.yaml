@@ -1,5 +1,5 @@
 # The read-only checks that `pveforensics explain` suggests. The verdicts refer to them by id.
-# A command must run as it is written, so it has no placeholders. docs/development/events-format.md describes the keys.
+# A command must run as it is written, so it has no placeholders. docs/development/rule-files.md describes the keys.
 
 # Cluster
 

@@ -1,5 +1,5 @@
 # TODO Name the source file or manual page that this rule is based on.
-# All keys are described in docs/development/rules-format.md. For an example, run `pveforensics rules show self-fence`.
+# All keys are described in docs/development/writing-rules.md. For an example, run `pveforensics rules show self-fence`.
 id: $id
 class: $class_
 criticality: medium  # info, low, medium, high or catastrophic

@@ -1,4 +1,8 @@
-"""Measures each node's offset from the common clock, era by era, as the difference that most anchors agree on."""
+"""Measures each node's offset from the common clock, era by era, as the difference that most anchors agree on.
+
+With two nodes, the anchors show the difference but not which clock is correct. The node with a known time zone is the
+reference. If that does not decide it, the first node by name is used.
+"""
 
 from bisect import bisect_left, bisect_right, insort
 from collections import Counter, defaultdict

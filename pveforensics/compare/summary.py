@@ -1,4 +1,17 @@
-"""The first screen of a comparison: its headline and its key facts."""
+"""The first screen of a comparison: its headline and its key facts.
+
+The first result that fits applies. An improvement is a finding that is resolved or was not seen again.
+
+- Not the same cluster: The inputs were compared only because of `--anyway`.
+- Worse: A new or worse finding is more severe than every improvement.
+- Mixed: There is a new or worse finding, and an improvement that is at least as severe.
+- Unknown: A status is unknown or an input is incomplete or the new one lacks a node, and either the result would be
+  Unchanged or a finding may be new. The latter is ignored if an ongoing failure has ended that is more severe than
+  every finding that is present or may be new.
+- Unchanged: Nothing improved, or an event occurred again that is more severe than every improvement.
+- Better: A finding is resolved, no status is unknown, and both inputs are complete, without a lost node.
+- Possibly better: Any other improvement. An event that was not seen again may have happened outside the logs.
+"""
 
 from collections.abc import Sequence
 

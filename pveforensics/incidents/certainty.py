@@ -1,4 +1,13 @@
-"""How certain a cause may be called, given its support, its finding and the other findings of the incident."""
+"""How certain a cause may be called, given its support, its finding and the other findings of the incident.
+
+- A cause is never more certain than its finding, or than the strongest finding in the incident that describes the
+  cause.
+- A cause is at most possible if no line supports it, or if its finding is undated and no line states the cause.
+- Within an incident, a cause has a single confidence level and cannot also be ruled out. If findings disagree, likely
+  takes precedence over confirmed. A possible cause is withdrawn if another finding has stronger evidence for the same
+  cause.
+- A cause that only restates its finding, such as a network failure for a hung NIC, is not shown.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

@@ -1,4 +1,8 @@
-"""Attributes each downtime of a guest to the finding that caused it. The incident of that finding owns the outage."""
+"""Attributes each downtime of a guest to the finding that caused it. The incident of that finding owns the outage.
+
+The cause is the end of the guest's node or process, or else a loss of quorum before a fence, or a failure that was
+affecting the guest.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property

@@ -1,4 +1,8 @@
-"""Decides whether a failure is over at the end of the logs. The recommended steps and the summary both ask here."""
+"""Decides whether a failure is over at the end of the logs. The recommended steps and the summary both ask here.
+
+Command output outranks older logs. A failure without a logged recovery is over if dated output from after its last
+message shows that what failed is working. If its messages merely stop, the result is unknown.
+"""
 
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence

@@ -85,7 +85,7 @@ class Ending(enum.StrEnum):
 
 
 class Headline(Struct, frozen=True, gc=False):
-    """The parts from which sentences about a finding are built; `docs/development/rules-format.md` describes each.
+    """The parts from which sentences about a finding are built; `docs/development/writing-rules.md` describes each.
 
     `about` says what the subject is: `nodes`, `guests` or a `thing`. `reason_elsewhere` is `reason` with the names of
     the nodes, for a sentence about other nodes.

@@ -1,4 +1,11 @@
-"""Parses and compiles what every run would otherwise repeat. The build hook adds the results to the wheel."""
+"""Parses and compiles what every run would otherwise repeat. The build hook adds the results to the wheel.
+
+None of the formats depends on the version of Python or msgspec, so the wheel stays `py3-none-any`. The paths of rule
+files are stored relative to the pack.
+
+The hook imports the rule loader and `report/templates.py`. Any library that they import at module level must be listed
+in `build-system.requires` and in the `Makefile`'s builder environment.
+"""
 
 from pathlib import Path
 

@@ -1,4 +1,10 @@
-"""Keeps compiled data in the user's cache directory. Entries are verified, and a failure to store one is ignored."""
+"""Keeps compiled data in the user's cache directory. Entries are verified, and a failure to store one is ignored.
+
+The directory is used only if the current user owns it and no other user can write to it. This matters under `sudo`,
+where the home directory may belong to another user. Entries are opened without following symbolic links, include a
+digest, and contain only plain data. A tampered entry could produce incorrect rules but cannot execute code. For that
+reason, compiled templates are never cached there.
+"""
 
 import contextlib
 import hashlib

@@ -1,4 +1,7 @@
-"""Applies a pure function to many jobs, in parallel where that is faster, and keeps the results in order."""
+"""Applies a pure function to many jobs, in parallel where that is faster, and keeps the results in order.
+
+A worker never forks workers of its own, because the main process could not end them at once on Ctrl-C.
+"""
 
 import contextlib
 import functools

@@ -1,4 +1,4 @@
-# Routine messages of the HA services and watchdog-mux. See docs/development/events-format.md.
+# Routine messages of the HA services and watchdog-mux. See docs/development/rule-files.md.
 
 - id: routine.empty-crs-ignored
   kind: routine

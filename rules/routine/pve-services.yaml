@@ -1,4 +1,4 @@
-# Routine messages of pvestatd, pvescheduler, replication and the storage plugins. See docs/development/events-format.md.
+# Routine messages of pvestatd, pvescheduler, replication and the storage plugins. See docs/development/rule-files.md.
 
 - id: routine.pvestatd-memory-restart
   kind: routine

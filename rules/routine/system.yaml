@@ -1,5 +1,5 @@
 # The most frequent messages on a node. The files of this directory are tried after all signatures in `events/`.
-# docs/development/events-format.md describes the keys.
+# docs/development/rule-files.md describes the keys.
 
 - id: routine.pmxcfs-log
   program: pmxcfs

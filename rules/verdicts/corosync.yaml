@@ -1,4 +1,4 @@
-# Corosync: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Corosync: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [totem_retransmit]
   verdict: depends

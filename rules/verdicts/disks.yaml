@@ -1,4 +1,4 @@
-# Disks and file systems: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Disks and file systems: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [filesystem_recovery]
   verdict: depends

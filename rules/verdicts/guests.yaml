@@ -1,4 +1,4 @@
-# Guests: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Guests: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds:
     - guest.start_failed

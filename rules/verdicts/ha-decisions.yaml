@@ -1,4 +1,4 @@
-# HA requests, resources and settings: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# HA requests, resources and settings: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - signatures: [crm.empty_crs_round, crm.empty_crs_exit]
   verdict: trouble

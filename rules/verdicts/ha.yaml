@@ -1,4 +1,4 @@
-# High availability: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# High availability: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [ha_group_migration_ended]
   where: {result: successful}

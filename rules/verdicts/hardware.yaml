@@ -1,4 +1,4 @@
-# Hardware and power: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Hardware and power: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [hardware.pcie_corrected, hardware.controller_complaint, hardware.error_corrected]
   verdict: depends

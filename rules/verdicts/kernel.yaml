@@ -1,4 +1,4 @@
-# Kernel: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Kernel: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [kernel_oops]
   verdict: trouble

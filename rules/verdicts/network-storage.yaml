@@ -1,4 +1,4 @@
-# Network storage and Ceph: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Network storage and Ceph: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - signatures: [st-rados-failed, st-rbd-output]
   verdict: trouble

@@ -1,4 +1,4 @@
-# Network: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Network: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [bond_slave_down]
   where: {state: up}

@@ -1,4 +1,4 @@
-# pmxcfs (/etc/pve): whether each message is harmless, and what to check. See docs/development/events-format.md.
+# pmxcfs (/etc/pve): whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [pmxcfs_quorum_lost]
   verdict: depends

@@ -1,4 +1,4 @@
-# pvestatd and pvescheduler: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# pvestatd and pvescheduler: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - signatures: [pvestatd-authkey-error]
   verdict: trouble

@@ -1,4 +1,4 @@
-# Replication: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Replication: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds:
     - replication.divergence

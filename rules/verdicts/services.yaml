@@ -1,4 +1,4 @@
-# Proxmox VE services: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Proxmox VE services: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [service.metrics_not_sent]
   verdict: depends

@@ -1,4 +1,4 @@
-# Storage activation: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Storage activation: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - signatures: [st-iscsi-scan]
   verdict: trouble

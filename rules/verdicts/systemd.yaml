@@ -1,4 +1,4 @@
-# systemd, boot and shutdown: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# systemd, boot and shutdown: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [service.exited]
   where: {code: exited, status: "0"}

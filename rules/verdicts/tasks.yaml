@@ -1,4 +1,4 @@
-# Tasks, backups and migrations: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Tasks, backups and migrations: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [task.end]
   where: {status: OK}

@@ -1,4 +1,4 @@
-# Time: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Time: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [clock_stepped, clock_wrong]
   verdict: depends

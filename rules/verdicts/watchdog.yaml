@@ -1,4 +1,4 @@
-# Watchdog: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# Watchdog: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [kernel_watchdog_not_stopped]
   verdict: depends

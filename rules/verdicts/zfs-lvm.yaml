@@ -1,4 +1,4 @@
-# ZFS and LVM: whether each message is harmless, and what to check. See docs/development/events-format.md.
+# ZFS and LVM: whether each message is harmless, and what to check. See docs/development/rule-files.md.
 
 - kinds: [zfs_pool_suspended, storage.pool_suspended]
   verdict: trouble

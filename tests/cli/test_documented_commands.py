@@ -126,6 +126,22 @@ def test_the_commands_of_a_page_succeed_in_their_order(page, inputs, tmp_path, m
         assert done.returncode in allowed_codes, f"{shlex.join(arguments)}: {done.stderr}"
 
 
+def test_the_rule_of_the_tutorial_passes_its_checks(inputs, tmp_path):
+    page = ROOT / "docs" / "development" / "writing-rules.md"
+    shutil.copy(inputs / "cluster.tgz", tmp_path)
+    for token in parse(page):
+        if token.info == "yaml" and token.content.startswith("# "):
+            path = tmp_path / token.content.splitlines()[0].removeprefix("# ")
+            path.parent.mkdir(parents=True)
+            path.write_text(token.content, encoding="utf-8")
+
+    commands = commands_of(page)
+    assert ["rules", "test", "acme"] in commands
+    for arguments in commands:
+        done = run(*arguments, cwd=tmp_path)
+        assert done.returncode == 0, f"{shlex.join(arguments)}: {done.stdout}{done.stderr}"
+
+
 def test_commands_are_found_in_blocks_tables_and_sentences(tmp_path):
     page = tmp_path / "page.md"
     page.write_text(

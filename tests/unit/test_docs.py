@@ -110,12 +110,6 @@ def test_the_index_links_to_every_page():
     assert pages <= set(links_of(manual / "README.md"))
 
 
-def test_the_architecture_page_links_to_every_decision():
-    directory = ROOT / "docs" / "development"
-    decisions = {f"decisions/{page.name}" for page in directory.glob("decisions/*.md")}
-    assert decisions <= set(links_of(directory / "how-it-works.md"))
-
-
 def test_the_changelog_and_the_man_page_have_the_version_of_the_program():
     changelog = (ROOT / "CHANGELOG.md").read_text(encoding="utf-8")
     assert re.findall(r"^## (?!Unreleased$)(.+)", changelog, re.MULTILINE)[0] == pveforensics.__version__

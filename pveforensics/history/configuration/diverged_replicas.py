@@ -36,7 +36,7 @@ _SIZE = LazyPattern(r"(?P<number>\d{1,15}(?:\.\d{1,4})?)(?P<unit>[KMGTP]?)B?", r
 
 
 class DivergenceRule(StrEnum):
-    """The replica checks in docs/development/placement.md. The letters appear in the JSON report."""
+    """The replica checks in docs/reference/placement.md. The letters appear in the JSON report."""
 
     NO_COMMON_SNAPSHOT = "a"
     DIFFERENT_GUIDS = "b"

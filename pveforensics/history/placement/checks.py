@@ -41,7 +41,7 @@ _RESOURCE_MAPPING_OPTIONS = {
 
 
 class PlacementRow(IntEnum):
-    """The rows of the table in docs/development/placement.md. Their numbers are in the JSON report and never change."""
+    """The rows of the table in docs/reference/placement.md. Their numbers are in the JSON report and never change."""
 
     UNDETERMINED = 0
     SHARED_STORAGE = 1

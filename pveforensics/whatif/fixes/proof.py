@@ -1,4 +1,11 @@
-"""Replays the scenarios on a changed copy of the state, and compares the outcomes with the original ones."""
+"""Replays the scenarios on a changed copy of the state, and compares the outcomes with the original ones.
+
+A scenario becomes worse if it loses quorum, if a guest that ran in the end no longer does or may not, or if it has a
+new reason for a high severity. A guest that was down and stays down for another reason does not count, and neither does
+a guest without HA on a node that is now fenced because it is cut off or to prevent a split-brain. A link or QDevice
+that a fix adds must be able to fail without harm. The failure of a shared storage without a weak point does not prevent
+a move to it, and the fix names the new dependency.
+"""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import cached_property

@@ -287,12 +287,12 @@ def test_a_copy_that_never_was_made_is_catastrophic_under_ha():
 
 
 def test_the_docs_list_every_row_by_its_number_and_name():
-    page = (Path(__file__).parents[3] / "docs/development/placement.md").read_text()
+    page = (Path(__file__).parents[3] / "docs/reference/placement.md").read_text()
     listed = re.findall(r"^\| (\d+) \| `(\w+)` \|", page, re.MULTILINE)
     assert listed == [(str(row.value), row.name) for row in PlacementRow]
 
 
 def test_the_docs_list_every_replica_check_by_its_letter_and_name():
-    page = (Path(__file__).parents[3] / "docs/development/placement.md").read_text()
+    page = (Path(__file__).parents[3] / "docs/reference/placement.md").read_text()
     listed = re.findall(r"^\| `([a-z])` \| `(\w+)` \|", page, re.MULTILINE)
     assert listed == [(rule.value, rule.name) for rule in DivergenceRule]

@@ -2,6 +2,12 @@
 
 HA assumes a node was reset once it holds that node's lock. That is sound only with one quorate partition. With two, each
 side has its own copy of the locks, renews its own, and finds those of the other side expired.
+
+Without corosync.conf, the size of the largest logged membership is used as the expected votes. If a log begins after
+quorum was forced, an HA lock that a minority acquired before the merge shows it.
+
+Without the forced node's log, the split shows only after the merge: the node rejoins with the same pmxcfs process ID
+although it was fenced, and drops out about a minute later.
 """
 
 from collections.abc import Iterator

@@ -2,6 +2,30 @@
 
 watchdog-mux expires 60 s after the last update by a client (pve-ha-manager:src/watchdog-mux.c). The fault therefore
 began about a minute before the expiry, and what is first logged in the last seconds cannot be its cause.
+
+The first of these mechanisms that the last minute shows is recorded:
+
+- `client_died`: watchdog-mux reports a client that did not stop its watchdog.
+- `clock_step`: The clock was stepped forward by more than 50 s at the time of the expiry.
+- `pmxcfs_dead`: `pmxcfs not mounted?` or `ipcc_send_rec[1] failed: Connection refused`, and no restart of pmxcfs.
+- `corosync_down`: Corosync was stopped or crashed, and was not started again.
+- `no_quorum`: `This node is within the non-primary component`, usually followed by `lost lock` and `lost_agent_lock`.
+- `membership_incomplete`: With quorum: `A new membership` repeats without `Completed service synchronization`. The LRM
+  hangs silently.
+- `retransmits`: With quorum: `Retransmit List` repeats throughout the minute, as when large packets are dropped.
+- `token_losses`: With quorum: `A processor failed` repeats, as under packet loss.
+- `stalled_then_no_quorum`: Token or retransmit errors at the last update, and a loss of quorum only later.
+- `pmxcfs_blocked`: With quorum: pmxcfs keeps logging `cpg_send_message retry` or `cpg_send_message failed`.
+- `lock_taken`: With quorum: `lost lock ... Permission denied`, after another node logged `successfully acquired lock`
+  for this node. Typical after a split-brain.
+- `lock_refused`: The same refusal, but no log shows who holds the lock.
+- `disk_stalled`: Links and quorum are sound, and `blocked for more than` names pmxcfs or a file system journal.
+- `corosync_silent`: The peers drop the node. Its log continues to the expiry without any corosync error.
+- `daemon_silent`: Links and quorum are sound, and nothing but watchdog-mux logs an error. A hung LRM and a frozen
+  pmxcfs look the same. The PID in `client (PID n)` identifies the LRM or CRM.
+
+"With quorum" and "sound" require a complete log of that minute that includes corosync or pmxcfs. "Sound" also requires
+a line that shows the end, because the last lines before a reset often do not reach the disk.
 """
 
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,26 @@
 """Combines the link messages of all nodes to find which nodes could reach each other, and what fault that indicates.
 
 Links are direct evidence. Memberships are not: corosync also drops nodes that are reachable, because every member must
-reach every other. docs/development/cluster-network.md lists the signature of each fault.
+reach every other.
+
+- Silence counts only from a witness: a node whose corosync logged the disturbance, and whose log would show a lost
+  link.
+- The onset decides. The first 45 s name the fault, because no watchdog fires that early. Losses that follow a reset, a
+  crash or a planned stop are consequences of it.
+- An outage lasts until connectivity returns, also across resets.
+
+The faults have these signatures:
+
+- One node is isolated: Its peers log `link: host: n ... is down` for it, and keep each other.
+- All nodes lose each other (switch): Every pair of three or more members is lost within 15 s.
+- Partitions: Groups keep their members and lose the rest.
+- One broken path: Only its ends log the link as down, for 10 s or more. A third node reaches both, and repeats `A new
+  membership` without `Completed service synchronization`.
+- One-way loss: Only one end of a broken path logs the loss, although the other is a witness.
+- Packet loss at one node: Its links to several peers drop for seconds, at least six times, each at its own times.
+
+A knet heartbeat needs an answer, so loss in one direction usually takes the link down on both ends. It is then reported
+as an isolated node or a broken path.
 """
 
 import math

@@ -1,1 +1,17 @@
-"""Stores routine log lines compactly, and selects the relevant ones once the events are known."""
+"""Stores routine log lines compactly, and selects the relevant ones once the events are known.
+
+A file with at most 1,000 routine lines has all of them restored. Of other files, these lines become events:
+
+- Activity that started within one minute of another record in the same file. For a recurring message, only its first
+  and last lines count as such records.
+- Activity that started in the ten minutes before a quorum loss, fencing or boot on any node.
+- Corosync retransmits in the two minutes before a cluster stack event, and all lines of a burst.
+- All lines about a guest that had a lock conflict, has a lock in its configuration, or had its process terminated.
+- Task results that show where a guest was running at a boot or at the end of the logs, and the subsequent start.
+- The first task of each guest, its migrations and its starts on another node, up to the latest 2,000 such lines in the
+  bundle.
+- The last completed backup of each guest before a node went down, lost quorum or logged an event for that guest, plus
+  one backup per week.
+- Starts and stops of services that have at most 200 of them in the file. This excludes monitoring agents and sessions
+  that start every minute.
+"""

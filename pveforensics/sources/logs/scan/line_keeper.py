@@ -1,6 +1,9 @@
 """Keeps the text of a log for the excerpts of the report: all of a short log, and a bounded part of a long one.
 
 The text is cut into blocks at offsets that depend only on the content, so the size of the chunks has no effect.
+
+The incidents are known only after reading, so the blocks around rare messages are kept. Each file is decided on its
+own, so the result does not depend on the number of workers.
 """
 
 from bisect import bisect_right
