@@ -158,7 +158,7 @@ def test_the_mail_after_a_reboot_tells_that_outage(past, monkeypatch):
     for fault in resets[-1:]:
         (outage,) = incidents_of(past.case, fault)
         reboot = NodeEndQuery(fault.node, outage.start.plus(-120).us)
-        _, mail, _ = boot_analysis.analyze_reboots(past.bundle.parent, (reboot,), "")
+        mail = boot_analysis.analyze_reboots(past.bundle.parent, (reboot,), "").summary
         assert_tells(mail, outage)
 
 
