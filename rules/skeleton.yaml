@@ -19,6 +19,7 @@ check: "TODO Name of the check"  # a noun phrase for "Checks passed" and "Checks
 #   recovered: "regained quorum"
 #   reason: "the node[[ {elsewhere}]] lost quorum"  # follows "because" in the headline of another finding
 # impact: {effect: down, text: "Failed to start"}  # what happens to the guests that the finding names
+#   It can also state `harm: damages_data` or `interrupts: backups`, which decide the impact level.
 # intermittent: true  # The period of the finding contains several separate occurrences.
 # proof: [it]  # the steps whose lines are quoted first
 find:  # The rule is evaluated for each match of the first step. All other required steps must also match.

@@ -41,6 +41,7 @@ from pveforensics.rulepack.unknown_names import (
     Entry,
     KnownNames,
     check_snapshots,
+    dump_kinds,
     kinds_of,
     texts_in_code,
     texts_of_rule,
@@ -80,6 +81,7 @@ class LintedPack(Struct, frozen=True):
     taken: tuple[TakenName, ...] = ()
     """The names that the pack shares with the built-in one."""
     builtin: Path = Path()
+    errors: tuple[clauses.ErrorMeaning, ...] = ()
 
     @property
     def rules(self) -> list[Rule]:
@@ -142,12 +144,13 @@ def _load_linted_pack(entries: Sequence[Entry], own: Sequence[Path], every: Sequ
     for message in routine:
         find_looks(message, looks)  # This only reports an unknown check.
     bases = load_bases(every)
+    errors = load_error_meanings(every)
     load_consequences(own)  # This only reports their errors.
     shared = (
         *taken.names,
         *find_taken_ids(every[0], "known fault", every_fault),
         *find_taken_ids(every[0], "check", looks),
-        *find_taken_ids(every[0], "error text", load_error_meanings(every)),
+        *find_taken_ids(every[0], "error text", errors),
         *find_taken_ids(every[0], "routine message", routine),
     )
 
@@ -168,6 +171,7 @@ def _load_linted_pack(entries: Sequence[Entry], own: Sequence[Path], every: Sequ
         looks=tuple(filter(is_own, looks)),
         taken=tuple(filter(is_own, shared)),
         builtin=every[0],
+        errors=errors,
     )
 
 
@@ -326,6 +330,24 @@ def _check_names(pack: LintedPack) -> Iterator[LintProblem]:
             yield LintProblem(rule.path, rule.line, "check: expected a name without placeholders", advice=True)
 
 
+def _check_conditions(pack: LintedPack) -> Iterator[LintProblem]:
+    """Check that the events, kinds of input and errors under `check` exist."""
+    error_ids = {error.id for error in pack.errors}
+    error_names = error_ids | {error.means for error in pack.errors}
+    for rule in pack.rules:
+        conditions = rule.check_conditions
+        second_kinds = {conditions.second_input.kind} if conditions.second_input else set()
+        unknown = {
+            "tasks": set(conditions.tasks).difference(pack.kinds),
+            "outputs": {kind for kind in conditions.outputs if kind not in dump_kinds()},
+            "second_input": {kind for kind in second_kinds if kind not in dump_kinds()},
+            "denied_by_errors": set(conditions.denied_by_errors) - error_names,
+            "except_errors": set(conditions.except_errors) - error_ids,
+        }
+        for key, names in unknown.items():
+            yield from (LintProblem(rule.path, rule.line, f"{key}: '{name}' does not exist") for name in sorted(names))
+
+
 def _check_remedies(pack: LintedPack) -> Iterator[LintProblem]:
     """Check that each command can be typed as it is, and that a dangerous one has its safeguards."""
     for rule in pack.rules:
@@ -465,6 +487,7 @@ CHECKS: tuple[Check, ...] = (
     _check_times,
     _check_verbs,
     _check_names,
+    _check_conditions,
     _check_remedies,
     _check_todo,
     _check_verdicts,

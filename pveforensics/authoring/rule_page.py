@@ -10,7 +10,7 @@ from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.errors import UsageError
 from pveforensics.findings.counting import kind_of_rule
 from pveforensics.findings.manual import manual_section
-from pveforensics.model import Course, GuestEffect
+from pveforensics.model import Course, GuestEffect, RuleTraits
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack import RulePack, clauses, load_pack
 from pveforensics.rulepack.clauses import (
@@ -148,6 +148,7 @@ def _reporting(rule: Rule) -> Iterator[str]:
         yield f"- Severity: {rule.criticality.value}, because {_readable(rule.severity_reason)}"
     if rule.impact != GuestEffect():
         yield f"- Impact on guests: `{rule.impact.effect}` {_readable(rule.impact.text)}".rstrip()
+    yield from _traits(rule.traits)
     if rule.proof:
         yield f"- Steps whose log lines are quoted first: {', '.join(f'`{name}`' for name in rule.proof)}"
     if rule.check:
@@ -155,6 +156,16 @@ def _reporting(rule: Rule) -> Iterator[str]:
     if rule.component:
         yield f"- Required component: `{rule.component}`"
     yield f"- Manual: {manual_section(rule)}"
+
+
+def _traits(traits: RuleTraits) -> Iterator[str]:
+    labeled = {
+        "Harm": traits.harm,
+        "Interrupts": traits.interrupts,
+        "Also weighed as the cause": ", ".join(traits.weighed_as),
+        "Predicted harm": traits.predicts,
+    }
+    return (f"- {label}: `{value}`" for label, value in labeled.items() if value)
 
 
 def _headline_parts(rule: Rule) -> Iterator[str]:

@@ -11,6 +11,7 @@ import msgspec
 
 from pveforensics import model
 from pveforensics.case import schema
+from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.timebase import SECOND, Instant, Meaning, TimeBasis, parse_moment
 
 Value = TypeVar("Value", bound=msgspec.Struct)
@@ -142,7 +143,7 @@ class _Restorer:
         start = _instant(stored.start)
         if start is not None:
             start = start.meant_as(self._value(Meaning, stored.start_meaning))
-        return self.twin(StoredFinding, stored, start=start, stored_id=stored.id)
+        return self.twin(StoredFinding, stored, start=start, traits=shipped_traits(stored.rule), stored_id=stored.id)
 
     def incident(self, stored: schema.Incident) -> model.Incident:
         """Return an incident with its guests and backups."""

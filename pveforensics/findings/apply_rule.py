@@ -108,6 +108,7 @@ def _draft_finding(
         ending=ending,
         intermittent=is_intermittent(rule, primary),
         reading=rule.reading,
+        traits=rule.traits,
         evidence=tuple(dict.fromkeys(lines)),
         proof=choose_proof(rule, found),
         causes=causes,

@@ -81,7 +81,7 @@ def find_inconclusive_check(rule: Rule, checks: Sequence[Check], run: RuleRun) -
     clause = rule.find[0].clause
     if isinstance(clause, clauses.ThresholdClause) and run.first_matches(clause.inner).matches:
         return _logged_without_finding(rule, checks, run.index)
-    if rule.id in _TABLES["backup_checks"] and _has_unfinished_backup(run.index):
+    if rule.check_conditions.needs_backup_results and _has_unfinished_backup(run.index):
         return Check(rule.id, Outcome.COULD_NOT_CHECK, "The result of at least one backup task was not detected")
     return None
 
@@ -99,9 +99,9 @@ def withhold_pass(rule: Rule, checks: Sequence[Check], run: RuleRun, *, has_matc
     if Outcome.CLEAR in outcomes and (has_matched or _is_in_logs(rule.find[0].clause, run.index)):
         withheld = _logged_without_finding(rule, checks, run.index)
         return tuple(withheld if check.outcome is Outcome.CLEAR else check for check in checks)
-    if outcomes == {Outcome.COULD_NOT_CHECK} and _has_events(_TABLES["task_checks"].get(rule.id, ()), run.index):
+    if outcomes == {Outcome.COULD_NOT_CHECK} and _has_events(rule.check_conditions.tasks, run.index):
         return (Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_SOME_TASKS),)
-    return tuple(_credit_command_output(check, run.index) for check in checks)
+    return tuple(_credit_command_output(rule, check, run.index) for check in checks)
 
 
 def withhold_contradicted_passes(
@@ -134,9 +134,9 @@ def _searched_nodes(checks: Sequence[Check], nodes: Iterable[str]) -> tuple[str,
     return tuple(node for node in nodes if node not in unchecked)
 
 
-def _credit_command_output(check: Check, index: FactIndex) -> Check:
+def _credit_command_output(rule: Rule, check: Check, index: FactIndex) -> Check:
     """Mark a check as not applicable if it ran on a node's command output, but cannot pass without the log."""
-    kinds = _TABLES["output_checks"].get(check.rule, ())
+    kinds = rule.check_conditions.outputs
     has_output = any(check.node in index.snapshots.by_node(kind) for kind in kinds)
     if check.outcome is Outcome.COULD_NOT_CHECK and has_output:
         return Check(check.rule, Outcome.NOT_APPLICABLE, _ONLY_COMMAND_OUTPUT, check.node)
@@ -197,7 +197,7 @@ def qualify_checks(
         row = check
         if reason := _why_inapplicable(rule, check, components, facts):
             row = Check(rule.id, Outcome.NOT_APPLICABLE, reason, searched=searched[rule.id])
-        elif _is_fallback(rule) and check.outcome is not Outcome.FOUND:
+        elif rule.check_conditions.fallback and check.outcome is not Outcome.FOUND:
             row = Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_A_FALLBACK)
         elif check.outcome is Outcome.CLEAR and (
             opposite := denied.get(rule.id) or _find_contradicting_finding(rule, ranked, by_id)
@@ -228,14 +228,16 @@ def _searched_by_rule(checks: Iterable[Check], nodes: Sequence[str]) -> dict[str
 
 def _find_checks_of_stated_errors(findings: Sequence[Finding], rules: Mapping[str, Rule]) -> dict[str, Finding]:
     """Return the checks whose subject is an error that a finding states, each with the first such finding."""
+    deniable = [rule for rule in rules.values() if rule.check_conditions.denied_by_errors]
     denied: dict[str, Finding] = {}
     for finding in findings:
         if rules[finding.rule].error is None and finding.class_ not in _TABLES["classes_with_errors"]:
             continue
         texts = (finding.headline.detail, *(line.text for line in finding.evidence))
         for meaning in (known.meaning for known in map(look_up_error, texts) if known):
-            for rule_id in _TABLES["errors"].get(meaning.id) or _TABLES["errors"].get(meaning.means, ()):
-                denied.setdefault(rule_id, finding)
+            for rule in deniable:
+                if rule.check_conditions.is_denied_by(meaning):
+                    denied.setdefault(rule.id, finding)
     return denied
 
 
@@ -257,15 +259,11 @@ def _pass_where_provable(rule: Rule, nodes: Sequence[str], index: FactIndex) -> 
 
 def _missing_second_input(rule: Rule, index: FactIndex) -> str:
     """Return the name of an input that a comparison lacks, or an empty string."""
-    needed = _TABLES["second_input"].get(rule.id)
-    if needed is None or not _has_check_or_component(rule):
+    needed = rule.check_conditions.second_input
+    if needed is None:
         return ""
-    nodes = index.snapshots.by_node(needed["kind"]).keys() | index.configured(needed["kind"])
-    return "" if len(nodes) >= needed.get("nodes", 1) else str(needed["name"])
-
-
-def _is_fallback(rule: Rule) -> bool:
-    return _has_check_or_component(rule) and rule.id in _TABLES["fallbacks"]
+    nodes = index.snapshots.by_node(needed.kind).keys() | index.configured(needed.kind)
+    return "" if len(nodes) >= needed.nodes else needed.name
 
 
 def _has_check_or_component(rule: Rule) -> bool:
@@ -286,7 +284,7 @@ def _find_contradicting_finding(rule: Rule, findings: Sequence[Finding], rules: 
     """
     if not _has_check_or_component(rule):
         return None
-    overlapping = overlapping_classes(rule.class_).union(_TABLES["risks"].get(rule.id, ())) - {rule.class_}
+    overlapping = overlapping_classes(rule.class_).union(rule.check_conditions.denied_by_classes) - {rule.class_}
     opposites = [finding for finding in findings if _is_same_kind(rule, rules[finding.rule])]
     opposites += (finding for finding in findings if finding.class_ in overlapping)
     opposites += (finding for finding in findings if rule.class_ in _TABLES["causes"].get(_claimed_cause(finding), ()))

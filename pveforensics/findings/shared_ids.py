@@ -1,6 +1,6 @@
 """Analyzes with a user's rule that has the id of a built-in one.
 
-The stages know some built-in rules by their ids, for example those that mean lost data. During an analysis, the
+The stages know some built-in rules by their ids, for example those that have a repair procedure. During an analysis, the
 built-in rule therefore has the plain id and the user's rule is `ID:custom`. The finished case has the ids of the pack.
 """
 

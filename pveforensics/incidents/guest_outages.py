@@ -20,13 +20,14 @@ from pveforensics.incidents.guest_surroundings import (
     index_failures,
     may_block_any_guest,
 )
-from pveforensics.incidents.guests_at_end import RULES_ABOUT_COPIES, SPARE_RUNNING_GUESTS
+from pveforensics.incidents.guests_at_end import SPARE_RUNNING_GUESTS
 from pveforensics.incidents.linking.impact import backups_by_guest, last_backups, lasting_losses
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     Case,
     Course,
     Evidence,
+    FailureHarm,
     Finding,
     GuestImpact,
     GuestOutage,
@@ -295,7 +296,7 @@ def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Findi
     ]
     affecting = []
     for failure in (*by_ha, *naming.around(moment, round(_EARLY_S * SECOND))):
-        is_job = failure.class_ in SPARE_RUNNING_GUESTS or failure.rule in RULES_ABOUT_COPIES
+        is_job = failure.class_ in SPARE_RUNNING_GUESTS or failure.traits.harm is FailureHarm.COPIES_ONLY
         is_one_task = failure.class_ == "task_failure" and failure.course is Course.EVENT and not failure.intermittent
         if failure.start is not None and (is_one_task or not is_job):
             affecting.append(failure)

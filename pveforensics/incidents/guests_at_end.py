@@ -6,7 +6,7 @@ from pveforensics.history.guests import EndOfLogs, GuestRecord
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disk_losses import DiskLoss
 from pveforensics.incidents.failures import is_failure
-from pveforensics.model import Finding, GuestAtEnd, GuestState, NodeAtEnd
+from pveforensics.model import FailureHarm, Finding, GuestAtEnd, GuestState, NodeAtEnd
 from pveforensics.model.wording import sort_names
 
 _STATES_OF_EFFECTS = {"down": GuestState.DOWN, "hung": GuestState.HUNG}
@@ -15,15 +15,6 @@ _RECENT_S = 3600.0
 
 SPARE_RUNNING_GUESTS = ("replication_failure", "stuck_lock", "task_failure")
 """The classes of failures that name a guest without suggesting that it was down."""
-
-RULES_ABOUT_COPIES = (
-    "backup-server-full",
-    "backup-server-damaged",
-    "backup-server-job-failed",
-    "zfs-send-diverged",
-    "zfs-send-failed",
-)
-"""The rules that concern only the backups or external replicas of a guest."""
 
 
 def find_guests_at_end(
@@ -90,7 +81,7 @@ def is_failed_start(failure: Finding) -> bool:
 
 def _raises_doubt(index: CaseIndex, failure: Finding) -> bool:
     """Return whether a failure makes it worth saying that the state of its guests is unknown."""
-    if failure.rule in RULES_ABOUT_COPIES:
+    if failure.traits.harm is FailureHarm.COPIES_ONLY:
         return False
     if failure.class_ not in SPARE_RUNNING_GUESTS or failure.impact.effect != "unknown" or is_failed_start(failure):
         return True

@@ -1,13 +1,13 @@
 """Rates an incident by what it did to the guests. The severity of a finding only rates the kind of failure."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from pveforensics.findings.error_parts import UNRECOGNIZED_RULES
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bounded_duration, duration_of, joint_duration
 from pveforensics.incidents.failures import is_failure, is_risk
-from pveforensics.model import Criticality, Finding, ImpactLevel, ImpactRow, NodeState, Status
+from pveforensics.model import Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
 from pveforensics.model.wording import count_words
 from pveforensics.resources import read_table
 
@@ -15,7 +15,8 @@ LONG_OUTAGE_S = 15 * 60
 _MANY_GUESTS = 5
 _STATES = {"down": "down", "hung": "not responding", "unreachable": "unreachable"}
 _WITHOUT_STORAGE = "without working storage"
-_MEANINGS = read_table(__file__, "impact_level.toml")
+_HARM_OF_CLASS = {"replication_divergence": FailureHarm.OVERWRITES_DATA, "clock_jump": FailureHarm.NONE}
+_SERVICES = read_table(__file__, "impact_level.toml")
 _OPERATIONS = ("task_failure", "stuck_lock", "replication_failure")
 
 
@@ -59,8 +60,14 @@ def outage_rows(rows: Iterable[ImpactRow]) -> list[ImpactRow]:
     return [row for row in rows if row.effect in _STATES]
 
 
-def _is_one_of(finding: Finding, names: Collection[str]) -> bool:
-    return finding.rule in names or finding.class_ in names or finding.subject.partition("@")[0] in names
+def _does_harm(finding: Finding, harm: FailureHarm) -> bool:
+    return harm in (finding.traits.harm, _HARM_OF_CLASS.get(finding.class_))
+
+
+def _interrupts(finding: Finding, service: str) -> bool:
+    signs = _SERVICES[service]
+    is_implied = finding.class_ in signs["classes"] or finding.subject.partition("@")[0] in signs["subjects"]
+    return is_implied or finding.traits.interrupts == service
 
 
 def _count_guests(rows: Iterable[ImpactRow], singular: str, plural: str) -> str:
@@ -72,7 +79,9 @@ def _count_guests(rows: Iterable[ImpactRow], singular: str, plural: str) -> str:
 def _critical_guests(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
     """Return a sentence on the guests that ran twice or are still unavailable, or nothing."""
     doubled = {row.guest for row in rows if row.restart == "doubled"}
-    doubled.update(guest for failure in failures if failure.rule in _MEANINGS["runs_twice"] for guest in failure.guests)
+    doubled.update(
+        guest for failure in failures if _does_harm(failure, FailureHarm.RUNS_TWICE) for guest in failure.guests
+    )
     if doubled:
         return f"{count_words(len(doubled), 'guest')} ran on two nodes at once."
     lasting = [row for row in outage_rows(rows) if row.ongoing]
@@ -90,9 +99,9 @@ def find_threats_to_data(ongoing: Iterable[Finding]) -> list[Finding]:
 
 def _critical_state(index: CaseIndex, failures: Sequence[Finding], ongoing: Sequence[Finding]) -> str:
     """Return a sentence on data that is damaged or in danger, or on a cluster without quorum, or nothing."""
-    if any(_is_one_of(threat, _MEANINGS["replication_overwrites"]) for threat in find_threats_to_data(ongoing)):
+    if any(_does_harm(threat, FailureHarm.OVERWRITES_DATA) for threat in find_threats_to_data(ongoing)):
         return "The newest data of a guest is at risk of being overwritten."
-    if any(failure.rule in _MEANINGS["damages_data"] and not index.has_recovered(failure) for failure in failures):
+    if any(_does_harm(failure, FailureHarm.DAMAGES_DATA) and not index.has_recovered(failure) for failure in failures):
         return "Stored data is damaged."
     if any(failure.class_ == "quorum_loss" for failure in ongoing) and _is_quorum_lost_everywhere(index):
         return "No node has quorum at the end of the logs."
@@ -141,29 +150,29 @@ def _describe_outages(outages: Sequence[ImpactRow]) -> str:
 
 def _interrupted_service(failures: Sequence[Finding]) -> str:
     """Return the most important service that these failures interrupt, such as `replication`, or nothing."""
-    services = _MEANINGS["interrupts"].items()
     # An unrecognized error shows that something is wrong with a service, but not that the service is interrupted.
     known = [failure for failure in failures if not failure.rule.startswith(UNRECOGNIZED_RULES)]
     # A small HA failure, such as one refused migration, leaves the guests under its protection.
     known = [failure for failure in known if (failure.class_, failure.criticality) != ("ha_failure", Criticality.LOW)]
-    return next((name for name, kinds in services if any(_is_one_of(failure, kinds) for failure in known)), "")
+    interrupted = (service for service in _SERVICES if any(_interrupts(failure, service) for failure in known))
+    return next((_SERVICES[service]["name"] for service in interrupted), "")
 
 
 def _is_brief_backup_status_error(index: CaseIndex, failures: Sequence[Finding]) -> bool:
     """Return whether only status queries of a backup server failed, briefly before the logs end, and no backup did."""
-    if not failures or not all(_is_one_of(failure, _MEANINGS["backup_status"]) for failure in failures):
+    if not failures or not all(_does_harm(failure, FailureHarm.BACKUP_STATUS) for failure in failures):
         return False
     for failure in failures:
         start, end = failure.start, index.end
         if failure.end is not None or start is None or end is None or end.seconds_since(start) >= LONG_OUTAGE_S:
             return False
-    others = (finding for finding in index.case.findings if not _is_one_of(finding, _MEANINGS["backup_status"]))
+    others = (finding for finding in index.case.findings if not _does_harm(finding, FailureHarm.BACKUP_STATUS))
     return not any(map(interrupts_backups, others))
 
 
 def interrupts_backups(finding: Finding) -> bool:
     """Return whether a finding is a failed backup, or a failure that makes backups fail."""
-    return _is_one_of(finding, _MEANINGS["interrupts"]["backups"])
+    return _interrupts(finding, "backups")
 
 
 def _lasting_interruption(ongoing: Sequence[Finding]) -> str:
@@ -184,7 +193,7 @@ def _rate_without_downtime(
     index: CaseIndex, failures: Sequence[Finding], rows: Sequence[ImpactRow], status: Status
 ) -> ImpactRating:
     """Rate failures for which no downtime is logged. That proves nothing if they are of a kind that stops guests."""
-    harmful = [failure for failure in failures if not _is_one_of(failure, _MEANINGS["spares_guests"])]
+    harmful = [failure for failure in failures if not _does_harm(failure, FailureHarm.NONE)]
     if failures and not harmful and status is Status.RECOVERED and _are_fully_logged(index, failures):
         return ImpactRating(ImpactLevel.NONE, "The logs cover the failure and show no guest downtime.")
     if harmful and all(_has_limited_effect(failure, status) for failure in harmful):
@@ -200,7 +209,7 @@ def _has_limited_effect(failure: Finding, status: Status) -> bool:
     """Return whether a failure only stopped an operation or a service. One without an end may yet lead to a fence."""
     if failure.class_ in _OPERATIONS:
         return True
-    is_split_brain = failure.rule in _MEANINGS["split_brain"]
+    is_split_brain = _does_harm(failure, FailureHarm.SPLIT_BRAIN)
     return status is Status.RECOVERED and not is_split_brain and bool(_interrupted_service([failure]))
 
 

@@ -15,7 +15,6 @@ from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.exposed_guests import rows_of_exposed_guests
 from pveforensics.incidents.failures import failure_time, is_failure
 from pveforensics.incidents.guests_at_end import (
-    RULES_ABOUT_COPIES,
     SPARE_RUNNING_GUESTS,
     find_state_of_guest,
     paused_guests,
@@ -25,6 +24,7 @@ from pveforensics.model import (
     LAPSED_AT,
     Course,
     Ending,
+    FailureHarm,
     Finding,
     GuestOutage,
     GuestState,
@@ -95,7 +95,11 @@ def are_operations(findings: Sequence[Finding]) -> bool:
 
 def _is_operation(failure: Finding) -> bool:
     concerns_only_replica = failure.class_ == "replication_divergence" and failure.impact.effect == "unknown"
-    return concerns_only_replica or failure.class_ in SPARE_RUNNING_GUESTS or failure.rule in RULES_ABOUT_COPIES
+    return (
+        concerns_only_replica
+        or failure.class_ in SPARE_RUNNING_GUESTS
+        or failure.traits.harm is FailureHarm.COPIES_ONLY
+    )
 
 
 def _was_off_during(index: CaseIndex, guest: str, failure: Finding) -> bool:
@@ -103,7 +107,7 @@ def _was_off_during(index: CaseIndex, guest: str, failure: Finding) -> bool:
     is_below_disk = failure.class_ == "storage_failure" or failure.subject.startswith("disk:")
     is_stall = is_below_disk and failure.impact.effect not in ("down", "data_lost")
     last = failure.end or index.end
-    if not is_stall or failure.rule in RULES_ABOUT_COPIES or failure.start is None or last is None:
+    if not is_stall or failure.traits.harm is FailureHarm.COPIES_ONLY or failure.start is None or last is None:
         return False
     record = index.record_of(guest)
     is_same_downtime = record.downtime_at(failure.start) is record.downtime_at(last)

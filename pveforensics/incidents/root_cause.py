@@ -376,4 +376,4 @@ def _has_other_cause(fault: Finding) -> bool:
     """Return whether a network finding shows something other than a failed path, such as a wrong key."""
     if fault.class_ != "network_failure":
         return False
-    return bool(claimed_causes(fault)) or fault.rule in CLASSES[fault.class_]["also_weighed_as"]
+    return bool(claimed_causes(fault) or fault.traits.weighed_as)

@@ -121,6 +121,33 @@ class GuestEffect(Struct, frozen=True):
     text: str = ""
 
 
+class FailureHarm(enum.StrEnum):
+    """What a failure means for guests, where their downtime does not show it."""
+
+    RUNS_TWICE = "runs_twice"
+    SPLIT_BRAIN = "split_brain"
+    OVERWRITES_DATA = "overwrites_data"
+    DAMAGES_DATA = "damages_data"
+    COPIES_ONLY = "copies_only"
+    """Only the backups or external replicas of a guest are affected."""
+    BACKUP_STATUS = "backup_status"
+    """Status queries of a backup server fail, which shows no failed backup."""
+    NONE = "none"
+    """Running guests do not depend on what has failed."""
+
+
+class RuleTraits(Struct, frozen=True):
+    """What a rule declares about its findings, so that later stages need not know its id."""
+
+    harm: FailureHarm | None = None
+    interrupts: str = ""
+    """The service that guests lack while the failure lasts."""
+    weighed_as: tuple[str, ...] = ()
+    """The causes under which other findings weigh this one, besides those of its class."""
+    predicts: str = ""
+    """The harm in a `whatif` scenario that only restates this risk."""
+
+
 class Acceptance(Struct, frozen=True):
     """Why the user accepts a finding, and the last day (`2027-03-31`, in UTC) on which that holds."""
 
@@ -185,6 +212,7 @@ class Finding(Struct, frozen=True, dict=True):
     """How many findings of its rule a limit left out. All findings of the rule have the same number."""
     reading: bool = False
     """True for a mere measurement, such as a high load. It can explain a failure, but is none by itself."""
+    traits: RuleTraits = RuleTraits()
 
     @functools.cached_property
     def id(self) -> str:

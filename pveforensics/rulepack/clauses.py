@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct, field
 
-from pveforensics.model import NO_FIELDS, Course, Criticality, FindingKind, GuestEffect, Headline, Remedy
+from pveforensics.model import NO_FIELDS, Course, Criticality, FindingKind, GuestEffect, Headline, Remedy, RuleTraits
 from pveforensics.rulepack.renamed_keys import STEP_KEYS
 
 WORDS = frozenset({"node", "nodes", "times", "guests", "vmid", "tool", "elsewhere", "ha_restriction"})
@@ -364,6 +364,39 @@ class CausalPath(Struct, frozen=True):
     effect_units: tuple[str, ...] = ()
 
 
+class SecondInput(Struct, frozen=True):
+    """An input with which a check compares the file of its first step. `nodes` is how many nodes must supply it."""
+
+    kind: str
+    name: str
+    nodes: int = 1
+
+
+class CheckConditions(Struct, frozen=True):
+    """What decides whether a rule that found nothing counts as passed, as not run or as neither."""
+
+    fallback: bool = False
+    """The rule reports what no other rule explains, or reads input that few bundles have. It counts as neither."""
+    needs_backup_results: bool = False
+    """The check cannot pass while the result of a backup task is unknown."""
+    tasks: tuple[str, ...] = ()
+    """With one of these events, the bundle has tasks that the check is about, so it did run on those."""
+    outputs: tuple[str, ...] = ()
+    """Command output of these kinds answers the check for its node, even if that node has no log."""
+    denied_by_classes: tuple[str, ...] = ()
+    """A finding of one of these classes contradicts a pass."""
+    denied_by_errors: tuple[str, ...] = ()
+    """A finding that states one of these errors contradicts a pass. Each is an `id` or a `means` of `errors.yaml`."""
+    except_errors: tuple[str, ...] = ()
+    """The ids to leave out of a `means` in `denied_by_errors`."""
+    second_input: SecondInput | None = None
+
+    def is_denied_by(self, error: ErrorMeaning) -> bool:
+        """Return whether a stated error contradicts a pass."""
+        is_named = error.id in self.denied_by_errors or error.means in self.denied_by_errors
+        return is_named and error.id not in self.except_errors
+
+
 class Rule(Struct, frozen=True):
     """One finding rule as read from its file; `find[0]` is the primary step."""
 
@@ -395,7 +428,9 @@ class Rule(Struct, frozen=True):
     severity_reason: str = ""
     impact: GuestEffect = GuestEffect()
     proof: tuple[str, ...] = ()
+    traits: RuleTraits = RuleTraits()
     check: str = ""
+    check_conditions: CheckConditions = CheckConditions()
     component: str = ""
     why: str = ""
     why_in_cluster: str = ""

@@ -9,7 +9,17 @@ from typing import Any, TypeVar
 from msgspec.structs import replace
 
 from pveforensics.errors import RulePackError
-from pveforensics.model import Course, Criticality, FindingKind, GuestEffect, Headline, Precondition, Remedy
+from pveforensics.model import (
+    Course,
+    Criticality,
+    FailureHarm,
+    FindingKind,
+    GuestEffect,
+    Headline,
+    Precondition,
+    Remedy,
+    RuleTraits,
+)
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack import fields, yamlfile
 from pveforensics.rulepack.clause_reader import (
@@ -24,6 +34,7 @@ from pveforensics.rulepack.clause_reader import (
 from pveforensics.rulepack.clauses import (
     ERRORS_FILE,
     BenignRule,
+    CheckConditions,
     ErrorMeaning,
     ErrorSource,
     Example,
@@ -34,6 +45,7 @@ from pveforensics.rulepack.clauses import (
     RemedyTemplate,
     Rule,
     RuleStep,
+    SecondInput,
     VerdictClause,
     Where,
     placeholders,
@@ -44,7 +56,7 @@ from pveforensics.rulepack.required_literals import NoLiteralError, required_lit
 from pveforensics.rulepack.short_forms import find_short_forms
 from pveforensics.rulepack.signatures import LONGEST_ENDING, SampleLine, Signature
 from pveforensics.rulepack.taken_names import CUSTOM, Definition
-from pveforensics.rulepack.vocabulary import COMPONENTS, HASTES, vocabulary
+from pveforensics.rulepack.vocabulary import COMPONENTS, HASTES, PREDICTIONS, SERVICES, vocabulary
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping
 
 
@@ -336,8 +348,35 @@ def _headline(value: Any, origin: YamlPlace) -> Headline:
 
 _IMPACT: Table = {
     "effect": fields.parse_one_of(("down", "hung", "unreachable", "data_lost", "unknown")),
-    "text": Required(fields.parse_sentence),
+    "text": fields.parse_sentence,
+    "harm": lambda value, origin: FailureHarm(fields.parse_one_of(tuple(FailureHarm))(value, origin)),
+    "interrupts": fields.parse_one_of(SERVICES),
 }
+
+
+def _impact(value: Any, origin: YamlPlace) -> dict[str, Any]:
+    values = fields.parse_mapping(_IMPACT, value, origin)
+    if "effect" in values and "text" not in values:
+        raise replace(origin, line=value.line, key="text").error("this key is required")
+    return values
+
+
+_SECOND_INPUT: Table = {**dict.fromkeys(("kind", "name"), Required(fields.parse_text)), "nodes": fields.parse_count}
+_CHECK: Table = {
+    "name": Required(fields.parse_text),
+    **dict.fromkeys(("fallback", "needs_backup_results"), fields.parse_flag),
+    **dict.fromkeys(("tasks", "outputs"), fields.parse_one_or_more(fields.parse_text)),
+    **dict.fromkeys(("denied_by_errors", "except_errors"), fields.parse_one_or_more(fields.parse_text)),
+    "denied_by_classes": fields.parse_one_or_more(fields.parse_one_of(vocabulary().classes)),
+    "second_input": lambda value, origin: SecondInput(**fields.parse_mapping(_SECOND_INPUT, value, origin)),
+}
+
+
+def _check(value: Any, origin: YamlPlace) -> dict[str, Any]:
+    """Parse `check`, which is a mapping, or a string as the short form of `name`."""
+    if isinstance(value, YamlMapping):
+        return fields.parse_mapping(_CHECK, value, origin)
+    return {"name": fields.parse_text(value, origin)}
 
 
 def _intermittent(value: Any, origin: YamlPlace) -> Where | None:
@@ -485,9 +524,12 @@ _RULE: Table = {
     "intermittent": _intermittent,
     "reading": fields.parse_flag,
     "severity_reason": fields.parse_sentence,
-    "impact": lambda value, origin: GuestEffect(**fields.parse_mapping(_IMPACT, value, origin)),
+    "impact": _impact,
+    "weighed_as": fields.parse_one_or_more(fields.parse_one_of(vocabulary().causes)),
+    "predicts": fields.parse_one_of(PREDICTIONS),
     "proof": fields.parse_one_or_more(fields.parse_text),
-    **dict.fromkeys(("check", "why_in_cluster"), fields.parse_text),
+    "check": _check,
+    "why_in_cluster": fields.parse_text,
     "component": fields.parse_one_of(COMPONENTS),
     "phrases": _phrases,
     **dict.fromkeys(("not_to_confuse", "references"), fields.parse_list(fields.parse_text)),
@@ -510,7 +552,25 @@ def parse_rule(data: Any, origin: YamlPlace) -> Rule:
             if name not in names:
                 raise replace(origin, line=data.lines[key], key=key).error(f"'{name}' is not a step of this rule")
     remedies = tuple(remedy for key in STEP_KEYS.values() for remedy in values.pop(key, ()))
-    return Rule(class_=values.pop("class"), remedies=remedies, path=origin.path, line=origin.line, **values)
+    impact = values.pop("impact", {})
+    check = values.pop("check", {})
+    traits = RuleTraits(
+        harm=impact.pop("harm", None),
+        interrupts=impact.pop("interrupts", ""),
+        weighed_as=values.pop("weighed_as", ()),
+        predicts=values.pop("predicts", ""),
+    )
+    return Rule(
+        class_=values.pop("class"),
+        impact=GuestEffect(**impact),
+        traits=traits,
+        check=check.pop("name", ""),
+        check_conditions=CheckConditions(**check),
+        remedies=remedies,
+        path=origin.path,
+        line=origin.line,
+        **values,
+    )
 
 
 def _names(steps: Iterable[Any]) -> tuple[str, ...]:

@@ -16,6 +16,21 @@ Data will soon be lost, a guest is down, data may be outdated, protection is mis
 finally the step helps to find the cause.
 """
 
+SERVICES = ("cluster", "ha", "replication", "backups")
+"""What a failure can interrupt while the guests keep running."""
+
+PREDICTIONS = (
+    "link_loss",
+    "no_quorum",
+    "no_rejoin",
+    "slow_membership",
+    "no_node",
+    "start_fails",
+    "wrong_data",
+    "old_replica",
+)
+"""The harms in `whatif` that a risk can predict. `link_loss` stands for all that follows from a failed link."""
+
 COMPONENTS = (
     "cluster",
     "ha",

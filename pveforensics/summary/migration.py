@@ -19,6 +19,7 @@ from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime_rows import add_downtimes
 from pveforensics.incidents.guest_outages import restore_outages
+from pveforensics.incidents.impact_level import ImpactRating
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import mark_stored_starts
 from pveforensics.model import (
@@ -89,7 +90,11 @@ def lead_with_time(document: schema.Document, at: str) -> schema.Document:
     case = restore_summary(restore_case(document), document)
     case = replace(restore_outages(case), options=replace(case.options, at=at))
     index = CaseIndex(without_accepted(case))
-    incidents = assess_stored_incidents(index)
+    # The report does not hold what a user's rule declares under `impact`, so its ratings cannot be derived again.
+    ratings = {
+        stored.incident: ImpactRating(stored.impact_level, stored.impact_reason) for stored in case.summary.incidents
+    }
+    incidents = [replace(incident, rating=ratings[incident.id]) for incident in assess_stored_incidents(index)]
     opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)
     if opening.incident is not None:
         case = _with_narrative(case, index, opening.incident)

@@ -9,29 +9,6 @@ from pveforensics.model import Finding
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.outcome import GuestOutcome, HarmKind, ScenarioOutcome, harms_to_guest
 
-_RULES_OF_LINKS = frozenset({"one-corosync-link", "links-share-a-network"})
-_RULES_OF_VOTES = frozenset(
-    {"two-nodes-without-qdevice", "one-node-decides", "qdevice-without-vote", "expected-votes-in-configuration"}
-)
-_RULES_OF_FAILED_STARTS = frozenset(
-    {
-        "device-in-the-way",
-        "higher-class-blocks",
-        "local-file-in-the-way",
-        "memory-image-left-behind",
-        "no-disk-on-candidate",
-        "no-replica-by-status",
-    }
-)
-_RULES_OF_HARM = {
-    HarmKind.NO_REJOIN: frozenset({"qdevice-with-quorum-option"}),
-    HarmKind.SLOW_MEMBERSHIP: frozenset({"token-near-fence-time"}),
-    HarmKind.NO_NODE: frozenset({"ha-without-another-node"}),
-    HarmKind.START_FAILS: _RULES_OF_FAILED_STARTS,
-    HarmKind.WRONG_DATA: frozenset({"foreign-copy-would-start", "wrong-device-would-be-taken"}),
-    HarmKind.OLD_REPLICA: frozenset({"replica-not-kept", "replication-switched-off"}),
-}
-
 
 def without_accepted_risks(
     state: ClusterState, outcome: ScenarioOutcome, accepted: Sequence[Finding]
@@ -39,28 +16,28 @@ def without_accepted_risks(
     """Return an outcome without the guests whose harm is accepted, or None if all that makes it bad is accepted."""
     if not accepted or not outcome.is_bad:
         return outcome
-    if _is_cause_accepted(state, outcome, {finding.rule for finding in accepted}):
+    if _is_cause_accepted(state, outcome, {finding.traits.predicts for finding in accepted}):
         return None
     guests = {sid: guest for sid, guest in outcome.guests.items() if not _is_harm_accepted(guest, accepted)}
     remaining = replace(outcome, guests=guests)
     return remaining if remaining.is_bad else None
 
 
-def _is_cause_accepted(state: ClusterState, outcome: ScenarioOutcome, rules: set[str]) -> bool:
+def _is_cause_accepted(state: ClusterState, outcome: ScenarioOutcome, predicted: set[str]) -> bool:
     """Return whether an accepted risk of the whole cluster is what makes this scenario bad."""
-    if outcome.failures[0].kind is FailureKind.LINK and rules & _RULES_OF_LINKS:
+    if outcome.failures[0].kind is FailureKind.LINK and "link_loss" in predicted:
         return True
     harms = {harm.kind for harm in outcome.harms}
-    if any(rules & _RULES_OF_HARM[harm] for harm in harms & {HarmKind.NO_REJOIN, HarmKind.SLOW_MEMBERSHIP}):
+    if predicted & harms & {HarmKind.NO_REJOIN, HarmKind.SLOW_MEMBERSHIP}:
         return True
     # A cluster that has already lost a node lacks votes for another reason than its design.
     is_complete = not any(node.is_offline for node in state.nodes.values())
     is_node_lost = outcome.failures[0].kind is not FailureKind.LINK
-    return HarmKind.NO_QUORUM in harms and is_complete and is_node_lost and bool(rules & _RULES_OF_VOTES)
+    return HarmKind.NO_QUORUM in harms and is_complete and is_node_lost and HarmKind.NO_QUORUM in predicted
 
 
 def _is_harm_accepted(guest: GuestOutcome, accepted: Sequence[Finding]) -> bool:
     """Return whether a guest is harmed, and an accepted finding about that guest predicts each of its harms."""
-    rules = {finding.rule for finding in accepted if guest.sid in finding.guests}
+    predicted = {finding.traits.predicts for finding in accepted if guest.sid in finding.guests}
     harms = harms_to_guest(guest)
-    return bool(harms) and all(not rules.isdisjoint(_RULES_OF_HARM.get(harm, ())) for harm in harms)
+    return bool(harms) and predicted.issuperset(harms)

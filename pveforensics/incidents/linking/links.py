@@ -532,7 +532,7 @@ def _latest_effect_us(leads: CausalPath, lasted: int | None) -> float:
 def names_as_cause(finding: Finding) -> tuple[str, ...]:
     """Return the names, such as `network`, under which other findings weigh this one as their cause."""
     known = CLASSES.get(finding.class_, {})
-    return (*known.get("weighed_as", ()), *known.get("also_weighed_as", {}).get(finding.rule, ()))
+    return (*known.get("weighed_as", ()), *finding.traits.weighed_as)
 
 
 def _weight_of_cause(cause: Finding, effect: Finding) -> float | None:

@@ -11,7 +11,9 @@ phrases:
   row.fields.role: {lrm: "The HA agent (LRM)", master: "The HA manager (CRM)"}
   row.fields.quorate: {"yes": "The output shows quorum.", "": "The output lacks its quorum line, and a node without quorum shows outdated entries."}
 component: ha
-check: "States of the HA services in status output"
+check:
+  name: "States of the HA services in status output"
+  fallback: true
 course: fault
 kind: state
 criticality: medium

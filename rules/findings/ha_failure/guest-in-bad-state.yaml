@@ -10,7 +10,9 @@ headline:
   now: "is in the HA state {row.fields.status}"
   now_many: "are in the HA state {row.fields.status}"
 component: ha
-check: "States of HA guests in status output"
+check:
+  name: "States of HA guests in status output"
+  fallback: true
 course: fault
 kind: state
 impact: {effect: unknown, text: "Waiting in HA"}

@@ -12,7 +12,9 @@ headline:
 phrases:
   row.fields.quorate: {"yes": "The output shows quorum.", "": "The output lacks its quorum line, and a node without quorum shows outdated entries."}
 component: ha
-check: "Outdated status of the HA manager"
+check:
+  name: "Outdated status of the HA manager"
+  fallback: true
 course: fault
 kind: state
 criticality: high

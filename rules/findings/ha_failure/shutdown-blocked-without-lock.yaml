@@ -9,7 +9,9 @@ headline:
   consequence: "The watchdog normally resets a node in this state."
   reason: "the shutdown of the HA agent[[ on {elsewhere}]] was blocked"
 component: ha
-check: "Shutdown blocked by a lost HA lock"
+check:
+  name: "Shutdown blocked by a lost HA lock"
+  fallback: true
 course: event
 criticality: high
 severity_reason: "a watchdog reset stops the remaining guests without a shutdown"

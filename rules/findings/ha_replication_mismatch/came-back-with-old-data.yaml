@@ -19,7 +19,7 @@ phrases:
 check: "Data age after HA recovery"
 component: replication
 course: fault
-impact: {effect: data_lost, text: "Recovered from an older replica"}
+impact: {effect: data_lost, text: "Recovered from an older replica", harm: overwrites_data}
 criticality: catastrophic
 severity_reason: "the newest data was left on the old node, where replication overwrites it"
 criticality_when:

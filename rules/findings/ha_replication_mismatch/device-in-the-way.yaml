@@ -10,6 +10,7 @@ headline:
   now: "cannot fail over to {place.fields.nodes}"
   because: "{place.fields.missing} is missing there"
 check: "Devices and bridges on failover nodes"
+predicts: start_fails
 component: ha
 course: fault
 impact: {effect: unknown, text: "Failover would fail"}

@@ -12,6 +12,7 @@ headline:
   now_many: "are at risk of starting on {place.fields.nodes} with foreign or old data"
   because: "a leftover disk there has the same name"
 check: "Leftover disks on failover nodes"
+predicts: wrong_data
 component: ha
 course: fault
 impact: {effect: unknown, text: "Failover would use the wrong disk"}

@@ -10,6 +10,7 @@ headline:
   now: "cannot fail over to {place.fields.lower}"
   because: "HA gives priority to {place.fields.nodes}, where the start would fail"
 check: "HA node priorities"
+predicts: start_fails
 component: ha
 course: fault
 impact: {effect: unknown, text: "Failover would fail"}

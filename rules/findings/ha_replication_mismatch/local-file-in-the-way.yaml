@@ -12,6 +12,7 @@ headline:
   now_many: "are dependent on a file on local storage"
   consequence: "A start on {place.fields.nodes} fails if the file is missing there."
 check: "Local images and snippets of HA guests"
+predicts: start_fails
 component: ha
 course: fault
 impact: {effect: unknown, text: "Failover may fail"}

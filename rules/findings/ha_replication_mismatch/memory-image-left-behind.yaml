@@ -10,6 +10,7 @@ headline:
   now: "cannot be resumed on {place.fields.nodes}"
   because: "the saved memory is not available there"
 check: "Hibernated HA guests"
+predicts: start_fails
 component: ha
 course: fault
 impact: {effect: unknown, text: "Cannot be resumed after a failover"}

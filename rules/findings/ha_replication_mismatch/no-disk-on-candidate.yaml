@@ -10,6 +10,7 @@ headline:
   now: "cannot fail over to {place.fields.nodes}"
   because: "a disk is not available there"
 check: "Guest disks on failover nodes"
+predicts: start_fails
 component: ha
 course: fault
 impact: {effect: unknown, text: "Failover would fail"}

@@ -14,6 +14,7 @@ headline:
   now: "likely cannot fail over"
   because: "no replica or shared storage was found"
 check: "Replicas of HA guests in status output"
+predicts: start_fails
 component: ha
 course: fault
 kind: state

@@ -12,6 +12,7 @@ headline:
   now_many: "are without a current replica on {place.fields.nodes}"
   because: "replication is disabled or failing"
 check: "Replicas of HA guests"
+predicts: old_replica
 component: replication
 course: fault
 impact: {effect: unknown, text: "Failover would use an outdated replica"}

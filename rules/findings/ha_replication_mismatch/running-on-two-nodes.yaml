@@ -11,7 +11,7 @@ headline:
 check: "Guests running on two nodes"
 component: cluster
 course: outage
-impact: {effect: unknown, text: "Ran on two nodes at once"}
+impact: {effect: unknown, text: "Ran on two nodes at once", harm: runs_twice}
 criticality: catastrophic
 severity_reason: "two instances of one guest can corrupt its disks"
 confidence: 0.85

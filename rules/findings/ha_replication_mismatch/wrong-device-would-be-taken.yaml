@@ -12,6 +12,7 @@ headline:
   now_many: "are at risk of taking the wrong PCI device on {place.fields.nodes}"
   because: "a different device has the same address there"
 check: "PCI passthrough on failover nodes"
+predicts: wrong_data
 component: ha
 course: fault
 impact: {effect: unknown, text: "Failover would use the wrong device"}

@@ -11,6 +11,7 @@ criticality: medium
 severity_reason: "a node with a failed fan can overheat"
 confidence: 0.95
 check: "Fan failure"
+weighed_as: [thermal]
 per: node
 merge: 1h
 find:

@@ -16,6 +16,7 @@ criticality: high
 severity_reason: "a hardware or temperature fault can crash the node"
 confidence: 0.9
 check: "Hardware faults in the BMC event log"
+weighed_as: [thermal]
 component: bmc
 per: node
 merge: 1h

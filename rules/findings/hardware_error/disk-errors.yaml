@@ -15,7 +15,9 @@ severity_reason: "I/O errors can lose data and often precede a disk failure"
 confidence: 0.9
 confidence_when:
   - {add: -0.15, because: "the error was isolated", when: {all: [{state: disk.failing, where: {dev: "{disk.fields.dev}", count: {below: 2}}, on: same, between: [disk.start, disk.start]}]}}
-check: "Disk I/O errors"
+check:
+  name: "Disk I/O errors"
+  denied_by_errors: [io_error]
 per: node
 merge: 1h
 find:

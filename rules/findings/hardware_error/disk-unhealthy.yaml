@@ -25,7 +25,9 @@ criticality_when:
   - {to: medium, because: "SMART shows a warning sign, but does not report the disk as failed", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [sectors, self_test, worn, hot, silent]}, on: same}}
   - {to: low, because: "SMART shows only error counts", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: errors}, on: same}}
 confidence: 0.95
-check: "Failing disk health (SMART)"
+check:
+  name: "Failing disk health (SMART)"
+  outputs: [disk_health]
 per: node
 merge: 1d
 find:

@@ -11,6 +11,7 @@ criticality: low
 severity_reason: "the hardware corrected the error"
 confidence: 0.95
 check: "Corrected hardware errors"
+impact: {harm: none}
 per: node
 merge: 1d
 find:

@@ -2,7 +2,9 @@ id: memory-errors-counted
 class: hardware_error
 title: "The memory controller[[ of {node}]] has counted errors"
 summary: "The EDAC counters[[ of {node}]] show memory errors.[[ At collection, the memory error counts since the last boot were {counters.fields.corrected} corrected and {counters.fields.uncorrected} uncorrected.]][[ The errors were on {counters.fields.modules}.]]"
-check: "Memory error counters"
+check:
+  name: "Memory error counters"
+  fallback: true
 course: fault
 reading: true
 headline:

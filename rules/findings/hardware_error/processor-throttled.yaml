@@ -14,6 +14,7 @@ criticality: low
 severity_reason: "throttling protects the CPU, but slows the node down"
 confidence: 0.9
 check: "Sustained CPU thermal throttling"
+weighed_as: [thermal]
 per: node
 merge: 1d
 find:

@@ -10,6 +10,7 @@ criticality: high
 severity_reason: "an emergency shutdown stops every guest on the node"
 confidence: 0.97
 check: "Thermal shutdown"
+weighed_as: [thermal]
 per: node
 merge: 10m
 find:

@@ -2,7 +2,9 @@ id: backup-storage-missing
 class: misconfiguration
 title: "A backup job targets the unusable storage {risk.fields.storage}"
 summary: "Backup job {risk.fields.job} writes to storage {risk.fields.storage}, which is {risk.fields.fault}."
-check: "Target storages of backup jobs"
+check:
+  name: "Target storages of backup jobs"
+  second_input: {kind: storage_cfg, name: "/etc/pve/storage.cfg"}
 course: fault
 headline:
   subject: "Backup job {risk.fields.job}"

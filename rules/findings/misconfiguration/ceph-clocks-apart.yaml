@@ -2,7 +2,9 @@ id: ceph-clocks-apart
 class: misconfiguration
 title: "Ceph reports clock skew between its monitors[[ ({skew.fields.who})]]"
 summary: "Ceph reported clock skew between its monitors[[ at {skew.start}]]: “{skew.fields.detail}”."
-check: "Unresolved clock skew between Ceph monitors"
+check:
+  name: "Unresolved clock skew between Ceph monitors"
+  denied_by_classes: [clock_jump]
 component: ceph
 course: fault
 headline:

@@ -2,7 +2,9 @@ id: corosync-beside-migration
 class: misconfiguration
 title: "Corosync shares a network with {risk.fields.user} traffic on {nodes}"
 summary: "{risk.fields.what} on {risk.node} ({risk.fields.addresses}) is in {risk.fields.network}, which is also the {risk.fields.user} network."
-check: "Separation of corosync and migration traffic"
+check:
+  name: "Separation of corosync and migration traffic"
+  second_input: {kind: totem, name: "corosync.conf"}
 component: cluster
 course: fault
 headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.

@@ -3,6 +3,7 @@ class: misconfiguration
 title: "expected_votes in corosync.conf does not match the configured votes"
 summary: "corosync.conf sets expected_votes to {risk.fields.expected}, but the configured votes add up to {risk.fields.votes}."
 check: "expected_votes in corosync.conf"
+predicts: no_quorum
 component: cluster
 course: fault
 headline:

@@ -2,7 +2,9 @@ id: expected-votes-override
 class: misconfiguration
 title: "The expected votes[[ on {node}]] were lowered manually"
 summary: "The quorum status[[ of {node}]] shows {status.fields.shown} as expected votes, but corosync.conf of the same version results in {status.fields.computed}. The value was lowered at run time, as `pvecm expected` does. It stays lowered until the missing nodes return or corosync restarts."
-check: "Manual override of expected votes"
+check:
+  name: "Manual override of expected votes"
+  denied_by_classes: [quorum_loss]
 component: cluster
 course: fault
 kind: state

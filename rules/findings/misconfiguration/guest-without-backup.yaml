@@ -2,7 +2,9 @@ id: guest-without-backup
 class: misconfiguration
 title: "No backup job covers {risk.fields.total} of the guests on {nodes}"
 summary: "No enabled backup job in jobs.cfg covers {risk.fields.all_guests}."
-check: "Backup coverage of guests"
+check:
+  name: "Backup coverage of guests"
+  second_input: {kind: guest_config, name: "guest configuration files"}
 course: fault
 phrases:
   risk.fields.total: {"1": "one"}

@@ -2,7 +2,9 @@ id: guests-not-under-ha
 class: misconfiguration
 title: "HA does not manage {risk.fields.count} of the guests on {nodes}"
 summary: "HA manages other guests, but not {risk.fields.guests}. If {nodes} fails, guests without HA are not restarted on another node."
-check: "HA coverage of guests that start at boot"
+check:
+  name: "HA coverage of guests that start at boot"
+  second_input: {kind: guest_config, name: "guest configuration files"}
 component: ha
 course: fault
 phrases:

@@ -3,6 +3,7 @@ class: misconfiguration
 title: "HA can start {guests} only on {place.fields.home}"
 summary: "HA has no failover node for {guests}, because {place.fields.why}."
 check: "Failover nodes of HA guests"
+predicts: no_node
 component: ha
 course: fault
 headline:

@@ -2,7 +2,10 @@ id: links-share-a-network
 class: misconfiguration
 title: "Several corosync links of {nodes} share one network"
 summary: "Several corosync links on {risk.node} ({risk.fields.addresses}) are in the same network, {risk.fields.network} on {risk.fields.interface}. A failure of that network affects all of them."
-check: "Independence of corosync links"
+check:
+  name: "Independence of corosync links"
+  second_input: {kind: totem, name: "corosync.conf"}
+predicts: link_loss
 component: cluster
 course: fault
 headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.

@@ -2,7 +2,9 @@ id: no-time-server
 class: misconfiguration
 title: "Time servers did not respond to {node}"
 summary: "Requests to time servers[[ from {node}]] failed repeatedly[[ from {silence.start}]][[ to {silence.end}]]. No successful synchronization was detected afterward."
-check: "Repeated time server timeouts without a network failure"
+check:
+  name: "Repeated time server timeouts without a network failure"
+  denied_by_classes: [clock_jump]
 course: fault
 headline:
   says: "could not reach a time server"

@@ -3,6 +3,7 @@ class: misconfiguration
 title: "Corosync has only one link"
 summary: "corosync.conf defines only one link, so cluster communication has no fallback if that network fails."
 check: "Redundancy of corosync links"
+predicts: link_loss
 component: cluster
 course: fault
 headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.

@@ -3,6 +3,7 @@ class: misconfiguration
 title: "The cluster has no quorum without {risk.node}"
 summary: "{risk.node} has {risk.fields.votes} of {risk.fields.total} votes. Without it, the other {risk.fields.others} nodes have no quorum."
 check: "Distribution of quorum votes"
+predicts: no_quorum
 component: cluster
 course: fault
 headline:

@@ -3,6 +3,7 @@ class: misconfiguration
 title: "corosync.conf combines a QDevice with {risk.fields.options}"
 summary: "Corosync refuses a QDevice together with {risk.fields.options}. A running corosync uses only one of them, and it exits with a configuration error at its next start."
 check: "Quorum options that exclude a QDevice"
+predicts: no_rejoin
 component: qdevice
 course: fault
 headline:

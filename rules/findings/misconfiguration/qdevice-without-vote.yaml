@@ -2,7 +2,11 @@ id: qdevice-without-vote
 class: misconfiguration
 title: "The QDevice does not vote for {node}"
 summary: "`pvecm status`[[ on {node}]] shows the QDevice as registered but not voting (NV). Without its vote, the loss of a node can cost the cluster its quorum.[[ At collection, the connection to QDevice host {status.fields.server} was in the state “{status.fields.state}”.]]"
-check: "QDevice vote for the local node in pvecm status"
+check:
+  name: "QDevice vote for the local node in pvecm status"
+  denied_by_classes: [quorum_loss, network_failure]
+  second_input: {kind: quorum_status, name: "output of `pvecm status`"}
+predicts: no_quorum
 component: qdevice
 course: fault
 headline:

@@ -3,6 +3,7 @@ class: misconfiguration
 title: "Replication job {risk.fields.what}[[ of {risk.fields.guest}]] is disabled"
 summary: "Replication job {risk.fields.what} is disabled, so it does not update the replica on {risk.fields.target}.[[ The guest is still replicated to {risk.fields.others}.]]"
 check: "Disabled replication jobs"
+predicts: old_replica
 component: replication
 course: fault
 impact: {effect: unknown, text: "Replication disabled"}

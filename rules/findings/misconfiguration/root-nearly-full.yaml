@@ -2,7 +2,10 @@ id: root-nearly-full
 class: misconfiguration
 title: "The root file system[[ of {node}]] is nearly full"
 summary: "`df`[[ on {node}]] shows the root file system at 95% or more[[ ({row.fields.percent}% used)]]."
-check: "Root file system usage of 95% to 99% in df"
+check:
+  name: "Root file system usage of 95% to 99% in df"
+  denied_by_classes: [resource_exhaustion]
+  denied_by_errors: [no-space]
 course: fault
 headline:
   subject: "The root file system[[ of {node}]]"

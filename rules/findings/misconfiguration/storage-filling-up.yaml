@@ -2,7 +2,9 @@ id: storage-filling-up
 class: misconfiguration
 title: "Storage {risk.fields.storage} on {risk.node} is filling up"
 summary: "Storage {risk.fields.storage} is {risk.fields.percent}% full. Over the last {risk.fields.observed_days} days, it has grown by about {risk.fields.daily_percent}% of its size per day. At that rate, it will be full within {risk.fields.time_left}."
-check: "Storages that will be full within a week"
+check:
+  name: "Storages that will be full within a week"
+  denied_by_classes: [resource_exhaustion, storage_failure]
 course: fault
 headline:
   subject: "Storage {risk.fields.storage}[[ on {node}]]"

@@ -2,7 +2,10 @@ id: storage-nearly-full
 class: misconfiguration
 title: "Storage {risk.fields.storage} on {risk.node} is nearly full"
 summary: "Storage {risk.fields.storage} is {risk.fields.percent}% full[[, and its metadata is {risk.fields.metadata}% full]].[[ It holds disks of {risk.fields.guests} of the guests on {risk.node}.]]"
-check: "Nearly full storages in the storage status"
+check:
+  name: "Nearly full storages in the storage status"
+  denied_by_classes: [resource_exhaustion, storage_failure]
+  denied_by_errors: [full]
 course: fault
 headline:
   subject: "Storage {risk.fields.storage}[[ on {node}]]"

@@ -2,7 +2,9 @@ id: time-not-synchronized
 class: misconfiguration
 title: "The clock[[ of {node}]] is not synchronized"
 summary: "`timedatectl`[[ on {node}]] shows that the clock is not synchronized and that no NTP service is active."
-check: "Inactive NTP service in timedatectl"
+check:
+  name: "Inactive NTP service in timedatectl"
+  denied_by_classes: [clock_jump]
 course: fault
 headline:
   subject: "The clock[[ of {node}]]"

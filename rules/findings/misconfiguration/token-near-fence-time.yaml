@@ -3,6 +3,7 @@ class: misconfiguration
 title: "The corosync timeouts are too long for HA fencing"
 summary: "With {risk.fields.nodes} nodes, corosync needs about {risk.fields.seconds} s to form a new membership after it loses a node (token {risk.fields.runtime} ms, plus consensus {risk.fields.consensus} ms). The HA watchdog expires after 60 s.[[ At collection, corosync used a token timeout of {running.fields.token} ms and a consensus timeout of {running.fields.consensus} ms.]]"
 check: "Upper limit of the corosync token timeout"
+predicts: slow_membership
 component: cluster
 course: fault
 headline:

@@ -3,6 +3,7 @@ class: misconfiguration
 title: "The two-node cluster has no QDevice"
 summary: "The cluster has two nodes and no QDevice as a tie-breaker. {risk.fields.what}."
 check: "Tie-breaker of a two-node cluster"
+predicts: no_quorum
 component: cluster
 course: fault
 headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.

@@ -8,7 +8,9 @@ headline:
   consequence: "The node is not ready for the upgrade.[[ The HA status on {mode.node} shows it in maintenance mode.]]"
 phrases:
   run.fields.tool: {"": "A checklist script"}
-check: "Unmet requirements in the upgrade checklist"
+check:
+  name: "Unmet requirements in the upgrade checklist"
+  fallback: true
 course: event
 kind: state
 criticality: medium

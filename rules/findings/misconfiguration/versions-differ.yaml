@@ -2,7 +2,9 @@ id: versions-differ
 class: misconfiguration
 title: "Cluster package versions differ between nodes ({risk.fields.what})"
 summary: "The installed versions are {risk.fields.installed}."
-check: "Versions of the cluster packages"
+check:
+  name: "Versions of the cluster packages"
+  second_input: {kind: pveversion, nodes: 2, name: "output of `pveversion -v` from a second node"}
 component: cluster
 course: fault
 criticality: low

@@ -1,6 +1,7 @@
 id: bond-member-down
 class: network_failure
 check: "Bond members that went down"
+impact: {harm: none}
 component: bond
 title: "Bond {port.fields.bond}[[ on {node}]] lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]]"
 summary: "Bond {port.fields.bond}[[ on {node}]] lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]][[ at {port.start}]]. No recovery of that link was detected."

@@ -2,6 +2,7 @@ id: cluster-split-completely
 class: network_failure
 component: cluster
 check: "All nodes losing each other at once"
+impact: {interrupts: cluster}
 title: "All {trouble.fields.count} nodes lost contact with each other at the same time"
 summary: "{nodes} all lost corosync connectivity to each other within seconds.[[ The problem was detected at {trouble.start}.]] No two of them stayed connected, which points to something that they share, such as a switch or a VLAN. {trouble.fields.closed_by}"
 phrases:

@@ -1,6 +1,7 @@
 id: cluster-split
 class: network_failure
 check: "Cluster partitions"
+impact: {interrupts: cluster}
 component: cluster
 title: "{nodes} lost corosync connectivity[[ at least {trouble.fields.repeated} times]]"
 summary: "{nodes} lost corosync connectivity to some or all of the cluster[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] {trouble.fields.closed_by}"

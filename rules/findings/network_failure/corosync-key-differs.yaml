@@ -2,6 +2,8 @@ id: corosync-key-differs
 class: network_failure
 component: cluster
 check: "Nodes with a different corosync key"
+weighed_as: [configuration, corosync_key]
+impact: {interrupts: cluster}
 title: "{node} could not join the cluster with its corosync key"
 summary: "The corosync packets that {node} exchanged with {key.fields.peer_names} could not be decrypted.[[ The problem was detected at {key.start}.]] The authkey or the encryption settings of {node} differ from those of its peers. {key.fields.closed_by}"
 phrases:

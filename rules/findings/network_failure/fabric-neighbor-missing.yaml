@@ -2,7 +2,9 @@ id: fabric-neighbor-missing
 class: network_failure
 title: "The routed fabric[[ on {node}]] has no neighbor on {fabric.fields.idle}"
 summary: "At collection, FRR[[ on {node}]] had no established adjacency on {fabric.fields.idle}. The link or the node at its other end may be down."
-check: "OpenFabric neighbors"
+check:
+  name: "OpenFabric neighbors"
+  fallback: true
 course: fault
 reading: true
 headline:

@@ -1,6 +1,7 @@
 id: flapping-link
 class: network_failure
 check: "Flapping corosync links"
+impact: {harm: none}
 component: cluster
 title: "A corosync link of {nodes}[[ over NIC {nic.fields.ifname}]] {trouble.fields.shape}[[ at least {trouble.fields.repeated} times]]"
 summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The connection to {trouble.fields.peer_names} was affected.]][[ The problem was detected at {trouble.start}.]][[ {again.node} logged at least {again.count} link-down messages in the first 10 minutes.]][[ NIC {nic.fields.ifname} on {nic.node} lost its link when the problem began.]][[ {trouble.fields.redundancy}]]"

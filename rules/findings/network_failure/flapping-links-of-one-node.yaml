@@ -2,6 +2,7 @@ id: flapping-links-of-one-node
 class: network_failure
 component: cluster
 check: "Packet loss at one node"
+impact: {harm: none}
 title: "The cluster network lost packets at {trouble.fields.suspect}"
 summary: "The corosync links of {trouble.fields.suspect} to several peers repeatedly went down for a few seconds, each at its own times.[[ The problem was detected at {trouble.start}.]] This points to packet loss at {trouble.fields.suspect}, from a faulty or overloaded NIC, cable or switch port. {trouble.fields.closed_by}"
 phrases:

@@ -1,6 +1,7 @@
 id: node-cut-off
 class: network_failure
 check: "Nodes cut off from corosync"
+impact: {interrupts: cluster}
 component: cluster
 title: "{nodes} lost corosync connectivity[[ at least {trouble.fields.repeated} times]]"
 summary: "{nodes} lost corosync connectivity[[ to {trouble.fields.peer_names}]][[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]][[ The kernel reported {trouble.fields.nic_fault} {trouble.fields.nic}.]] {trouble.fields.closed_by}"

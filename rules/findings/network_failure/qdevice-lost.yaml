@@ -1,6 +1,7 @@
 id: qdevice-lost
 class: network_failure
 check: "Lost QDevice connections"
+impact: {harm: none}
 component: qdevice
 title: "{node} had no contact with the QDevice"
 summary: "The connection from {node} to the QDevice failed[[ at least {lost.fields.repeated} times]].[[ The problem was detected at {lost.start}.]][[ Errors were still being logged {lost.duration} later, at {lost.end}.]][[ At collection, the connection to QDevice host {status.fields.server} was in the state “{status.fields.state}”.]]"

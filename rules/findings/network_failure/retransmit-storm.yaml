@@ -1,6 +1,7 @@
 id: retransmit-storm
 class: network_failure
 check: "Corosync retransmit storms"
+impact: {harm: none}
 component: cluster
 title: "Corosync[[ on {trouble.fields.reporter_names}]] logged repeated retransmits"
 summary: "Corosync[[ on {trouble.fields.reporter_names}]] repeatedly logged retransmit lists.[[ The errors were logged from {trouble.start} to {trouble.end}.]] At least one cluster message was lost or delayed. The node that logs the retransmits is not necessarily the one at fault.[[ At collection, the slowest corosync link of {links.node} ({links.fields.latency_link}) averaged {links.fields.latency_us} microseconds. The average should stay below 5000.]]"

@@ -1,6 +1,8 @@
 id: ssh-between-nodes-failed
 class: network_failure
-check: "SSH connections between nodes"
+check:
+  name: "SSH connections between nodes"
+  denied_by_errors: [ssh_key, ssh-refused, ssh-unreachable]
 component: cluster
 title: "An SSH connection[[ from {node}]][[ to {refused.fields.host}]] failed"
 summary: "An SSH connection[[ from {node}]][[ to {refused.fields.host}]] failed[[ at {refused.start}]]: “{refused.quote}”. Migration, replication and remote consoles need SSH between the nodes."

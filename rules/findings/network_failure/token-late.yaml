@@ -1,6 +1,7 @@
 id: token-late
 class: network_failure
 check: "Corosync token delays"
+impact: {harm: none}
 component: cluster
 title: "The corosync token was delayed[[ ({nodes})]]"
 summary: "Corosync reported a delayed token.[[ The first recognized warning is from {token.at}.]] Packet loss or a node that is short of CPU time can cause such a delay.[[ At collection, the slowest corosync link of {links.node} ({links.fields.latency_link}) averaged {links.fields.latency_us} microseconds. The average should stay below 5000.]]"

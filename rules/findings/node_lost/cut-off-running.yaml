@@ -1,6 +1,7 @@
 id: cut-off-running
 class: node_lost
 check: "Nodes that left the cluster without rebooting"
+impact: {interrupts: cluster}
 component: cluster
 title: "{node} dropped out of the cluster without rebooting"
 summary: "{gone.fields.observers} reported[[ at {gone.start}]] that {node} had dropped out without a leave message. {gone.fields.closed_by} Its uptime shows that it had been running since {run.start}, so it was not reset and did not lose power. No system log of {node} was found for that time."

@@ -6,7 +6,9 @@ headline:
   says: "began to shut down"
   consequence: "A power failure or UPS battery operation had been reported before."
   reason: "the node[[ {elsewhere}]] was shut down"
-check: "Shutdown after a power failure"
+check:
+  name: "Shutdown after a power failure"
+  fallback: true
 course: event
 criticality: low
 severity_reason: "a shutdown stops every guest on the node"

@@ -5,7 +5,9 @@ summary: "{node} announced a planned stop of corosync[[ at {stop.start}]]. The l
 headline:
   says: "announced a planned corosync stop"
   reason: "the node[[ {elsewhere}]] announced a planned corosync stop"
-check: "Announced corosync stops"
+check:
+  name: "Announced corosync stops"
+  fallback: true
 course: event
 criticality: info
 severity_reason: "the stop was planned"

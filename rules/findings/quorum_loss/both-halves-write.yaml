@@ -1,6 +1,7 @@
 id: both-halves-write
 class: quorum_loss
 check: "Quorum forced in two partitions"
+impact: {harm: split_brain}
 component: cluster
 title: "Split-brain: quorum was forced on {nodes} in separate partitions"
 summary: "{nodes} were in separate partitions without quorum. Both partitions became quorate without enough votes, {forced.node} at {forced.start} and {other.node} at {other.start}. This happens when the expected votes are lowered (`pvecm expected`). Each partition could then change its own /etc/pve and start the same guests."

@@ -1,6 +1,8 @@
 id: etc-pve-read-only
 class: quorum_loss
-check: "Refused writes to /etc/pve"
+check:
+  name: "Refused writes to /etc/pve"
+  denied_by_errors: [no_quorum]
 title: "/etc/pve[[ on {node}]] was not writable"
 summary: "/etc/pve[[ on {node}]] was not writable[[ at {refused.start}]]: “{refused.quote}”. This usually means that the node had no quorum."
 headline:

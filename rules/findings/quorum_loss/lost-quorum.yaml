@@ -1,6 +1,8 @@
 id: lost-quorum
 class: quorum_loss
-check: "Loss of quorum"
+check:
+  name: "Loss of quorum"
+  denied_by_errors: [no_quorum]
 component: cluster
 title: "{nodes} {loss.fields.opened_by}"
 summary: "{nodes} {loss.fields.opened_by}[[ at {loss.start}]][[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]. {loss.fields.closed_by}[[ The members at that time ({forced.fields.members}) had no majority of the configured votes, so the expected votes were likely lowered (`pvecm expected`).]][[ {removed.fields.node} was removed from the cluster at {removed.at}, so the remaining nodes needed a majority without it.]][[ HA had been {disarmed.state} since {disarmed.start}, and does not fence nodes in that state.]][[ QDevice errors had been logged since {device.start}, so its vote was likely missing too.]]"

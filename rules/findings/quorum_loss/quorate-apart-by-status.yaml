@@ -1,6 +1,7 @@
 id: quorate-apart-by-status
 class: quorum_loss
 check: "Split-brain in the cluster status"
+impact: {harm: split_brain}
 component: cluster
 title: "Split-brain: {node} and {apart.fields.other} were quorate in separate partitions"
 summary: "`pvecm status` shows {node} as quorate with {apart.fields.votes} of {apart.fields.expected} expected votes, and {apart.fields.other} with {apart.fields.other_votes} of {apart.fields.other_expected}. Neither lists the other as a member. Each partition can change its own /etc/pve and start the same guests. The usual cause is that the expected votes were lowered (`pvecm expected`)."

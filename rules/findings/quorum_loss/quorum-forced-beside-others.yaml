@@ -1,6 +1,7 @@
 id: quorum-forced-beside-others
 class: quorum_loss
 check: "Quorum forced on an isolated node"
+impact: {harm: split_brain}
 component: cluster
 title: "Split-brain: quorum was forced on {node} while the other nodes were quorate"
 summary: "{node} was cut off and had lost quorum. It became quorate again[[ at {back.end}]] because the expected votes were lowered[[ from {forced.fields.computed} to {forced.fields.shown}]] (`pvecm expected`). The other partition[[ ({apart.fields.observers})]] was also quorate. Each partition could then change its own /etc/pve and start the same guests."

@@ -22,7 +22,7 @@ phrases:
 check: "Diverged replicas of syncoid, znapzend and pve-zsync"
 component: zfs
 course: fault
-impact: {effect: unknown, text: "Replica not updated"}
+impact: {effect: unknown, text: "Replica not updated", harm: copies_only}
 criticality: high
 severity_reason: "the replica is no longer updated, so a recovery from it would use old data"
 criticality_when:

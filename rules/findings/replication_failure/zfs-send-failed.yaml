@@ -16,7 +16,7 @@ phrases:
 check: "Failed transfers of syncoid, znapzend and zfs send"
 component: zfs
 course: fault
-impact: {effect: unknown, text: "Replica not updated"}
+impact: {effect: unknown, text: "Replica not updated", harm: copies_only}
 criticality: medium
 severity_reason: "the replica is not updated while its transfers fail"
 criticality_when:

@@ -11,7 +11,10 @@ headline:
   reason: "a file system[[ on {elsewhere}]] ran out of space"
 phrases:
   full.fields.path: {root: "path not determined"}
-check: "Write errors from full file systems"
+check:
+  name: "Write errors from full file systems"
+  denied_by_errors: [full]
+  except_errors: [volume-group-full, thin-pool-threshold]
 criticality: high
 severity_reason: "services cannot write their state, logs or locks to a full file system"
 criticality_when:

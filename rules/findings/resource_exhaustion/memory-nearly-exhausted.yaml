@@ -3,6 +3,7 @@ class: resource_exhaustion
 title: "Almost no memory was available[[ on {node}]]"
 summary: "Only {memory.fields.available_mib} MiB of {memory.fields.total_mib} MiB of memory ({memory.fields.available_percent}%) were available[[ on {node}]].[[ The swap was {memory.fields.swap_percent}% full.]][[ The largest listed process was {memory.fields.process}, with {memory.fields.process_percent}% of the memory.]]"
 check: "Available memory"
+weighed_as: [out_of_memory]
 course: fault
 headline:
   says: "had only {memory.fields.available_mib} MiB of memory available"

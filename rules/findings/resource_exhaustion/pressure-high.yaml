@@ -3,6 +3,7 @@ class: resource_exhaustion
 title: "The kernel[[ on {node}]] reported high {stall.fields.resource} pressure"
 summary: "Tasks[[ on {node}]] were waiting for {stall.fields.resource} for {stall.fields.percent}% of the time, averaged over the 5 minutes before /proc/pressure was read."
 check: "CPU, memory and I/O pressure in /proc/pressure"
+weighed_as: [out_of_memory]
 course: fault
 kind: state
 reading: true

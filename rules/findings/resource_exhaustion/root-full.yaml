@@ -10,6 +10,7 @@ headline:
   now: "is full"
   reason: "the root file system[[ on {elsewhere}]] was full"
 check: "Root file system usage of 100% in df"
+weighed_as: [disk_full]
 criticality: high
 severity_reason: "pmxcfs, logs and locks need free space on the root file system"
 confidence: 0.95

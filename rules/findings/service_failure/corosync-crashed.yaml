@@ -3,6 +3,7 @@ class: service_failure
 title: "Corosync[[ on {node}]] exited unexpectedly"
 summary: "Corosync[[ on {node}]] exited unexpectedly[[ at {stop.start}]][[ and was running again at {stop.end}]].[[ It reported: “{refused.quote}”.]] A node has no quorum while corosync is not running."
 check: "Crashes of corosync"
+impact: {interrupts: cluster}
 component: cluster
 course: outage
 headline:

@@ -2,6 +2,7 @@ id: corosync-exits-after-joining
 class: service_failure
 component: cluster
 check: "Nodes that leave corosync right after joining"
+impact: {interrupts: cluster}
 title: "{node} left the cluster right after it had joined"
 summary: "{node} joined the cluster[[ at {join.start}]] and left it again within seconds. The corosync configuration had been reloaded while the node was out of the cluster, so its corosync.conf was likely outdated.[[ It joined again at {join.end}.]]"
 course: outage

@@ -2,6 +2,8 @@ id: corosync-exits-with-older-conf
 class: service_failure
 component: cluster
 check: "Corosync exits because of an outdated corosync.conf"
+weighed_as: [configuration, service_hang]
+impact: {interrupts: cluster}
 title: "Corosync[[ on {node}]] exited because its corosync.conf was outdated"
 summary: "Corosync[[ on {node}]] exited[[ at {stop.start}]] because its corosync.conf had version {older.fields.mine}, while the cluster had version {older.fields.theirs}.[[ It was started again at {stop.end}.]]"
 course: outage

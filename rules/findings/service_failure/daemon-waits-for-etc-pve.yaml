@@ -7,7 +7,10 @@ headline:
   says: "was hung"
   consequence: "It was likely waiting for pmxcfs (/etc/pve)[[, which had failed to send messages through corosync on {first.node}]]."
   reason: "a process[[ on {elsewhere}]] hung on a FUSE file system"
-check: "Processes that hang on /etc/pve"
+check:
+  name: "Processes that hang on /etc/pve"
+  fallback: true
+impact: {interrupts: cluster}
 course: event
 criticality: medium
 severity_reason: "a process that is blocked in the kernel makes no progress and usually cannot be killed"

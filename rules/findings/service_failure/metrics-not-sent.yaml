@@ -3,6 +3,7 @@ class: service_failure
 title: "pvestatd[[ on {node}]] could not send metrics to the server {error.fields.exporter}"
 summary: "pvestatd[[ on {node}]] could not send metrics to the external metric server {error.fields.exporter}: “{error.fields.reason}”. That server lacks the data of this period. Guests are not affected."
 check: "Export to external metric servers"
+impact: {harm: none}
 course: outage
 intermittent: true
 headline:

@@ -3,6 +3,7 @@ class: service_failure
 title: "{broken.fields.program}[[ on {node}]] could not load its Perl modules"
 summary: "{broken.fields.program}[[ on {node}]] could not load its Perl modules[[ at {broken.start}]].[[ Perl reported the error while it was loading {broken.fields.file}. The fault may be in a module that this file uses.]][[ Perl reported: {broken.fields.why}.]] Common causes are mismatched packages and manually edited files."
 check: "Load errors of Proxmox VE Perl modules"
+impact: {interrupts: cluster}
 course: fault
 headline:
   subject: "{broken.fields.program}[[ on {node}]]"

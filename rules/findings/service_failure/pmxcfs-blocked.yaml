@@ -3,6 +3,8 @@ class: service_failure
 title: "pmxcfs (/etc/pve)[[ on {node}]] was blocked"
 summary: "pmxcfs (/etc/pve)[[ on {node}]] was blocked[[, as logged at {trouble.start}]]. {trouble.fields.sign}.[[ {trouble.fields.closed_by}]]"
 check: "Internal errors and hangs of a running pmxcfs"
+weighed_as: [disk_full]
+impact: {interrupts: cluster}
 course: outage
 headline:
   subject: "pmxcfs (/etc/pve)[[ on {node}]]"

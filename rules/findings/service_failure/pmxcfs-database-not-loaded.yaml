@@ -3,6 +3,7 @@ class: service_failure
 title: "pmxcfs (/etc/pve)[[ on {node}]] could not load its database"
 summary: "pmxcfs (/etc/pve)[[ on {node}]] could not load its database config.db[[ at {load.start}]]."
 check: "Loading of the pmxcfs database"
+impact: {interrupts: cluster}
 course: event
 headline:
   subject: "pmxcfs (/etc/pve)[[ on {node}]]"

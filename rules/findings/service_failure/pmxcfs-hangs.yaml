@@ -3,6 +3,7 @@ class: service_failure
 title: "pmxcfs (/etc/pve)[[ on {node}]] does not respond"
 summary: "pmxcfs (/etc/pve)[[ on {node}]] did not respond when the bundle was collected[[ at {hang.start}]]. {hang.fields.sign}[[ The process list shows {hang.fields.waiting} waiting for a FUSE mount such as /etc/pve.]]"
 check: "Timeouts on /etc/pve during the collection"
+impact: {interrupts: cluster}
 course: fault
 kind: state
 headline:

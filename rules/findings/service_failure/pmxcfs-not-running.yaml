@@ -3,6 +3,7 @@ class: service_failure
 title: "pmxcfs (/etc/pve) was not running[[ on {node}]]"
 summary: "At least one process[[ on {node}]] could not connect to pmxcfs (/etc/pve)[[, as logged at {trouble.start}]]: “{trouble.quote}”."
 check: "Unexplained connection errors to pmxcfs"
+impact: {interrupts: cluster}
 course: outage
 headline:
   subject: "pmxcfs (/etc/pve)[[ on {node}]]"

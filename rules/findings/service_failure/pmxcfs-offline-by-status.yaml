@@ -3,6 +3,7 @@ class: service_failure
 title: "pmxcfs (/etc/pve)[[ on {node}]] is not connected to the cluster"
 summary: "Corosync lists {node} as a member, but pmxcfs on the other nodes does not. The node is running, and its pve-cluster service is stopped, cannot write its database or has lost its cluster connection."
 check: "Corosync members whose pmxcfs is offline"
+impact: {interrupts: cluster}
 component: cluster
 course: outage
 kind: state

@@ -3,6 +3,7 @@ class: service_failure
 title: "pve-cluster was stopped[[ on {node}]]"
 summary: "pve-cluster, which provides pmxcfs (/etc/pve), was stopped[[ on {node}]][[ at {stop.start}]] while the node kept running. {stop.fields.closed_by}"
 check: "pve-cluster stopped on a running node"
+impact: {interrupts: cluster}
 course: outage
 headline:
   subject: "pve-cluster (/etc/pve)[[ on {node}]]"

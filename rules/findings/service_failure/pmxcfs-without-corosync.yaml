@@ -3,6 +3,7 @@ class: service_failure
 title: "A cluster service[[ on {node}]] had no connection to corosync"
 summary: "pmxcfs or the QDevice daemon[[ on {node}]] could not communicate with corosync[[, as logged at {lost.start}]]: “{lost.quote}”."
 check: "Unexplained connection errors between cluster services and corosync"
+impact: {interrupts: cluster}
 component: cluster
 course: fault
 headline:

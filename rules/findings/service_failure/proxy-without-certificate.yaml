@@ -3,6 +3,7 @@ class: service_failure
 title: "pveproxy[[ on {node}]] could not load its certificate"
 summary: "pveproxy[[ on {node}]] could not load {error.fields.file}[[ at {error.start}]]. The web interface and API cannot accept connections without a usable certificate and key."
 check: "Certificate load errors of pveproxy"
+impact: {interrupts: cluster}
 course: fault
 headline:
   subject: "pveproxy[[ on {node}]]"

@@ -4,6 +4,7 @@ title: "An RRD statistics file[[ on {node}]] could not be read"
 summary: "pmxcfs[[ on {node}]] could not update at least one RRD statistics file, which is likely damaged.[[ The first report names `{bad.fields.file}`.]]"
 course: fault
 check: "RRD statistics files"
+impact: {harm: none}
 headline:
   subject: "At least one RRD statistics file[[ on {node}]]"
   says: "was unreadable"

@@ -7,7 +7,9 @@ headline:
   says: "was listed as {row.fields.status}"
   since: "has been listed as {row.fields.status}"
   now: "is listed as {row.fields.status}"
-check: "Failed or stopped units in status output"
+check:
+  name: "Failed or stopped units in status output"
+  fallback: true
 course: fault
 kind: state
 criticality: low

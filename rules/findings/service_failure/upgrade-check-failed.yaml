@@ -8,7 +8,9 @@ headline:
   detail: "[[{run.fields.first}]]"
 phrases:
   run.fields.tool: {"": "A checklist script"}
-check: "Faults in the upgrade checklist"
+check:
+  name: "Faults in the upgrade checklist"
+  fallback: true
 course: event
 kind: state
 criticality: medium

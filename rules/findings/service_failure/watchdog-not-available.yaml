@@ -3,6 +3,7 @@ class: service_failure
 title: "HA[[ on {node}]] could not use its watchdog"
 summary: "HA[[ on {node}]] could not use its watchdog[[ at {open.start}]]: “{open.quote}”. Without the watchdog, HA cannot start guests on the node."
 check: "Errors when HA opens its watchdog"
+impact: {interrupts: ha}
 component: ha
 course: fault
 headline:

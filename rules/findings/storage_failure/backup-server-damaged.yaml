@@ -23,7 +23,7 @@ phrases:
 check: "Verification of backups on Proxmox Backup Server"
 component: pbs
 course: fault
-impact: {effect: unknown, text: "Backup failed its check"}
+impact: {effect: unknown, text: "Backup failed its check", harm: copies_only}
 criticality: high
 severity_reason: "a backup that fails its check may not be restorable"
 criticality_when:

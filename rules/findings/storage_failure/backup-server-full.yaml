@@ -18,7 +18,7 @@ phrases:
 check: "Free space on Proxmox Backup Server datastores"
 component: pbs
 course: fault
-impact: {effect: unknown, text: "Backup failed"}
+impact: {effect: unknown, text: "Backup failed", harm: copies_only, interrupts: backups}
 criticality: high
 severity_reason: "no new restore points are created while the datastore is full"
 criticality_when:

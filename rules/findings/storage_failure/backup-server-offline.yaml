@@ -11,7 +11,7 @@ headline:
   recovered: "became available again"
   nodes_after: to
   reason: "the backup server[[ {store.fields.ids}]] was unavailable"
-impact: {effect: unknown, text: "Disk on the unavailable storage"}
+impact: {effect: unknown, text: "Disk on the unavailable storage", harm: backup_status, interrupts: backups}
 check: "Offline backup servers"
 component: pbs
 error: {text: "{store.quote}"}

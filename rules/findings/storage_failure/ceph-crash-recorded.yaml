@@ -2,7 +2,9 @@ id: ceph-crash-recorded
 class: storage_failure
 title: "Ceph has crash reports of {crashes.fields.daemons}"
 summary: "`ceph crash ls` lists crashes of {crashes.fields.daemons} that have not been archived ({crashes.fields.unarchived} in total). The latest was on {crashes.fields.date} (UTC)."
-check: "Ceph crash reports"
+check:
+  name: "Ceph crash reports"
+  fallback: true
 component: ceph
 course: fault
 reading: true

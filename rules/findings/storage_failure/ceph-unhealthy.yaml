@@ -42,7 +42,9 @@ phrases:
     no_quorum: "its monitors had no quorum"
 impact: {effect: unknown, text: "Disk on the affected Ceph storage[[ {health.fields.storages}]]"}
 proof: [blocked, health]
-check: "Ceph health problems outside planned work"
+check:
+  name: "Ceph health problems outside planned work"
+  outputs: [ceph_status]
 component: ceph
 criticality: high
 severity_reason: "slow operations, damaged data and CephFS failures can stall guest I/O"

@@ -13,7 +13,7 @@ headline:
   weight: 10
 phrases:
   damage.fields.copies: {both: "more than one disk", all: "several disks that hold it"}
-impact: {effect: data_lost, text: "Damaged data on its disk"}
+impact: {effect: data_lost, text: "Damaged data on its disk", harm: damages_data}
 proof: [damage, memory]
 check: "Matching checksum errors on several disks"
 criticality: high

@@ -12,8 +12,10 @@ headline:
   consequence: "[[The damage affects disks of {guests}.]]"
   reason: "data in ZFS pool {lost.fields.pool}[[ on {elsewhere}]] was damaged"
   weight: 10
-impact: {effect: data_lost, text: "Damaged data on its disk or in a snapshot"}
-check: "Permanent ZFS data errors"
+impact: {effect: data_lost, text: "Damaged data on its disk or in a snapshot", harm: damages_data}
+check:
+  name: "Permanent ZFS data errors"
+  outputs: [zpool_status]
 component: zfs
 criticality: high
 severity_reason: "ZFS has no intact replica from which to repair the data"

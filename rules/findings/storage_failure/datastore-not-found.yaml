@@ -12,6 +12,7 @@ headline:
   nodes_after: on
   reason: "the datastore of storage {store.fields.storage} was not found"
 check: "Missing datastores on backup servers"
+impact: {interrupts: backups}
 component: pbs
 error: {text: "{store.fields.error}"}
 criticality: medium

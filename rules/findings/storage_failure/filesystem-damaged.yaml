@@ -20,7 +20,7 @@ phrases:
     readonly: "became read-only after an error"
     errors: "reported I/O or data errors"
     unrepaired: "reported unrepaired errors"
-impact: {effect: unknown, text: "Disk on the failed file system"}
+impact: {effect: unknown, text: "Disk on the failed file system", harm: damages_data}
 check: "File system errors"
 criticality: high
 severity_reason: "a file system with errors can lose data or stop accepting writes"

@@ -19,7 +19,9 @@ phrases:
     boot_end: "The logs do not show a repair before the node went down."
   store.fields.how: {rebuilding: "degraded and resilvering", errors: "reporting disk errors", device: "online with a failed or missing device", device_event: "reporting a device fault", "": "degraded"}
 impact: {effect: unknown, text: "Disk on the affected pool"}
-check: "Degraded ZFS pools"
+check:
+  name: "Degraded ZFS pools"
+  outputs: [zpool_status]
 component: zfs
 criticality: medium
 severity_reason: "a failed or unreliable device can reduce the redundancy or performance of the pool"

@@ -2,7 +2,9 @@ id: pool-errors-recorded
 class: storage_failure
 title: "ZFS[[ on {node}]] has error reports for pool {reports.fields.pool}"
 summary: "`zpool events`[[ on {node}]] lists I/O or checksum errors in pool {reports.fields.pool}.[[ The reports name {reports.fields.devices}.]] They can date from any time since the last boot."
-check: "Error reports in the ZFS event queue"
+check:
+  name: "Error reports in the ZFS event queue"
+  fallback: true
 component: zfs
 course: fault
 reading: true

@@ -15,7 +15,9 @@ headline:
 phrases:
   store.fields.how: {faulted: "faulted or unavailable"}
 impact: {effect: unknown, text: "Disk on the failed pool"}
-check: "Suspended or faulted ZFS pools"
+check:
+  name: "Suspended or faulted ZFS pools"
+  outputs: [zpool_status]
 component: zfs
 criticality: catastrophic
 severity_reason: "all I/O to the pool hangs or fails"

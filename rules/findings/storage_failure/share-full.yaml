@@ -11,7 +11,10 @@ headline:
   nodes_after: on
   reason: "storage {store.fields.storage} ran out of space"
 impact: {effect: unknown, text: "Disk on the full storage"}
-check: "Full storages"
+check:
+  name: "Full storages"
+  outputs: [pvesm_status]
+  denied_by_errors: [full]
 criticality: low
 severity_reason: "writes to this storage can fail, but no guest disk is known to be on it"
 criticality_when:

@@ -18,7 +18,9 @@ phrases:
   store.fields.named_by: {vg: "on volume group"}
   store.fields.storage: {a Windows share: "on an SMB server"}
 impact: {effect: unknown, text: "Disk on the offline storage"}
-check: "Offline storages of other types"
+check:
+  name: "Offline storages of other types"
+  outputs: [pvesm_status]
 error: {text: "{store.fields.mount_error}"}
 criticality: medium
 severity_reason: "guests, backups and other tasks cannot use an offline storage"

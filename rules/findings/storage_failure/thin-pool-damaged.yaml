@@ -14,8 +14,10 @@ headline:
 phrases:
   store.fields.storage: {LVM: "(unnamed)"}
   store.fields.how: {damaged: "damaged metadata", readonly: "read-only metadata"}
-impact: {effect: unknown, text: "Disk on the failed thin pool"}
-check: "Damaged or read-only thin pools"
+impact: {effect: unknown, text: "Disk on the failed thin pool", harm: damages_data}
+check:
+  name: "Damaged or read-only thin pools"
+  denied_by_errors: [thin_damaged]
 component: lvm
 criticality: catastrophic
 severity_reason: "every disk in a thin pool depends on its metadata"

@@ -14,7 +14,10 @@ headline:
 phrases:
   store.fields.storage: {LVM: "(unnamed)"}
 impact: {effect: unknown, text: "Affected by the full thin pool"}
-check: "Thin pools out of data space"
+check:
+  name: "Thin pools out of data space"
+  outputs: [lvs]
+  denied_by_errors: [thin-pool-threshold]
 component: lvm
 criticality: catastrophic
 severity_reason: "writes that need new blocks hang or fail for all guests on the pool"

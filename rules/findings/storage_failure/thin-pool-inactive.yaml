@@ -10,7 +10,10 @@ headline:
   now: "is not active"
   reason: "LVM-thin storage {store.fields.storage}[[ on {elsewhere}]] was not active"
 impact: {effect: unknown, text: "Disk on the inactive LVM-thin storage"}
-check: "Inactive LVM-thin storages"
+check:
+  name: "Inactive LVM-thin storages"
+  outputs: [lvs, lv_states]
+  denied_by_errors: [thin_inactive]
 component: lvm
 error: {text: "{store.fields.error}", lines: [store]}
 criticality: high

@@ -14,7 +14,9 @@ headline:
 phrases:
   store.fields.storage: {LVM: "(unnamed)"}
 impact: {effect: unknown, text: "Affected by the full thin pool"}
-check: "Thin pools out of metadata space"
+check:
+  name: "Thin pools out of metadata space"
+  outputs: [lvs]
 component: lvm
 criticality: catastrophic
 severity_reason: "a pool without metadata space cannot allocate blocks for any guest"

@@ -10,7 +10,9 @@ headline:
   reason: "volume group {store.fields.storage}[[ on {elsewhere}]] had too little free space"
 impact: {effect: unknown, text: "Task failed"}
 proof: [store, task]
-check: "Full volume groups"
+check:
+  name: "Full volume groups"
+  denied_by_errors: [volume-group-full]
 component: lvm
 criticality: low
 severity_reason: "existing volumes keep working, and only new or larger ones are refused"

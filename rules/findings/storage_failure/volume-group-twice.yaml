@@ -13,7 +13,9 @@ headline:
   reason: "volume groups[[ on {elsewhere}]] had the same name"
   weight: 24
 impact: {effect: unknown, text: "Disk in the ambiguous volume group"}
-check: "Duplicate volume group names"
+check:
+  name: "Duplicate volume group names"
+  outputs: [lvm_complaints]
 component: lvm
 criticality: high
 severity_reason: "the storage cannot be activated while its volume group name is ambiguous"

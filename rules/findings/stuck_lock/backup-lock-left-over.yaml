@@ -8,6 +8,7 @@ headline:
   many: "removed leftover backup locks"
   consequence: "An earlier backup of this guest had not finished."
 check: "Leftover backup locks"
+impact: {interrupts: backups}
 criticality: low
 severity_reason: "the lock was removed and no longer blocks the guest"
 confidence: 0.95

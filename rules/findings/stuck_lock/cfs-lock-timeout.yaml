@@ -10,7 +10,9 @@ headline:
   reason: "a cluster lock timed out"
 phrases:
   lock.fields.reason: {got lock request timeout: could not be acquired, "": was held until its command timed out}
-check: "Lock timeouts in /etc/pve"
+check:
+  name: "Lock timeouts in /etc/pve"
+  denied_by_errors: [cluster-lock]
 criticality: low
 severity_reason: "a lock timeout affects only the operations that need the lock"
 confidence: 0.97

@@ -13,7 +13,9 @@ headline:
 phrases:
   guests: {"": "A guest"}
 impact: {effect: unknown, text: "Action refused by a lock"}
-check: "Actions refused by guest locks"
+check:
+  name: "Actions refused by guest locks"
+  denied_by_errors: [guest-locked]
 criticality: low
 severity_reason: "a lock blocks management actions, but does not stop a running guest"
 criticality_when:

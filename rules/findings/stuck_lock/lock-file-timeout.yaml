@@ -10,7 +10,9 @@ headline:
   nodes_after: on
   detail: "{lock.quote}"
 impact: {effect: unknown, text: "Operation timed out waiting for a lock"}
-check: "Repeated lock file timeouts"
+check:
+  name: "Repeated lock file timeouts"
+  denied_by_errors: [lock-file]
 criticality: low
 severity_reason: "a lock timeout affects only the operations that need the lock"
 confidence: 0.97

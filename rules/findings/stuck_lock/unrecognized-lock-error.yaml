@@ -2,7 +2,9 @@ id: unrecognized-lock-error
 class: stuck_lock
 title: "{error.fields.program}[[ on {node}]] logged {error.fields.repeated} about {error.fields.about}"
 summary: "{error.fields.program}[[ on {node}]] logged {error.fields.lines} about {error.fields.about}[[, first at {error.start}]]: “{error.fields.reason}”.[[ On average, one was logged every {error.fields.every}.]][[ The error arose in {error.fields.module}.]]"
-check: "Other lock errors"
+check:
+  name: "Other lock errors"
+  fallback: true
 course: outage
 headline:
   subject: "{error.fields.program}[[ on {node}]]"

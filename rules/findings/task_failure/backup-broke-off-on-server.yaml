@@ -9,7 +9,7 @@ headline:
 check: "Failed backups on Proxmox Backup Server"
 component: pbs
 course: event
-impact: {effect: unknown, text: "Backup failed"}
+impact: {effect: unknown, text: "Backup failed", interrupts: backups}
 criticality: low
 severity_reason: "a failed backup leaves the guest without a new restore point"
 confidence: 0.9

@@ -7,6 +7,7 @@ headline:
   says: "failed"
   detail: "{broken.quote}"
 check: "Backup errors outside task logs"
+impact: {interrupts: backups}
 course: event
 error: {lines: broken, during: backup}
 criticality: low

@@ -7,7 +7,10 @@ headline:
   says: "was interrupted"
   because: "{node} shut down"
 course: event
-check: "Backups interrupted by a clean shutdown"
+check:
+  name: "Backups interrupted by a clean shutdown"
+  needs_backup_results: true
+impact: {interrupts: backups}
 criticality: info
 severity_reason: "an interrupted backup creates no new restore point"
 confidence: 0.85

@@ -18,7 +18,7 @@ phrases:
 check: "Garbage collection, sync, prune and tape jobs on Proxmox Backup Server"
 component: pbs
 course: fault
-impact: {effect: unknown, text: "Backups not synced"}
+impact: {effect: unknown, text: "Backups not synced", harm: copies_only}
 criticality: medium
 severity_reason: "the backups are not maintained or copied as planned while the job fails"
 criticality_when:

@@ -10,6 +10,7 @@ headline:
   now: "is still {store.fields.percent}% full"
   weight: -30
 check: "Free space after a backup that did not fit"
+impact: {interrupts: backups}
 criticality: low
 severity_reason: "the next backup is likely to fail too"
 confidence: 0.9

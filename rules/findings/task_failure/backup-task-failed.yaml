@@ -7,9 +7,12 @@ headline:
   says: "failed"
   because: "[[storage {task.fields.full_storage} was full]]"
   detail: "[[{task.fields.reason}]]"
-check: "Failed backup tasks"
+check:
+  name: "Failed backup tasks"
+  needs_backup_results: true
+  tasks: [backup.guest_start, backup.guest_end, backup.job_end]
 course: event
-impact: {effect: unknown, text: "Backup[[ {task.fields.failed_part}]] failed"}
+impact: {effect: unknown, text: "Backup[[ {task.fields.failed_part}]] failed", interrupts: backups}
 error: {text: "{task.fields.reason}", said_by: "{task.fields.said_by}", during: backup}
 criticality: low
 severity_reason: "a failed backup leaves the guest without a new restore point"

@@ -9,7 +9,9 @@ headline:
 phrases:
   run.fields.command: {"": "A command", "*": "The command `{run.fields.command}`"}
 error: {text: "{run.fields.reason}", said_by: "{run.fields.said_by}"}
-check: "Failed commands in a terminal session"
+check:
+  name: "Failed commands in a terminal session"
+  fallback: true
 course: event
 criticality: low
 severity_reason: "a failed command normally leaves the node and its guests running"

@@ -6,9 +6,12 @@ headline:
   subject: "The backup of {guests}[[ on {node}]]"
   says: "failed"
   detail: "[[{error.fields.reason}]]"
-check: "Failed backups of individual guests"
+check:
+  name: "Failed backups of individual guests"
+  needs_backup_results: true
+  tasks: [backup.guest_start, backup.guest_end, backup.job_end]
 course: event
-impact: {effect: unknown, text: "Backup failed"}
+impact: {effect: unknown, text: "Backup failed", interrupts: backups}
 error: {text: "{error.fields.reason}", lines: error, during: backup}
 criticality: low
 severity_reason: "a failed backup leaves the guest without a new restore point"

@@ -6,7 +6,9 @@ headline:
   subject: "The migration of {guests}[[ to {task.fields.target}]]"
   says: "failed"
   detail: "[[{task.fields.reason}]]"
-check: "Failed migration tasks"
+check:
+  name: "Failed migration tasks"
+  tasks: [migration.finished]
 course: event
 impact: {effect: unknown, text: "Migration failed"}
 phrases:

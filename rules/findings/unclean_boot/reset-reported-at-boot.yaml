@@ -6,7 +6,9 @@ headline:
   says: "booted after a forced reset"
   detail: "{reason.fields.reason}"
   reason: "the node[[ {elsewhere}]] was reset"
-check: "Reset reason that the CPU reports"
+check:
+  name: "Reset reason that the CPU reports"
+  fallback: true
 course: event
 criticality: high
 severity_reason: "a reset stops every running guest without a shutdown"

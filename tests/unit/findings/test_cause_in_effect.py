@@ -23,7 +23,7 @@ def finding(rule, start, end=None, node="alpha", unit="", **more):
     more.setdefault("ending", Ending.OPEN if end is None else Ending.RECOVERY)
     more.update(start=at(start), end=at(end), course=RULES[rule].course, subject=unit and f"service:{unit}@{node}")
     criticality = Criticality.INFO if rule == "orderly-shutdown" else Criticality.HIGH
-    return Finding(rule, RULES[rule].class_, criticality, 0.9, rule, "", (node,), **more)
+    return Finding(rule, RULES[rule].class_, criticality, 0.9, rule, "", (node,), traits=RULES[rule].traits, **more)
 
 
 def quorate_at(second):

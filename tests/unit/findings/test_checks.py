@@ -13,11 +13,17 @@ from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.manual import MANUAL, manual_section
 from pveforensics.model import Cause, Check, Evidence, Outcome, Snapshot
 from pveforensics.rulepack import load_pack
+from pveforensics.rulepack.errors import error_meanings
 from pveforensics.rulepack.load import PARSERS
 from pveforensics.rulepack.vocabulary import COMPONENTS, vocabulary
 
 PLAIN = parsed(HEAD + "confidence: 0.9\nfind: [{as: x, event: wanted}]\n", PARSERS["findings"])
 NAMED = replace(PLAIN, check="Loss of quorum")
+
+
+def with_conditions_of(rule_id, **keys):
+    (shipped,) = (rule for rule in load_pack(examples=False).rules if rule.id == rule_id)
+    return replace(NAMED, id="custom", check_conditions=shipped.check_conditions, **keys)
 
 
 def checks(rule, given, *others):
@@ -110,7 +116,7 @@ def test_every_finding_links_to_the_manual():
 
 
 def test_a_comparison_does_not_pass_with_one_of_its_two_inputs():
-    rule = replace(NAMED, id="versions-differ")
+    rule = with_conditions_of("versions-differ")
     dumps = [Snapshot("pveversion", node, None) for node in ("alpha", "beta")]
     assert outcomes(rule, facts(snapshots=dumps[:1])) == [Outcome.COULD_NOT_CHECK]
     assert outcomes(rule, facts(snapshots=dumps)) == [Outcome.CLEAR]
@@ -135,7 +141,7 @@ def test_a_check_with_messages_below_its_threshold_is_neither_passed_nor_not_run
 
 
 def test_the_backup_check_does_not_pass_while_a_backup_has_no_result():
-    rule = replace(NAMED, id="backup-task-failed")
+    rule = with_conditions_of("backup-task-failed")
     fields = {"upid": "UPID:alpha:00000001:00000002:00000003:vzdump::root@pam:"}
     start, end = (replace(event(kind, second=5), fields=fields) for kind in ("task.start", "task.end"))
     assert outcomes(rule, facts(start)) == [Outcome.COULD_NOT_CHECK]
@@ -161,11 +167,11 @@ def test_a_check_is_not_listed_as_not_run_next_to_a_finding_on_its_subject():
 
 def test_a_task_check_is_not_listed_as_not_run_next_to_such_a_task():
     tasks = facts(event("migration.finished", second=5), coverage=[], nodes=("alpha",))
-    assert outcomes(replace(NAMED, id="migration-failed"), tasks) == [Outcome.NOT_APPLICABLE]
+    assert outcomes(with_conditions_of("migration-failed"), tasks) == [Outcome.NOT_APPLICABLE]
 
 
 def test_a_check_has_run_for_a_node_whose_command_output_is_its_subject():
-    rule = replace(NAMED, id="disk-unhealthy")
+    rule = with_conditions_of("disk-unhealthy")
     given = facts(coverage=(), snapshots=(Snapshot("disk_health", "alpha", None),))
     not_run = {check.node for check in checks(rule, given) if check.outcome is Outcome.COULD_NOT_CHECK}
     assert not_run == {"beta", "gamma"}
@@ -175,9 +181,16 @@ def test_a_check_has_run_for_a_node_whose_command_output_is_its_subject():
     ("error", "outcome"), [("Host key verification failed.", Outcome.NOT_APPLICABLE), ("got signal 9", Outcome.CLEAR)]
 )
 def test_a_stated_error_contradicts_the_check_of_its_subject(error, outcome):
-    ssh = replace(NAMED, id="ssh-between-nodes-failed", class_="network_failure")
+    ssh = with_conditions_of("ssh-between-nodes-failed", class_="network_failure")
     job = replace(PLAIN, id="job", class_="replication_failure")
     (finding,) = apply_rules([job], [], facts(event("wanted", second=5))).findings
     failed = replace(finding, evidence=(Evidence("job.log", 1, "alpha", error),))
     (check,) = qualify_checks([Check(ssh.id, Outcome.CLEAR, "")], [ssh, job], [failed], facts())
     assert check.outcome is outcome
+
+
+def test_a_full_volume_group_says_nothing_about_file_systems():
+    conditions = with_conditions_of("file-system-full").check_conditions
+    denying = {error.id for error in error_meanings() if conditions.is_denied_by(error)}
+    assert {"no-space", "quota"} <= denying
+    assert "volume-group-full" not in denying

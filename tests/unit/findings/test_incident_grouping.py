@@ -6,6 +6,7 @@ from msgspec.structs import replace
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.model import Cluster, Criticality, Ending, Evidence, Finding, History, Interval
 from pveforensics.rulepack import load_pack
+from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.timebase import SECOND, Instant
 
 PACK = load_pack()
@@ -16,7 +17,7 @@ def finding(rule, second=None, lines=(), node="alpha", **more):
     start = None if second is None else Instant((1_773_453_600 + second) * SECOND, 0)
     cited = tuple(Evidence("syslog", number, "alpha", "text") for number in lines)
     more.update(start=start, evidence=cited, proof=cited)
-    return Finding(rule, CLASS_OF[rule], Criticality.HIGH, 0.9, rule, "", (node,), **more)
+    return Finding(rule, CLASS_OF[rule], Criticality.HIGH, 0.9, rule, "", (node,), traits=shipped_traits(rule), **more)
 
 
 def incidents(*findings):

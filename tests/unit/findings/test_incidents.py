@@ -21,6 +21,7 @@ from pveforensics.model import (
     RuledOut,
 )
 from pveforensics.rulepack import load_pack
+from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.timebase import SECOND, Instant
 
 PATHS = load_pack().consequences
@@ -59,6 +60,7 @@ def finding(class_, start, end=None, nodes=("alpha",), rule="", **more):
     first = None if start is None else at(start, error_s)
     last = None if end is None else at(end)
     title = f"{class_} on {' '.join(nodes)}"
+    more["traits"] = shipped_traits(rule or "")
     return Finding(
         rule or f"rule-{class_}", class_, criticality, 0.9, title, "", tuple(nodes), start=first, end=last, **more
     )

@@ -27,6 +27,7 @@ from pveforensics.model import (
     SourceInfo,
 )
 from pveforensics.rulepack.clauses import CausalPath
+from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.migration import add_periods
 from pveforensics.timebase import Meaning, parse_moment
@@ -72,6 +73,7 @@ def finding(node="alpha", start=600, end=660, **keys):
         "ending": Ending.OPEN if end is None else Ending.RECOVERY,
         "evidence": lines,
         "proof": lines,
+        "traits": shipped_traits(keys.get("rule", "")),
     }
     return Finding(nodes=(node,), start=at(start), end=at(end), **(defaults | keys))
 

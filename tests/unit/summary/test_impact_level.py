@@ -1,11 +1,14 @@
 """The impact level follows from what happened to the guests, whatever the severity of the findings."""
 
 import pytest
+from msgspec.structs import replace
 from small_cases import account, downtime, finding, line, rebooted, reset
 
 from pveforensics.case.document import make_document
-from pveforensics.model import Criticality, GuestEffect, Headline
+from pveforensics.model import Criticality, FailureHarm, GuestEffect, Headline, RuleTraits
 from pveforensics.report.terminal import terminal_summary
+from pveforensics.rulepack.vocabulary import SERVICES
+from pveforensics.summary.migration import complete_document, lead_with_time
 
 
 def rating(case):
@@ -78,3 +81,22 @@ def test_only_data_that_replication_is_about_to_overwrite_is_critical(class_, ru
     found, reason = rating(account(old_data))
     assert found == level
     assert ("at risk of being overwritten" in reason) is (level == "critical")
+
+
+@pytest.mark.parametrize("service", SERVICES)
+def test_any_rule_can_say_what_it_interrupts(service):
+    level, reason = rating(account(finding(end=None, class_="service_failure", traits=RuleTraits(interrupts=service))))
+    assert level == "major"
+    assert f"disrupting {service}" in reason.lower()
+
+
+def test_the_harm_that_a_custom_rule_declares_survives_in_its_stored_report():
+    damage = finding(end=None, class_="storage_failure", traits=RuleTraits(harm=FailureHarm.DAMAGES_DATA))
+    stored = make_document(account(damage))
+    assert rating(lead_with_time(stored, damage.start.iso())) == ("critical", "Stored data is damaged.")
+
+
+def test_a_report_without_impact_levels_is_rated_by_the_shipped_rules():
+    stored = make_document(account(finding(end=None, class_="storage_failure", rule="filesystem-damaged")))
+    older = replace(stored, summary=replace(stored.summary, impact_level="", impact_reason=""))
+    assert rating(complete_document(older)) == ("critical", "Stored data is damaged.")

@@ -4,6 +4,7 @@ from msgspec.structs import replace
 from small_cases import NIC_HANG, NO_QUORUM, account, at, chain, downtime, finding, line, meant, node, rebooted, reset
 
 from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline, Reason
+from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.summary.clauses import in_mid_sentence
 from pveforensics.timebase import Meaning
 
@@ -152,7 +153,7 @@ def test_a_risk_explains_an_outage_but_not_a_fault_without_one():
 
 
 def test_a_second_link_would_not_have_helped_against_a_wrong_key():
-    wrong_key = replace(nic_hang(), rule="corosync-key-differs")
+    wrong_key = replace(nic_hang(), traits=shipped_traits("corosync-key-differs"))
     assert told(account(wrong_key, finding(start=560), single_link()), "contributing") == []
 
 
