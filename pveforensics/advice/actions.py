@@ -33,6 +33,7 @@ from pveforensics.rulepack.vocabulary import HASTES
 
 MOST_IMMEDIATE = 3
 
+_RULES_ABOUT_ONLY_COPIES = ("newer-data-set-aside",)
 _STEP_ORDER = {"hold": 0, "look": 1, "press": 2, "later": 3}
 _PREVENTION_ORDER = {"later": 0, "press": 1}
 _PURPOSE_ORDER: dict[str, int] = {purpose: position for position, purpose in enumerate(Purpose)}
@@ -110,11 +111,15 @@ def order_actions(
 def _choose_immediate(
     candidates: Sequence[AdvisedStep], ranking: "_StepRanking", chain: CausalChain, *, fills_slots: bool
 ) -> list[AdvisedStep]:
-    """Return the actions and the caution of the first screen."""
+    """Return the actions and the cautions of the first screen."""
     focused = _focus_on_causes([step for step in candidates if not _is_caution(step)], chain)
     actions = _choose_for_each_purpose(focused, ranking.rules, fills_slots=fills_slots)
-    cautions = [step for step in candidates if _is_caution(step) and _is_caution_relevant(step, actions)]
-    return _by_purpose([*_put_checks_first(actions), *_choose_caution(cautions, ranking)])
+    cautions = list(filter(_is_caution, candidates))
+    # A warning that names only some of the preserved volumes would read as permission to destroy the others.
+    essential = [step for step in cautions if ranking.rules.get(_main_finding(step)) in _RULES_ABOUT_ONLY_COPIES]
+    relevant = [step for step in cautions if _is_caution_relevant(step, actions)]
+    chosen = [step for step in _choose_caution(relevant, ranking) if step not in essential]
+    return _by_purpose([*_put_checks_first(actions), *chosen, *essential])
 
 
 def _find_past_events(findings: Sequence[Finding], at_end: AtEnd) -> set[str]:

@@ -490,6 +490,8 @@ class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     observed: str = ""
     uptime_s: float = 0.0
     lacks_backup_job: bool = False
+    newer_data_on: str = ""
+    newer_data_presumed: bool = False
 
 
 class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.exposed_guests import find_nodes_without_guests
+from pveforensics.incidents.exposed_guests import find_nodes_without_guests, find_storages_without_guests
 from pveforensics.incidents.failures import failure_time, is_failure, nodes_of
 from pveforensics.incidents.fences import find_fence_facts
 from pveforensics.incidents.impact_level import rate_impact
@@ -63,6 +63,7 @@ def assess_incident(
         node_loss=node_loss,
         later_fault=find_later_fault(view, index.outages_in(view.incident.id)),
         nodes_without_guests=() if impact else find_nodes_without_guests(index, view.findings),
+        storages_without_guests=() if impact else find_storages_without_guests(index, view.findings),
         absent_nodes=_absent_nodes(index, view) if status is not Status.RECOVERED else (),
         risks=risks,
         lost_uplinks=find_lost_uplinks(index, view.guests, view.incident.start),

@@ -66,6 +66,7 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
         actor=last.actor,
         stays_down=last.stays_down,
     )
+    row = _with_preserved_data(index, row, outages)
     row = _with_end(index, row, last.interval)
     has_gaps = len(outages) > 1 and row.end is not None
     first = outages[0] if has_gaps else last
@@ -107,6 +108,22 @@ def _has_failed_over(index: CaseIndex, down: Interval) -> bool:
     """Return whether HA fenced the node of a guest and restarted the guest, and the node's log does not contradict it."""
     is_restarted = down.end is not None and bool(down.fields.get("recovered_to"))
     return is_restarted and not has_node_survived(index, down)
+
+
+def _with_preserved_data(index: CaseIndex, row: ImpactRow, outages: Sequence[GuestOutage]) -> ImpactRow:
+    """Return the row with the node that has the newer data. After several rollbacks, that would be only part of it."""
+    rollbacks = [
+        restored.fields
+        for outage in outages
+        for restored in index.series(f"guest:{row.guest}@{outage.node_after}", "restored").starting_at(
+            outage.interval.end
+        )
+    ]
+    if len(rollbacks) != 1 or rollbacks[0].get("saved") not in ("yes", "likely"):
+        return row
+    return replace(
+        row, newer_data_on=rollbacks[0]["node_before"], newer_data_presumed=rollbacks[0]["saved"] == "likely"
+    )
 
 
 def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:

@@ -14,6 +14,8 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _SHOW_LOSS_OF_PEERS = ("network_failure", "quorum_loss")
 _SHOW_OUTAGES = NODE_ENDING_CLASSES.union(_SHOW_LOSS_OF_PEERS)
+_CONFINED_TO_NODES = _SHOW_OUTAGES.union(("resource_exhaustion", "service_failure"))
+_RULES_WITH_STORAGE_IDS = ("iscsi-lost", "nas-not-responding", "storage-offline")
 _SAME_FAILURE_US = 3 * MINUTE
 """The loss of a node, its reset and its fence all follow each other within this time."""
 _SAME_RING_US = 10 * SECOND
@@ -114,7 +116,7 @@ def find_nodes_without_guests(index: CaseIndex, findings: Iterable[Finding]) -> 
     """Return the failed nodes, if they are a minority of the cluster and every guest is known to have been elsewhere."""
     failures = list(filter(is_failure, findings))
     nodes = {node for failure in failures for node in failure.nodes}
-    is_confined = all(failure.class_ in _SHOW_OUTAGES for failure in failures)
+    is_confined = all(failure.class_ in _CONFINED_TO_NODES for failure in failures)
     is_minority = 0 < 2 * len(nodes) < index.count_nodes()
     # Only the list of pmxcfs is known to name every guest.
     if not is_confined or not is_minority or "vmlist" not in index.source_kinds:
@@ -122,3 +124,18 @@ def find_nodes_without_guests(index: CaseIndex, findings: Iterable[Finding]) -> 
     start = min(filter(None, (failure.start for failure in failures)), default=None)
     hosts = (record.nodes_between(start, None) for record in index.guests.values() if not record.is_template)
     return sorted(nodes) if all(known and known.isdisjoint(nodes) for known in hosts) else []
+
+
+def find_storages_without_guests(index: CaseIndex, findings: Iterable[Finding]) -> list[str]:
+    """Return the unreachable storages, if nothing else failed and every guest is known to have its disks elsewhere."""
+    failures = list(filter(is_failure, findings))
+    if any(failure.rule == "iscsi-lost" for failure in failures):
+        failures = [failure for failure in failures if failure.rule != "iscsi-session-down"]
+    are_named = all(failure.rule in _RULES_WITH_STORAGE_IDS and failure.storages for failure in failures)
+    # Disks may have been moved away since an outage that is over.
+    are_current = all(failure.id in index.ongoing for failure in failures)
+    if not are_named or not are_current or "vmlist" not in index.source_kinds:
+        return []
+    failed = {name for failure in failures for name in failure.storages}
+    used = (record.storages for record in index.guests.values())
+    return sorted(failed) if all(known is not None and failed.isdisjoint(known) for known in used) else []

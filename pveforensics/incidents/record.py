@@ -68,6 +68,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     later_fault: Finding | None
     """A second fault that kept the node from returning to service."""
     nodes_without_guests: Collection[str]
+    storages_without_guests: Sequence[str]
     absent_nodes: Sequence[str]
     """The nodes of the main failure that have not rejoined the cluster."""
     risks: Sequence[Finding]

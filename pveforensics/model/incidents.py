@@ -220,6 +220,9 @@ class ImpactRow(Struct, frozen=True):
     uptime_s: float = 0.0
     """The part of `duration_s` in which the guest is known to have run between its downtimes."""
     lacks_backup_job: bool = False
+    newer_data_on: str = ""
+    """The node on which renamed volumes preserve the data that the guest wrote after its last sync."""
+    newer_data_presumed: bool = False
 
     @property
     def affected_s(self) -> float:

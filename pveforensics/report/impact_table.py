@@ -114,6 +114,10 @@ def start_of_finding(finding: schema.Finding) -> str:
 
 def _data_loss(row: schema.ImpactRow) -> str:
     """Return the period of data that may be lost, `Yes` for a loss of unknown size, or `Unknown`."""
+    if row.newer_data_on:
+        extent = f" by up to {upper_bound_words(row.data_age_s)}" if row.data_age_s else ""
+        preserved = "likely preserved" if row.newer_data_presumed else "preserved"
+        return f"Rolled back{extent}, but the newer data is {preserved} on {row.newer_data_on}"
     if row.data_age_s:
         return f"Up to {upper_bound_words(row.data_age_s)}"
     return "Yes" if row.effect == "data_lost" else UNKNOWN
@@ -136,11 +140,12 @@ def worst_first(rows: Sequence[schema.ImpactRow]) -> list[schema.ImpactRow]:
 def impact_sentence(row: schema.ImpactRow) -> str:
     """Return a row as one line, without the cells that are unknown."""
     cells = impact_cells(row)
+    data_label = "Data" if row.newer_data_on else "Data loss"
     known = {
         "From": cells.start if row.start is None else _lower_first(cells.start),
         "Until": cells.until if cells.until == UNKNOWN else _lower_first(cells.until),
         "Duration": cells.duration,
-        "Data loss": cells.data_loss if cells.data_loss == UNKNOWN else cells.data_loss.lower(),
+        data_label: cells.data_loss if cells.data_loss == UNKNOWN else _lower_first(cells.data_loss),
         "Last prior backup": timestamp(row.last_backup),
     }
     parts = [f"{name}: {value}." for name, value in known.items() if value != UNKNOWN]

@@ -71,8 +71,16 @@ def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     detail = f"{role} {_underlying_cause(root)}".strip()
     # The hedge is in parentheses too, and two such remarks in a row are hard to read.
     has_two_remarks = certainty < CONFIRMED and root.class_ == "unclean_boot"
-    brief = _hedge(root.headline.because or (without_parentheses(clause) if has_two_remarks else clause), certainty)
-    return CauseWords(as_sentence(doubt_about(root) + statement), detail, brief)
+    brief = _brief_reason(root, incident.view.head) or (without_parentheses(clause) if has_two_remarks else clause)
+    return CauseWords(as_sentence(doubt_about(root) + statement), detail, _hedge(brief, certainty))
+
+
+def _brief_reason(root: Finding, head: Finding) -> str:
+    """Return the stated reason of an incident. What ended one daemon does not explain why a redundant storage failed."""
+    is_one_daemon = (root.class_, head.class_) == ("service_failure", "storage_failure")
+    if is_one_daemon and root.headline.because and head.headline.because:
+        return head.headline.because
+    return root.headline.because
 
 
 def _own_reason(incident: AssessedIncident) -> CauseWords:

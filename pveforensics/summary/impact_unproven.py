@@ -1,11 +1,12 @@
 """What the bundle shows about the guests of an incident for which no effect is logged."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact_rows import are_operations
-from pveforensics.model import Finding, ImpactRow
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import ImpactRow
 from pveforensics.model.wording import list_guests, list_nodes
 
 _SENTENCES = {
@@ -37,11 +38,13 @@ def describe_unproven_effects(rows: Sequence[ImpactRow]) -> Iterator[str]:
             yield (singular if len(named) == 1 else plural).format(list_guests(named))
 
 
-def describe_without_guests(findings: Sequence[Finding], empty_nodes: Collection[str]) -> str:
-    """Return the impact of an incident in which no guest is named or was down. `empty_nodes` had no guests."""
-    failures = list(filter(is_failure, findings))
+def describe_without_guests(incident: AssessedIncident) -> str:
+    """Return the impact of an incident in which no guest is named or was down."""
+    failures = list(filter(is_failure, incident.view.findings))
     if failures and are_operations(failures):
         return "No guest downtime is logged for this incident."
-    if empty_nodes:
+    if empty_nodes := incident.nodes_without_guests:
         return f"{list_nodes(empty_nodes)} hosted no guests, and no downtime is logged for the guests of other nodes."
+    if unused := " or ".join(incident.storages_without_guests):
+        return f"No guest has a disk on storage {unused}. Indirect use, such as a bind mount, was not checked."
     return "The effect of this incident on guests is unknown."

@@ -98,4 +98,4 @@ def _summarize_impact(incident: AssessedIncident) -> str:
     if not rows and rating.level is ImpactLevel.NONE:
         return rating.reason
     sentences = [*describe_impact(rows), *describe_unproven_effects(rows), *describe_backup_coverage(rows)]
-    return " ".join(sentences) or describe_without_guests(incident.view.findings, incident.nodes_without_guests)
+    return " ".join(sentences) or describe_without_guests(incident)

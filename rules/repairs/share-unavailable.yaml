@@ -14,10 +14,10 @@ steps:
     otherwise: Power on the server, or restore the network path to it.
     when: server
   - role: change
-    text: Start the {protocol} service on the file server[[ {server}]], and make sure that it still exports the share. The mount then resumes automatically.
+    text: Start the {protocol} service on the file server[[ {server}]] if it is stopped, and make sure that it still exports the share. The mount then resumes automatically.
     when: protocol
   - role: change
-    text: Start the iSCSI target[[ on {server}]], and make sure that it allows this initiator. The session then logs in again automatically.
+    text: Start the iSCSI target[[ on {server}]] if it is stopped, and make sure that it allows this initiator. The session then logs in again automatically.
     when: kind=iscsi
   - role: check
     text: Check whether the FUSE process of the mount is stopped.

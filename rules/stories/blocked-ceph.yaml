@@ -10,6 +10,7 @@ sentences:
     link: a stop
   - text:
       - {text: "[[{failure.at}, ]]Ceph reported inactive placement groups, with {lost_osds} down.", when: problem=osds_down}
+      - {text: "{failure.at}, at least one of {full_osds} had reached the full ratio.", when: [problem=osds_filled, are_several_full]}
       - {text: "[[{failure.at}, ]]{full_osds} had reached the full ratio.", when: problem=osds_filled|osd_is_full}
       - {text: "With {absent_monitors} down as well, the[[ {monitor_count}]] Ceph monitors lost their majority.", when: [problem=no_quorum, stopped], unless: is_first}
       - "[[{failure.at}, ]]{failure}[[{reason}]]."
@@ -21,6 +22,9 @@ sentences:
       - {text: "Ceph blocks reads and writes of data that has fewer copies than min_size.", when: problem=osds_down}
       - {text: "To protect its data, Ceph blocks writes to every pool that uses a full OSD.", when: problem=osds_filled|osd_is_full}
       - "Without a quorum of monitors, Ceph commands hang and no guest can open its disks."
+  - text: "Ceph is only {low_usage}% used, so the full ratio was likely lowered from its default of 95%."
+    when: [problem=osds_filled|osd_is_full, is_ongoing]
+    link: used
   - role: effect
     text: "{guests} {guests:has|have} disks on Ceph."
     unless: problem=osds_filled|osd_is_full
@@ -34,3 +38,23 @@ examples:
         [WRN] POOL_FULL: 1 pool(s) full
             pool 'vmpool' is full (no space)
     expect: {says: [osd.2 had reached the full ratio, blocks writes to every pool], never: min_size}
+  - name: the OSDs fill up one after another at a low usage
+    files:
+      alpha/ceph.txt: |
+        root@alpha:~# ceph status
+            health: HEALTH_ERR
+                    3 full osd(s)
+          services:
+            osd: 3 osds: 3 up (since 2h), 3 in (since 2h)
+          data:
+            usage:   900 GiB used, 2.1 TiB / 3 TiB avail
+      alpha/ceph-health-detail.txt: |
+        HEALTH_ERR 3 full osd(s)
+        [ERR] OSD_FULL: 3 full osd(s)
+            osd.0 is full
+            osd.1 is full
+            osd.2 is full
+      alpha/var/log/ceph/ceph.log: |
+        2026-03-14T02:13:07.000000+0000 mon.alpha (mon.0) 348 : cluster [ERR] Health check failed: 1 full osd(s) (OSD_FULL)
+        2026-03-14T02:13:27.000000+0000 mon.alpha (mon.0) 352 : cluster [ERR] Health check update: 3 full osd(s) (OSD_FULL)
+    expect: {says: ["02:13:07, at least one of osd.0", only 29% used]}

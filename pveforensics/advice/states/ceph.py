@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.history.ceph_daemons import daemon_of_unit, find_down_daemons
+from pveforensics.history.ceph_usage import find_low_full_ratio
 from pveforensics.model import Finding, Interval, RepairStage
 from pveforensics.model.wording import sort_names
 
@@ -20,8 +21,19 @@ def find_ceph_faults(context: StateContext) -> Iterator[Need]:
     yield from _down_daemons(context, findings, problems, failed)
     full = next((problem for problem in problems if problem.fields["how"] == "full"), None)
     if findings and full is not None:
-        facts: RepairFacts = {"node": _working_node(context, findings), "pool": full.fields["quota_pool"]}
-        yield Need("ceph-without-space", subject="Ceph", facts=facts, findings=findings)
+        yield _lack_of_space(context, findings, full)
+
+
+def _lack_of_space(context: StateContext, findings: tuple[Finding, ...], full: Interval) -> Need:
+    status = find_low_full_ratio(context.view)
+    facts: RepairFacts = {
+        "node": _working_node(context, findings),
+        "pool": full.fields["quota_pool"],
+        "usage": status.fields["usage"] if status else "",
+    }
+    return Need(
+        "ceph-low-full-ratio" if status else "ceph-without-space", subject="Ceph", facts=facts, findings=findings
+    )
 
 
 def _down_daemons(

@@ -105,7 +105,7 @@ def _recovery_fields(
         "returned": "no" if found.returned is None else "yes",
         "overwritten": overwritten,
         "saved": volumes.saved,
-        "saved_in": join_names(list(volumes.names), 4),
+        "saved_in": join_names(list(volumes.names), None),
         "job_basis": "shown" if job.id or configuration.syncs_of(job.vmid) else "assumed",
     }
 

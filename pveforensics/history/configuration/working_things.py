@@ -3,6 +3,7 @@
 This is the only place that decides what "fine now" means. `findings/later_output.py` ends older failures with it.
 """
 
+import math
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
@@ -170,13 +171,15 @@ def _members(view: TimelineIndex) -> Iterator[_OutputReading]:
 
 
 def _replication_jobs(configuration: Configuration) -> Iterator[_OutputReading]:
-    """Yield `job:<id>`, which worked at the start of its last run if its replication state shows no failure since."""
+    """Yield `job:<id>`, which worked during its last run if its replication state shows no failure since."""
     ids = {(job.vmid, job.target): job.id for job in configuration.jobs or ()}
     for sync in configuration.syncs:
         job_id = sync.jobid or ids.get((sync.vmid, sync.target))
         if job_id and sync.evidence is not None:
             is_working = not sync.failures and not sync.error
-            yield _OutputReading(f"job:{job_id}", is_working, sync.last if is_working else None, (sync.evidence,))
+            duration_s = math.ceil(sync.duration_s or 0)
+            finished = sync.last.plus(duration_s) if is_working and sync.last else None
+            yield _OutputReading(f"job:{job_id}", is_working, finished, (sync.evidence,), duration_s)
 
 
 def _started_guests(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:

@@ -114,7 +114,7 @@ class GuestPart:
         """Return the sentence about guests that came back at about the same time."""
         at = _time_of_return(rows)
         clause, link = self._describe_start(rows)
-        text = f"{clause} {sentence_time(at)}{_describe_downtime(rows)}.{_describe_old_data(rows)}"
+        text = f"{clause} {sentence_time(at)}{_describe_downtime(rows)}.{_describe_data(rows)}"
         return Statement(NarrativeRole.RECOVERY, text, _last_lines(rows), link, at)
 
     def _describe_start(self, rows: _Rows) -> tuple[str, str]:
@@ -136,7 +136,7 @@ class GuestPart:
         at = _time_of_return([row])
         text = (
             f"{_label([row])} first failed to start{stated_reason(failure)}. "
-            f"It came up{self._destination([row])} {sentence_time(at)}.{_describe_old_data([row])}"
+            f"It came up{self._destination([row])} {sentence_time(at)}.{_describe_data([row])}"
         )
         lines = [*lines_of([failure])[:2], *_last_lines([row])]
         return Statement(NarrativeRole.RECOVERY, text, lines, "first failed to start", at)
@@ -205,6 +205,20 @@ def _describe_downtime(rows: _Rows) -> str:
         return f", after going down {rows[0].outage_count} times"
     duration = joint_duration(rows)
     return f", after {duration} of downtime" if duration else ""
+
+
+def _describe_data(rows: _Rows) -> str:
+    return _describe_old_data(rows) + _describe_preserved_data(rows)
+
+
+def _describe_preserved_data(rows: _Rows) -> str:
+    """Return a further sentence on those of the restarted guests whose newer data was set aside, or nothing."""
+    saved = [row for row in rows if row.newer_data_on]
+    if not saved:
+        return ""
+    owners = f" of {list_guests(row.guest for row in saved)}" if len(saved) < len(rows) else ""
+    preserved = "likely preserved" if any(row.newer_data_presumed for row in saved) else "preserved"
+    return f" The newer data{owners} is {preserved} on {list_nodes(row.newer_data_on for row in saved)}."
 
 
 def _describe_old_data(rows: _Rows) -> str:

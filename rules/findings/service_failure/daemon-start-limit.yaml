@@ -12,7 +12,7 @@ headline:
   recovered: "was running again"
   consequence: "systemd refused to start it again after repeated attempts."
   detail: "[[{svc.fields.reason}]]"
-  because: "[[a user or script sent it {killed.fields.signal} through systemd]]"
+  because: "[[a user or script sent {killed.fields.signal} to {svc.fields.unit} through systemd]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] {svc.fields.began}"
 proof: [limit, svc]
 phrases:

@@ -24,7 +24,7 @@ impact: {effect: unknown, text: "Disk on the unreachable storage"}
 check: "iSCSI and multipath availability"
 component: san
 criticality: high
-severity_reason: "guests with disks on this storage hang or get I/O errors while it is unreachable"
+severity_reason: "all I/O to this storage hangs or fails while it is unreachable"
 criticality_when:
   - {to: catastrophic, because: "the node logged the loss of all paths to a device, or a timeout of an iSCSI session recovery", when: {event: [storage.iscsi_lost, storage.all_paths_down], on: same}}
 confidence: 0.92

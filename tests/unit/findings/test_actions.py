@@ -294,3 +294,13 @@ def test_the_smart_counters_fit_the_kind_of_disk(disk, counter):
     pool, smart = (step.remedy for step in result.steps if step.remedy.step == "look" and step.immediate)
     assert pool.command.endswith("zpool status -v data")
     assert counter in smart.expect
+
+
+def test_every_preserved_volume_has_its_caution_on_the_first_screen():
+    cautions = [f"Do not destroy old-vm-{vmid}-disk-0" for vmid in range(100, 105)]
+    saved = [
+        finding("newer-data-set-aside", Remedy(text, "hold"), start=start, end=None)
+        for start, text in enumerate(cautions)
+    ]
+    split = finding("split", Remedy("split", "hold"), Remedy("save", haste="overwritten"))
+    assert set(texts(order(split, *saved), immediate=True)) == {"save", "split", *cautions}

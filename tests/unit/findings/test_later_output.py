@@ -191,3 +191,17 @@ def test_a_killed_snapshot_is_over_after_the_unlock_and_its_remains_can_be_delet
     assert case.summary.status == status
     changes = [step.remedy.command for step in case.steps if step.remedy.command.startswith(("pct un", "pct del"))]
     assert changes == [*(["pct unlock 105"] if lock else []), "pct delsnapshot 105 friday --force"]
+
+
+def test_replication_has_recovered_only_by_the_end_of_the_successful_run(tmp_path):
+    error = "got unexpected replication job error - No common base snapshot on volume(s) tank:vm-100-disk-0"
+    status = (
+        "JobID Enabled Target LastSync NextSync Duration FailCount State\n"
+        "100-0 Yes local/elm 2026-05-04_10:20:00 2026-05-04_10:35:00 22.3 0 OK\n"
+    )
+    files = {
+        "oak/var/log/syslog": log(f"10:00:00 pvescheduler[9]: 100-0: {error}"),
+        "oak/commands/pvesr-status.txt": output("pvesr status", status),
+    }
+    (failure,) = (found for found in case_of(tmp_path, files).findings if found.rule == "no-common-snapshot")
+    assert failure.recovered_by.iso()[11:19] == "10:20:23"

@@ -8,6 +8,7 @@ from pveforensics.case.document import case_document
 from pveforensics.case.schema import Document
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
+from pveforensics.report.impact_table import impact_sentence
 
 DISK = "rpool/data/vm-100-disk-0"
 GUID = "1111111111111111111"
@@ -109,3 +110,26 @@ def test_a_comparison_says_whether_the_data_was_saved(renamed, status):
     )
     rows = [row for row in compare_findings(old, new) if row.rule.startswith(("came-back", "newer-data"))]
     assert [row.status for row in rows] == [status]
+
+
+@pytest.mark.parametrize("renamed", [snap("rpool/data/old-vm-100-disk-0", EPOCH, GUID), ""])
+def test_the_story_and_the_impact_say_whether_the_newer_data_is_preserved(renamed):
+    analyzed = case(configured(alpha__zfs=renamed + RAN_BACK))
+    (row,) = msgspec.convert(case_document(analyzed), Document).impact
+    story = " ".join(sentence.text for sentence in analyzed.summary.narrative)
+    for text in (story, impact_sentence(row)):
+        assert ("newer data is preserved on alpha" in text) is bool(renamed)
+
+
+def test_the_cautions_name_every_volume_of_guests_that_were_recovered_on_one_node():
+    volumes = [f"rpool/data/old-vm-100-disk-{number}" for number in range(5)]
+    files = configured(*range(5), alpha__zfs="".join(snap(volume, EPOCH, GUID) for volume in volumes) + RAN_BACK)
+    for path, text in list(files.items()):
+        if path.endswith("100.conf"):
+            files[path.replace("100", "101")] = text.replace("100", "101")
+        elif path.endswith(("zfs", "replication.cfg")):
+            files[path] += "\n" + text.replace("100", "101")
+    lines = (RECOVERED + RECOVERED.replace("vm:100", "vm:101")).splitlines(keepends=True)
+    files["beta/var/log/syslog"] = "".join(sorted(dict.fromkeys(lines), key=lambda line: line[:15]))
+    cautions = " ".join(step.remedy.text for step in case(files).steps if step.immediate and step.remedy.step == "hold")
+    assert all(volume in cautions and volume.replace("100", "101") in cautions for volume in volumes), cautions

@@ -119,7 +119,7 @@ def rebooted(name, down=600, up=720):
     return node(name, boots=(first, Boot(name, at(up), at(END))))
 
 
-def account(*findings, intervals=(), nodes=(), changes=(), **keys):
+def account(*findings, intervals=(), nodes=(), changes=(), paths=(), **keys):
     """The case of three nodes with an hour of logs, in which a network failure leads to any failure within 5 minutes."""
     given = {each.name: each for each in nodes}
     infos = add_periods([given.get(name) or node(name) for name in NODES], intervals, keys.get("events", ()))
@@ -140,7 +140,7 @@ def account(*findings, intervals=(), nodes=(), changes=(), **keys):
             if each.in_bundle
         ),
         findings=findings,
-        incidents=order_incidents(findings, history, (path,)),
+        incidents=order_incidents(findings, history, (path, *paths)),
     )
     return add_summary(add_state_at_end(add_guest_outages(mark_stored_starts(replace(case, **keys)))))
 

@@ -5,6 +5,7 @@ from msgspec.structs import replace
 from small_cases import END, account, downtime, finding, interval, rebooted, reset, weeks
 
 from pveforensics.model import Course, Criticality, Ending, Headline, SourceInfo
+from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.summary.assemble import add_summary
 
 TASK = {
@@ -43,8 +44,9 @@ def test_downtime_is_in_doubt_only_after_a_failure_that_can_stop_a_guest(keys, s
     ("home", "kind", "is_empty"),
     [("beta", "vmlist", True), ("alpha", "vmlist", False), ("beta", "guest_config", False)],
 )
-def test_a_node_hosted_no_guests_only_if_all_guests_are_known(home, kind, is_empty):
-    case = account(finding(end=None))
+@pytest.mark.parametrize("keys", [{}, {"class_": "service_failure"}])
+def test_a_node_hosted_no_guests_only_if_all_guests_are_known(home, kind, is_empty, keys):
+    case = account(finding(end=None, **keys))
     sources = (*case.sources, SourceInfo("beta/guests", "beta", kind, 0, "", 1))
     case = replace(case, sources=sources, history=replace(case.history, guest_nodes={"vm:101": home}))
     assert add_summary(case).summary.impact.startswith("alpha hosted no guests") is is_empty
@@ -74,3 +76,27 @@ def test_an_outage_begins_when_the_guest_lost_its_network(basis, duration):
     link = finding(start=540, end=600, rule="link", class_="network_failure")
     case = account(link, reset(), intervals=intervals, nodes=[rebooted("alpha")])
     assert case.summary.impact == f"VM 101 was unavailable for {duration}."
+
+
+@pytest.mark.parametrize(
+    ("used", "is_unused"), [({"vm:101": ("local",)}, True), ({"vm:101": ("san",)}, False), ({}, False)]
+)
+def test_a_storage_has_no_guests_only_if_all_disks_are_known(used, is_unused):
+    case = account(finding(end=None, rule="iscsi-lost", class_="storage_failure", storages=("san",)))
+    sources = (*case.sources, SourceInfo("beta/guests", "beta", "vmlist", 0, "", 1))
+    history = replace(case.history, guest_nodes={"vm:101": "alpha"}, guest_storages=used)
+    impact = add_summary(replace(case, sources=sources, history=history)).summary.impact
+    assert impact.startswith("No guest has a disk on storage san.") is is_unused
+
+
+def test_the_end_of_one_daemon_is_not_the_whole_cause_of_a_storage_outage():
+    daemon = finding(
+        rule="daemon", class_="service_failure", headline=Headline(says="crashed", because="it was killed")
+    )
+    blocked = Headline(says="blocked I/O", because="two OSDs went down")
+    storage = finding(
+        start=620, rule="ceph", class_="storage_failure", criticality=Criticality.CATASTROPHIC, headline=blocked
+    )
+    path = CausalPath(("service_failure",), ("storage_failure",), "any", "it follows", within=300)
+    (incident,) = account(daemon, storage, paths=[path]).summary.incidents
+    assert incident.cause.brief.startswith("Two OSDs went down")

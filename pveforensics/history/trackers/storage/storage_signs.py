@@ -409,12 +409,22 @@ def _raid_volumes_of_dump(dump: Snapshot) -> Iterator[Report]:
             )
 
 
+def _is_on_root(row: Mapping[str, str], dump: Snapshot) -> bool:
+    """Return whether a row of `df` is the root file system, or a bind mount or FUSE view of a directory on it."""
+    root = next((other for other in dump.rows if other["mount"] == "/"), None)
+    if root is None:
+        return False
+    is_directory = row["device"].startswith("/") and not row["device"].startswith(("/dev/", "//"))
+    has_same_figures = (row["size"], row["available"]) == (root["size"], root["available"])
+    return row["mount"] == "/" or (has_same_figures and (is_directory or row["device"] == root["device"]))
+
+
 def _full_mounts_of_dump(dump: Snapshot) -> Iterator[Report]:
     """Yield the writable file systems, other than the root file system, that `df` shows as full.
 
     The datasets of a ZFS pool share its free space, so a full pool stands for all of them.
     """
-    full = [row for row in dump.rows if _is_full(row["available"], row["size"]) and row["mount"] != "/"]
+    full = [row for row in dump.rows if _is_full(row["available"], row["size"]) and not _is_on_root(row, dump)]
     pools = {row["device"] for row in full if _is_top_dataset(row)}
     for row in full:
         lines = lines_of_rows(dump, row)

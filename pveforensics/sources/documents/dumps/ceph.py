@@ -18,6 +18,10 @@ _OSD_TREE_ROW = re.compile(
     r"^\s*-?\d+\s+(?:[a-z]\w*\s+)?[\d.]+\s+(?:host (?P<host>[\w.-]+)\s*$|(?P<osd>osd\.\d+)\s+(?P<state>up|down)\s)"
 )
 _OSD_TOTALS = LazyPattern(r"\b(?P<osds>\d{1,6}) (?:osds?:|total,) (?P<up>\d{1,6}) up\b")
+_USAGE = LazyPattern(
+    r"^\s*usage:\s+(?P<used>\d{1,6}(?:\.\d{1,6})?) (?P<used_unit>[KMGTP])iB used, [^/]{1,20}/ "
+    r"(?P<size>[1-9]\d{0,5}(?:\.\d{1,6})?) (?P<size_unit>[KMGTP])iB avail"
+)
 _MONITORS_UNREACHABLE = re.compile(
     r"RADOS timed out|monclient\(hunting\): authenticate timed out|error connecting to the cluster"
 )
@@ -39,6 +43,9 @@ def read(page: DocumentPage) -> DocumentReading:
         if totals := _OSD_TOTALS.search(text):
             is_in_health_section = False
             problem = _osds_not_up(int(totals["osds"]), int(totals["up"]))
+            dump.fields["osds"] = totals["osds"]
+        elif usage := _USAGE.match(text):
+            dump.fields.update(usage=_percent_used(usage), usage_line=str(output.number), usage_text=text)
         elif output.command is not None or _SECTION.match(text):
             is_in_health_section = False
         elif found := _HEALTH.match(text):
@@ -61,6 +68,11 @@ def read(page: DocumentPage) -> DocumentReading:
             output.add({"what": problem[:300]})
     dump.node = output.node
     return output.reading(KIND)
+
+
+def _percent_used(usage: re.Match[str]) -> str:
+    used, size = (float(usage[name]) * 1024 ** "KMGTP".index(usage[f"{name}_unit"]) for name in ("used", "size"))
+    return f"{100 * used / size:.0f}"
 
 
 def _find_timeouts(page: DocumentPage) -> set[int]:
