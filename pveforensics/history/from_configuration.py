@@ -99,7 +99,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     )
     homes = dict.fromkeys(guest.node for guest in configuration.guests.values())
     now_by_node = {node: _time_of_replica_ages(view, configuration, node) for node in homes}
-    guest_placements = list(placements(configuration, now_by_node))
+    guest_placements, placement_count = placements(configuration, now_by_node, MOST_PLACEMENTS)
     new_intervals = [*_placement_intervals(guest_placements)]
     for tracker in CONFIGURATION_TRACKERS:
         new_intervals += attempt(notes, (), tracker, view, configuration, history.intervals)
@@ -119,7 +119,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     every_change: tuple[Change, ...] = attempt(notes, (), changes, view, history.intervals)
     changed = newest_changes(every_change)
     list_sizes = (
-        ("rows of the placement table", len(rows), len(guest_placements)),
+        ("rows of the placement table", len(rows), placement_count),
         ("changes", len(changed), len(every_change)),
     )
     limits = tuple(
@@ -183,6 +183,8 @@ def _placement_intervals(places: Iterable[GuestPlacement]) -> Iterator[Interval]
         decisive = target.verdict
         if decisive.verdict in ("ok", "stale"):
             suitable[target.guest.sid].append(target.node)
+        if decisive.verdict == "ok":
+            continue
         others = (each for each in target.all if (each.row, each.verdict) != (decisive.row, decisive.verdict))
         for check in filter(_is_worth_reporting, (decisive, *others)):
             grouped[target.guest.sid, check.row, check.verdict, check.missing].append((target, check))

@@ -19,6 +19,7 @@ from pveforensics.history.nodes import (
     runs_by_first_sign,
     state_at,
     state_for_peers,
+    witnesses_of,
 )
 from pveforensics.history.rings import ring_memberships
 from pveforensics.history.sorted_times import SortedTimes, TimeSequence
@@ -105,10 +106,9 @@ class _Recorder:
         changes += [start for start, _ in self._logged]
         last_lines = [*(boot.end for boot in boots), *(end for _, end in self._logged)]
         last_lines += [loss.end for loss in losses_of_node(view, self._node)]
-        for peer in view.nodes:
-            if peer != self._node:
-                changes += self._outside_of_own_log(ring.at for ring in ring_memberships(view, peer))
-                last_lines += self._outside_of_own_log(self._ends_of_witness(peer))
+        for peer in witnesses_of(view, self._node):
+            changes += self._outside_of_own_log(ring.at for ring in ring_memberships(view, peer))
+            last_lines += self._outside_of_own_log(self._ends_of_witness(peer))
         yield from ((at.us, at) for at in filter(None, changes))
         # A state still holds at its last line.
         yield from ((at.us + 1, at) for at in filter(None, last_lines))

@@ -356,8 +356,8 @@ def _lost_by_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | 
 def _member_for_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | None:
     """Return the node as up if a peer had it as a member, and would have logged its loss but did not."""
     noticed_by = Instant(at.us + LOSS_NOTICED_US)
-    for peer in view.nodes:
-        rings = _rings_in_force(view, peer, at, noticed_by) if peer != node else ()
+    for peer in witnesses_of(view, node):
+        rings = _rings_in_force(view, peer, at, noticed_by)
         if not rings or any(node not in ring.members for ring in rings):
             continue
         run = runs_by_first_sign(view, peer).last_until(rings[0].at.us)
@@ -366,6 +366,21 @@ def _member_for_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus
             rejoined = _rejoins(view, node).last_until(at.us)
             return NodeStatus(NodeCondition.UP, rejoined, rings[0].evidence[-1:])
     return None
+
+
+def witnesses_of(view: TimelineIndex, node: str) -> Sequence[str]:
+    """Return the peers that logged the node as a member at any time. No other peer can vouch for it."""
+    return _witnesses_by_node(view).get(node, ())
+
+
+@remembered
+def _witnesses_by_node(view: TimelineIndex) -> dict[str, list[str]]:
+    witnesses: dict[str, list[str]] = {}
+    for peer in view.nodes:
+        members: set[str] = set().union(*(ring.members for ring in ring_memberships(view, peer)))
+        for member in members - {peer}:
+            witnesses.setdefault(member, []).append(peer)
+    return witnesses
 
 
 def _rings_in_force(view: TimelineIndex, node: str, start: Instant, end: Instant) -> Sequence[RingMembership]:

@@ -3,20 +3,28 @@
 It also identifies guests that HA has already moved to a node where they cannot run.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import partial
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.configuration import AffinityRule, Configuration, Guest, HaResource, ReplicationJob
-from pveforensics.history.configuration.affinity import affinity_of, are_all_targets_known, nodes_taken_by_others
+from pveforensics.history.configuration.affinity import (
+    affinity_of,
+    are_all_targets_known,
+    nodes_taken_by_others,
+    possible_nodes,
+)
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.placement.checks import (
     PlacementCheck,
     PlacementRow,
     check_guest,
     decisive_check,
+    first_nodes_alike,
+    is_portable,
     overall_check,
 )
 from pveforensics.history.placement.selection import HaTarget, ha_targets
@@ -52,19 +60,45 @@ class GuestPlacement(Struct, frozen=True):
     lower: tuple[str, ...] = ()
 
 
-def placements(configuration: Configuration, now: dict[str, Instant | None]) -> Iterator[GuestPlacement]:
-    """Yield the placements of all guests that HA would restart on another node.
+def placements(
+    configuration: Configuration, now: dict[str, Instant | None], most: int
+) -> tuple[list[GuestPlacement], int]:
+    """Return the placements of the guests that HA would restart on another node, and their total number.
 
-    `now` maps each guest's own node to the time at which the age of replicas is measured.
+    `now` maps each guest's own node to the time at which the age of replicas is measured. Once there are `most`
+    placements, those of a guest that can start everywhere are only counted.
     """
+    alike = first_nodes_alike(configuration, configuration.nodes)
+    distinct_nodes = set(alike.values())
+    judged: list[GuestPlacement] = []
+    only_counted = 0
     for resource in configuration.resources or ():
         guest = configuration.guests.get(resource.sid)
-        if guest is not None and resource.should_run and not guest.template:
-            yield from _placements_of_guest(configuration, resource, guest, now.get(guest.node))
+        if guest is None or not resource.should_run or guest.template:
+            continue
+        is_full = len(judged) >= most
+        if is_full and (count := _count_flawless_targets(configuration, resource, guest, distinct_nodes)):
+            only_counted += count
+        else:
+            judged += _placements_of_guest(configuration, resource, guest, now.get(guest.node), alike)
+    return judged, len(judged) + only_counted
+
+
+def _count_flawless_targets(
+    configuration: Configuration, resource: HaResource, guest: Guest, distinct_nodes: Iterable[str]
+) -> int:
+    """Return the number of nodes that HA may choose for a guest, or 0 if they have to be judged one by one."""
+    has_unknown_group = bool(resource.group) and affinity_of(configuration, resource) is None
+    if has_unknown_group or nodes_taken_by_others(configuration, resource) or not is_portable(configuration, guest):
+        return 0
+    checks = (check for node in distinct_nodes for check in check_guest(configuration, guest, node, None))
+    if any(check.verdict != "ok" for check in checks):
+        return 0
+    return len(possible_nodes(configuration, resource, guest.node))
 
 
 def _placements_of_guest(
-    configuration: Configuration, resource: HaResource, guest: Guest, now: Instant | None
+    configuration: Configuration, resource: HaResource, guest: Guest, now: Instant | None, alike: Mapping[str, str]
 ) -> Iterator[GuestPlacement]:
     """Yield, for each node that HA may choose for a guest, whether the guest would start there.
 
@@ -86,7 +120,27 @@ def _placements_of_guest(
         why = _why_no_node_is_left(guest, bound, taken, has_lower_priorities=bool(targets))
         verdict = PlacementCheck(PlacementRow.NO_OTHER_NODE, "start_fails", why, lines)
         yield GuestPlacement(guest, guest.node, verdict, (verdict,))
-    yield from _with_untried_nodes([_judge_node(configuration, guest, bound, target, lines, now) for target in targets])
+    judge = partial(_judge_node, configuration, guest, bound, lines=lines, now=now)
+    # The verdict on the node to which a guest has been moved says so, and therefore holds for no other.
+    can_share = is_portable(configuration, guest) and not guest.landed
+    yield from _with_untried_nodes(_judge_once(targets, judge, alike) if can_share else list(map(judge, targets)))
+
+
+def _judge_once(
+    targets: Iterable[HaTarget], judge: Callable[[HaTarget], GuestPlacement], alike: Mapping[str, str]
+) -> list[GuestPlacement]:
+    """Judge a portable guest on each target, unless it has already passed on a node that is alike."""
+    passed: dict[str, GuestPlacement] = {}
+    judged = []
+    for target in targets:
+        if same := passed.get(alike[target.node]):
+            judged.append(replace(same, node=target.node, first=target.first))
+            continue
+        placement = judge(target)
+        judged.append(placement)
+        if placement.verdict.verdict == "ok":
+            passed[alike[target.node]] = placement
+    return judged
 
 
 def _with_untried_nodes(placements: Sequence[GuestPlacement]) -> Sequence[GuestPlacement]:

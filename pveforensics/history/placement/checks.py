@@ -123,6 +123,12 @@ def node_traits(configuration: Configuration, node: str) -> Hashable:
     return tuple(storages), configuration.bridges.get(node)
 
 
+def first_nodes_alike(configuration: Configuration, nodes: Iterable[str]) -> dict[str, str]:
+    """Return, for each node, the first one that has the same `node_traits`."""
+    first_by_traits: dict[Hashable, str] = {}
+    return {node: first_by_traits.setdefault(node_traits(configuration, node), node) for node in nodes}
+
+
 def is_portable(configuration: Configuration, guest: Guest) -> bool:
     """Return whether a guest has no local disk and no PCI, USB or mapped device.
 

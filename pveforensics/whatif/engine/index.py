@@ -7,7 +7,7 @@ from functools import cached_property
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.configuration import AffinityRule
-from pveforensics.history.placement.checks import PlacementCheck, check_guest, is_portable, node_traits
+from pveforensics.history.placement.checks import PlacementCheck, check_guest, first_nodes_alike, is_portable
 from pveforensics.history.placement.selection import NodeChoice
 from pveforensics.whatif.engine.service import ManagedService, ServiceState
 from pveforensics.whatif.outcome import StartAttempt
@@ -76,8 +76,7 @@ class ClusterIndex:
 
     @cached_property
     def _first_node_alike(self) -> Mapping[str, str]:
-        groups = group_by_key((node_traits(self.state.configuration, node), node) for node in self.state.nodes)
-        return {node: nodes[0] for nodes in groups.values() for node in nodes}
+        return first_nodes_alike(self.state.configuration, self.state.nodes)
 
     def storages_of(self, sid: str) -> set[str]:
         """Return the storages without which a running guest hangs. A CD image is not needed for that long."""
