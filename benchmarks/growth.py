@@ -22,10 +22,12 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / "tests/fixtures"))
 
 from cluster_story import write_tree
 from growing_bundles import AXES
+from growing_nodes import nodes_with_guests
 
 FACTOR = 10
 DATABASES = "databases"
-SIZES = {name: axis.benchmark_size for name, axis in AXES.items()} | {DATABASES: 6}
+NODES = "nodes"
+SIZES = {name: axis.benchmark_size for name, axis in AXES.items()} | {DATABASES: 6, NODES: 10}
 """The smaller size of each kind of input."""
 
 HEADER = """\
@@ -49,6 +51,8 @@ def write_input(name: str, count: int, folder: Path) -> None:
     """Write one kind of input in one size."""
     if name == DATABASES:
         write_databases(folder, count)
+    elif name == NODES:
+        write_tree(nodes_with_guests(count), folder)
     else:
         write_tree(AXES[name].make(count), folder)
 

@@ -73,6 +73,8 @@ class TwinMaker:
         """Convert a sequence that is not empty to a list. Two floats are a range, which the schema declares as a tuple."""
         if type(values[0]) is model.Evidence:
             return self.cited.cite(values)
+        if type(values[0]) is model.Placement:  # The rows of a guest mostly differ only in their node.
+            return [replace(self._recurring_twin(replace(row, node="")), node=mask_secrets(row.node)) for row in values]
         items = list(map(self.convert, values))
         is_range = len(items) == 2 and type(items[0]) is float
         return tuple(items) if is_range else items

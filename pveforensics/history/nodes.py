@@ -355,17 +355,37 @@ def _lost_by_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | 
 
 def _member_for_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | None:
     """Return the node as up if a peer had it as a member, and would have logged its loss but did not."""
-    noticed_by = Instant(at.us + LOSS_NOTICED_US)
-    for peer in witnesses_of(view, node):
+    ring = _confirmed_members(view, at.us).get(node) if witnesses_of(view, node) else None
+    if ring is None:
+        return None
+    return NodeStatus(NodeCondition.UP, _rejoins(view, node).last_until(at.us), ring.evidence[-1:])
+
+
+@remembered
+def _confirmed_members(view: TimelineIndex, at_us: int) -> dict[str, RingMembership]:
+    """Return the nodes for which a peer vouches at a time, each with the membership of the first such peer.
+
+    All nodes are asked about the same times, so each peer is examined once for all of them.
+    """
+    at = Instant(at_us)
+    noticed_by = Instant(at_us + LOSS_NOTICED_US)
+    confirmed: dict[str, RingMembership] = {}
+    for peer in _nodes_with_rings(view):
         rings = _rings_in_force(view, peer, at, noticed_by)
-        if not rings or any(node not in ring.members for ring in rings):
+        if not rings:
             continue
-        run = runs_by_first_sign(view, peer).last_until(rings[0].at.us)
+        first, *later = rings
+        members = set(first.members).difference(confirmed, [peer]).intersection(*(ring.members for ring in later))
+        run = runs_by_first_sign(view, peer).last_until(first.at.us) if members else None
         has_kept_running = run is not None and (run.end is None or noticed_by.us <= run.end.us)
-        if has_kept_running and view.covered(peer, rings[0].at, noticed_by):
-            rejoined = _rejoins(view, node).last_until(at.us)
-            return NodeStatus(NodeCondition.UP, rejoined, rings[0].evidence[-1:])
-    return None
+        if has_kept_running and view.covered(peer, first.at, noticed_by):
+            confirmed |= dict.fromkeys(members, first)
+    return confirmed
+
+
+@remembered
+def _nodes_with_rings(view: TimelineIndex) -> tuple[str, ...]:
+    return tuple(node for node in view.nodes if ring_memberships(view, node))
 
 
 def witnesses_of(view: TimelineIndex, node: str) -> Sequence[str]:

@@ -129,6 +129,8 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
     """
     started = {resource.sid: resource for resource in configuration.resources or () if resource.should_run}
     for guest in configuration.guests.values():
+        if not _can_have_copies(configuration, guest):
+            continue
         ha_nodes = set()
         if guest.sid in started:
             ha_nodes = set(possible_nodes(configuration, started[guest.sid], guest.node))
@@ -137,6 +139,13 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
                 yield from _faults_on_target(
                     view, configuration, guest, target, ha="yes" if target in ha_nodes else "no"
                 )
+
+
+def _can_have_copies(configuration: Configuration, guest: Guest) -> bool:
+    """Return whether a guest has a replication job or a local disk. Otherwise, no node needs to be searched."""
+    storages = filter(None, (configuration.storage(disk.storage) for disk in guest.disks))
+    has_local_disk = any(storage.type == "zfspool" or not storage.shared for storage in storages)
+    return has_local_disk or bool(configuration.jobs_of(guest.vmid))
 
 
 def _faults_on_target(
