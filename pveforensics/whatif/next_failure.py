@@ -1,12 +1,13 @@
 """Sums up all single failures in the one line that a post-mortem has about the next failure."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import Finding, NextFailure, join_names
 from pveforensics.whatif.accepted_risks import without_accepted_risks
-from pveforensics.whatif.failures import single_failures
+from pveforensics.whatif.failures import FailureKind, single_failures
 from pveforensics.whatif.not_known import describe_unchecked_memory
+from pveforensics.whatif.outcome import ScenarioOutcome
 from pveforensics.whatif.phrases import count_bad_failures, describe_scenario, name_inherent_risks
 from pveforensics.whatif.play import ScenarioPlayer
 from pveforensics.whatif.severity import is_uncertain, rank_outcome, rate_outcome
@@ -19,12 +20,12 @@ def predict_next_failure(state: ClusterState, accepted: Sequence[Finding] = ()) 
     """
     if len(state.nodes) < 2 or not state.configuration.resources:
         return None
-    player = ScenarioPlayer(state)
-    played = [player.play((failure,)) for failure in single_failures(state)]
+    played = list(_play_single_failures(state))
     outcomes = list(filter(None, (without_accepted_risks(state, outcome, accepted) for outcome in played)))
     if not outcomes:
         return None
-    worst = min(outcomes, key=lambda outcome: (outcome.is_inherent_risk, rank_outcome(outcome)))
+    distinct = {outcome.failures: outcome for outcome in outcomes}
+    worst = min(distinct.values(), key=lambda outcome: (outcome.is_inherent_risk, rank_outcome(outcome)))
     bad = sum(outcome.is_bad and not outcome.is_inherent_risk for outcome in outcomes)
     unknown = sum(map(is_uncertain, outcomes))
     memory_note = describe_unchecked_memory(outcomes)
@@ -44,6 +45,32 @@ def predict_next_failure(state: ClusterState, accepted: Sequence[Finding] = ()) 
         scenario=scenario,
         offline=offline,
     )
+
+
+def _play_single_failures(state: ClusterState) -> Iterator[ScenarioOutcome]:
+    """Yield an outcome for each single failure. The reset of the whole cluster is not played again for every node.
+
+    In a large cluster, corosync can take so long to notice a loss that all watchdogs expire. Once the losses of two
+    nodes have shown this, every watchdog is known to be armed, and the loss of any other node ends the same way.
+    """
+    player = ScenarioPlayer(state)
+    resets: dict[FailureKind, list[ScenarioOutcome]] = {FailureKind.NODE: [], FailureKind.CUT: []}
+    for failure in single_failures(state):
+        earlier = resets.get(failure.kind, [])
+        if len(earlier) == 2:
+            yield earlier[0]
+            continue
+        outcome = player.play((failure,))
+        if _resets_all_while_forming(state, outcome):
+            earlier.append(outcome)
+        yield outcome
+
+
+def _resets_all_while_forming(state: ClusterState, outcome: ScenarioOutcome) -> bool:
+    if not outcome.fenced_while_forming or outcome.connectivity.doubts:
+        return False
+    online = {name for name, node in state.nodes.items() if not node.is_offline}
+    return online == {*outcome.stopped, *outcome.fenced}
 
 
 def _write_opening(offline: tuple[str, ...]) -> str:

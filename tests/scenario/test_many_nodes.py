@@ -1,5 +1,7 @@
 """The work for a cluster does not grow with the square of its nodes, and the shortcuts change no result."""
 
+from unittest import mock
+
 import pytest
 from cluster_story import write_tree
 from executed_lines import count_lines, find_superlinear
@@ -8,6 +10,8 @@ from growing_nodes import nodes_with_guests
 from pveforensics.history import from_configuration, placement
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
+from pveforensics.whatif import next_failure
+from pveforensics.whatif.play import ScenarioPlayer
 
 PACK = load_pack(examples=False)
 
@@ -20,6 +24,16 @@ def test_guests_are_judged_and_peers_are_asked_once_for_nodes_that_are_alike(tmp
     superlinear = find_superlinear(lines_for(5), lines_for(20), 4)
     watched = ("history/node", "history/placement/checks", "history/configuration/diverged")
     assert [function for function in superlinear if function.startswith(watched)] == []
+
+
+def test_the_reset_of_all_nodes_is_not_played_for_each_of_them(tmp_path, monkeypatch):
+    files = nodes_with_guests(5)
+    write_tree({path: text.replace(b"totem {", b"totem {\n  token: 60000") for path, text in files.items()}, tmp_path)
+    with mock.patch.object(ScenarioPlayer, "play", autospec=True, side_effect=ScenarioPlayer.play) as play:
+        prediction = analyze([str(tmp_path)], PACK).next_failure
+    assert play.call_count == prediction.total - 6
+    monkeypatch.setattr(next_failure, "_resets_all_while_forming", lambda *_: False)
+    assert analyze([str(tmp_path)], PACK).next_failure == prediction
 
 
 @pytest.mark.parametrize("most", [1, 1000])
