@@ -5,7 +5,8 @@ import math
 import re
 import zlib
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from msgspec import Struct, msgpack
@@ -26,6 +27,7 @@ LineLocation = tuple[str, int]
 
 _OUT_OF_ORDER_US = MINUTE  # Lines are logged in order of arrival, which can differ from that of their timestamps.
 _MOST_CONTINUATIONS = 120  # The body of a private key has fewer lines.
+_GROUP_LINES = 16  # To find a period within blocks, only one of this many lines is dated.
 _KEY_TAIL = 2
 _CACHED_READINGS = 3
 _NULS = re.compile(r"\0+")
@@ -72,8 +74,8 @@ class LogLines:
         offsets += [offset.seconds for node in self.nodes for offset in dated.shifts.get(node, ())]
         self._offsets_us = round(min(offsets, default=0) * SECOND), round(max(offsets, default=0) * SECOND)
         self._starts: dict[int, Instant | None] = {}
-        # In a quiet log, the same blocks hold many incidents.
-        self._lines_of_blocks = functools.lru_cache(_CACHED_READINGS)(self._read_blocks)
+        self._is_long = any(block.packed is None for block in log.blocks)
+        self._readings: dict[tuple[int, ...], SpanIndex[DatedLine]] = {}
 
     def read(self, period: ExcerptPeriod) -> tuple[list[DatedLine], int]:
         """Return the kept lines of a period, and an estimate of how many others the log has in it."""
@@ -84,13 +86,50 @@ class LogLines:
             blocks = self._blocks_around(run, own)
             indexes.update(blocks)
             missing += sum(self._count_missing(index, run, span, own) for index in blocks)
-        lines = self._lines_of_blocks(tuple(sorted(indexes))).touching(*period)
+        if self._is_long and len(self.nodes) == 1:
+            near = self._date_lines(self._lines_near(sorted(indexes), period))
+        else:
+            near = self._read_blocks(tuple(sorted(indexes)))
+        lines = near.touching(*period)
         # With several clock offsets, a longer period was searched than was asked for.
         share = (period.end - period.start + 1) / (own.end - own.start + 1)
         return lines, math.ceil(missing * share)
 
     def _read_blocks(self, indexes: tuple[int, ...]) -> SpanIndex[DatedLine]:
-        lines = list(self._parse(indexes))
+        """Return all lines of some blocks. In a quiet log, the same blocks hold many incidents."""
+        # A cached method would be a reference cycle, which keeps all events in memory.
+        if indexes not in self._readings:
+            if len(self._readings) >= _CACHED_READINGS:
+                del self._readings[next(iter(self._readings))]
+            self._readings[indexes] = self._date_lines(_numbered_lines([self.log.blocks[index] for index in indexes]))
+        return self._readings[indexes]
+
+    def _lines_near(self, indexes: Sequence[int], period: ExcerptPeriod) -> Iterator[tuple[int, str]]:
+        """Yield the numbered lines of some blocks, without the groups of lines that are far from a period."""
+        numbered = list(_numbered_lines([self.log.blocks[index] for index in indexes]))
+        sides = [self._side_of(number, text, period) for number, text in numbered[::_GROUP_LINES]]
+        for position, (side, next_side) in enumerate(pairwise([*sides, None])):
+            group = numbered[position * _GROUP_LINES : (position + 1) * _GROUP_LINES]
+            if side is None or side != next_side:
+                yield from group
+                continue
+            for _, text in group:
+                mask_secrets(text[:LONGEST_HEAD])  # This collects its secrets, which a shown line may repeat.
+
+    def _side_of(self, number: int, text: str, period: ExcerptPeriod) -> tuple[int, bool] | None:
+        """Return the run of a line and whether it precedes a period. Return None if it is undated or near it."""
+        head = self._split(text)[0]
+        own = self._clock.own_time(number, head.stamp) if head is not None else None
+        if own is None:
+            return None
+        (node,) = self.nodes
+        at_us = self._clock.common_time(number, node, own).us
+        if period.start - 2 * _OUT_OF_ORDER_US <= at_us <= period.end + 2 * _OUT_OF_ORDER_US:
+            return None
+        return bisect_right(self.log.runs, number, key=lambda run: run.first_line), at_us < period.start
+
+    def _date_lines(self, numbered: Iterable[tuple[int, str]]) -> SpanIndex[DatedLine]:
+        lines = list(self._parse(numbered))
         _mask_keys(lines)
         return SpanIndex(lines, lambda line: (line.at.us, line.at.us))
 
@@ -161,10 +200,10 @@ class LogLines:
         filled_share = self.log.recognized / max(self.log.lines, 1)
         return max(1, round(lines * filled_share * (overlap_us + 1) / (end_us - start_us + 1)))
 
-    def _parse(self, indexes: Sequence[int]) -> Iterator[DatedLine]:
+    def _parse(self, numbered: Iterable[tuple[int, str]]) -> Iterator[DatedLine]:
         """Yield the dated lines of some blocks. A line without a timestamp continues the line above it."""
         above: DatedLine | None = None
-        for number, text in _numbered_lines([self.log.blocks[index] for index in indexes]):
+        for number, text in numbered:
             head, program, message = self._split(text)
             line = self.log.line_in_file(number)
             if head is not None and head.stamp is not None:
