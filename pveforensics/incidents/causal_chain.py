@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.linking.links import reach_all
 from pveforensics.model import Finding, Link
 
 
@@ -36,13 +37,8 @@ def trace_chain(
     """Return the parts that the findings play, given the links between them and the findings of the main failure."""
     main_ids = frozenset(finding.id for finding in main)
     causes_of = group_by_key((link.effect, link.cause) for link in links)
-    upstream: set[str] = set()
-    pending = list(main_ids)
-    while pending:
-        found = set(causes_of.get(pending.pop(), ())) - upstream
-        upstream |= found
-        pending += found
+    upstream = reach_all(main_ids, causes_of)
     risks = {finding.id for finding in findings if finding.class_ == "misconfiguration"}
     effects = frozenset(link.effect for link in links)
     roots = frozenset(finding.id for finding in findings if finding.rule == root.rule)
-    return CausalChain(frozenset(upstream - main_ids - risks), main_ids, effects - upstream - main_ids - risks, roots)
+    return CausalChain(frozenset(upstream - main_ids - risks), main_ids, effects - upstream - risks, roots)

@@ -263,7 +263,7 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
         incident=view.incident.id,
         effect=effect,
         text=name_guests(finding.impact.text) or _DEFAULT_TEXTS[effect],
-        ongoing=effect != "unknown" and _is_still_affected(index, guest, finding),
+        ongoing=_is_still_affected(index, guest, finding),
         evidence=finding.proof or finding.evidence[:3],
     )
     if any(guest in paused_guests(index, each) for each in findings):

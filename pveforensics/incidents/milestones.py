@@ -8,7 +8,7 @@ from msgspec import Struct
 from pveforensics.common.span_index import open_span
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.downtime import network_loss_before
+from pveforensics.incidents.downtime import is_loss_inferred, network_loss_before
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import NODE_ENDING_CLASSES, ClosedBy, Course, Event, Evidence, Finding, Interval
 from pveforensics.timebase import MINUTE, Instant
@@ -80,7 +80,7 @@ def _guest_network_losses(index: CaseIndex, view: IncidentView) -> Iterator[Mile
     for hit in view.guests:
         loss = network_loss_before(index, hit)
         if loss is not None and loss.start is not None:
-            is_likely = loss.fields.get("basis") == "logged"
+            is_likely = is_loss_inferred(loss)
             port, wording = ("known uplink", _NETWORK_LIKELY_LOST) if is_likely else ("port", _NETWORK_LOST)
             why = f"The NIC that lost its link is the only {port} of the guest bridge."
             yield Milestone(loss.start, wording, view.head, loss.evidence[0], hit.node_before, hit.guest, why=why)

@@ -107,6 +107,12 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return trace_chain(self.view.findings, self.view.incident.links, self.view.group, self.cause.finding)
 
     @property
+    def aftermath(self) -> Sequence[Finding]:
+        """The failures that keep it ongoing. There are none while its main failure persists."""
+        main = {failure.id for failure in self.view.group}
+        return () if any(failure.id in main for failure in self.ongoing) else self.ongoing
+
+    @property
     def is_outage(self) -> bool:
         """Whether a guest, a node, quorum or the storage of guests was lost."""
         return self.category is IncidentCategory.OUTAGE

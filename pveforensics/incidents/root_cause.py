@@ -10,7 +10,7 @@ from pveforensics.incidents.certainty import CAUSES, ONLY_POSSIBLE, certainty_as
 from pveforensics.incidents.failures import failure_time, is_failure, is_problem, is_risk, nodes_of
 from pveforensics.incidents.fences import mechanism_clause, missing_votes_clause
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
-from pveforensics.incidents.linking.links import CLASSES, names_as_cause, reach_all
+from pveforensics.incidents.linking.links import CLASSES, HA_CLASSES, names_as_cause, reach_all
 from pveforensics.model import (
     CONFIRMED,
     LIKELY,
@@ -28,7 +28,6 @@ from pveforensics.timebase import MINUTE
 
 _BMC_CLOCK_US = 10 * MINUTE
 """A BMC has its own clock, so its record of a failure may be this far from the node's."""
-_HA_CLASSES = ("ha_failure", "ha_replication_mismatch")
 _LEAD_UP_US = 30 * MINUTE
 """A failure that began at least this long before the main failure is not part of the same event."""
 
@@ -102,9 +101,10 @@ def _find_root(view: IncidentView) -> Finding:
     ancestors = find_ancestors(view)
     if crash := _crash_during_planned_work(view, ancestors):
         return crash
-    if view.incident.root in {each.id for each in ancestors}:
-        return _first_of_series(view, next(each for each in ancestors if each.id == view.incident.root))
-    return _first_of_series(view, ancestors[0]) if ancestors else view.head
+    if not ancestors:
+        return view.head
+    first = next((cause for cause in ancestors if cause.id == view.incident.root), ancestors[0])
+    return _first_of_series(view, first)
 
 
 def _first_of_series(view: IncidentView, cause: Finding) -> Finding:
@@ -169,7 +169,7 @@ def find_ancestors(view: IncidentView) -> list[Finding]:
 def find_node_loss(view: IncidentView) -> list[Finding]:
     """Return the loss of nodes that took the guests down, if the main failure is that HA could not start them again."""
     head = view.head
-    if head.class_ not in _HA_CLASSES or head.impact.effect != "down" or not head.guests:
+    if head.class_ not in HA_CLASSES or head.impact.effect != "down" or not head.guests:
         return []
     losses = [cause for cause in find_ancestors(view) if cause.class_ in NODE_ENDING_CLASSES and cause.start]
     worst = max(losses, key=weigh_finding, default=None)

@@ -243,11 +243,10 @@ def _key_facts(
     index: CaseIndex, lead: AssessedIncident | None, incidents: Sequence[AssessedIncident]
 ) -> Iterator[KeyFact | None]:
     """Yield the key facts in order, and None for one without content. Only a failure has a root cause."""
-    if lead is None or is_risk(lead.view.head):
-        if lead is None:
-            yield key_facts.describe_configuration_risk(index)
-        else:
-            yield describe_recent_changes(index, lead)
+    if lead is None:
+        yield key_facts.describe_configuration_risk(index)
+    elif is_risk(lead.view.head):
+        yield describe_recent_changes(index, lead)
     else:
         view = lead.view
         yield describe_root_cause(index, lead)

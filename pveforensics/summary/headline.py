@@ -239,7 +239,7 @@ def find_stated_facts(
         (_impact_options(view, incident.impact), _stated_by_rows(worst_rows)),
         (_blocked_guests(logs, incident), _stated_by_rows(incident.impact)),
         (_absent_nodes(incident), StatedFacts(nodes=frozenset(incident.absent_nodes))),
-        (_remaining_failure(logs, incident), stated_by_failures(_remaining_group(logs, incident))),
+        (_remaining_failure(logs, incident), stated_by_failures(_remaining_group(incident))),
     ]
     groups = [view.group, [incident.later_fault]] if incident.later_fault else [view.group]
     parts += [(_state_open_failure(logs, group, times)[:1], stated_by_failures(group)) for group in groups]
@@ -407,17 +407,15 @@ def _ha_failure(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
 
 def _remaining_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[Phrase]:
     """Yield the worst failure that persists, where the first sentence is about one that does not."""
-    group = _remaining_group(logs, incident)
+    group = _remaining_group(incident)
     if group and (clause := write_clause(group, "present", logs.count_nodes())):
         yield Phrase(f" {as_sentence(clause)}", strong=True)
 
 
-def _remaining_group(logs: LogContext, incident: AssessedIncident) -> list[Finding]:
-    if any(finding.id in logs.ongoing for finding in incident.view.group):
-        return []
+def _remaining_group(incident: AssessedIncident) -> list[Finding]:
     reason = incident.cause.reason
     stated = (reason.finding if reason else None, incident.later_fault if _is_led_by_later_fault(incident) else None)
-    others = [failure for failure in incident.ongoing if failure not in stated]
+    others = [failure for failure in incident.aftermath if failure not in stated]
     worst = max(others, key=weigh_finding, default=None)
     if worst is None or worst.criticality.rank < Criticality.MEDIUM.rank:
         return []

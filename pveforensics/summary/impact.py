@@ -1,6 +1,6 @@
 """The sentences that sum up the impact table."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import bounded_duration, joint_duration
@@ -18,7 +18,7 @@ REASONS_TO_STAY_DOWN = {
 
 def describe_impact(rows: Sequence[ImpactRow], most_names: int = _MOST_NAMES) -> list[str]:
     """Return a sentence for each known effect, the most serious first."""
-    return list(_impact_sentences(rows, most_names)) if rows else []
+    return [_describe_outcome(group, most_names) for group in group_by_outcome(rows)]
 
 
 def group_by_outcome(rows: Sequence[ImpactRow]) -> list[Sequence[ImpactRow]]:
@@ -29,8 +29,7 @@ def group_by_outcome(rows: Sequence[ImpactRow]) -> list[Sequence[ImpactRow]]:
 
 def rows_of_worst_effect(rows: Sequence[ImpactRow]) -> Sequence[ImpactRow]:
     """Return the rows that the first sentence of `describe_impact` is about."""
-    groups = group_by_key((_outcome(row), row) for row in rows)
-    return next((groups[outcome] for outcome in _SENTENCES if outcome in groups), ())
+    return next(iter(group_by_outcome(rows)), ())
 
 
 def describe_backup_coverage(rows: Sequence[ImpactRow]) -> list[str]:
@@ -40,19 +39,19 @@ def describe_backup_coverage(rows: Sequence[ImpactRow]) -> list[str]:
     return [f"No backup job covers {listed}."] if guests else []
 
 
-def _impact_sentences(rows: Sequence[ImpactRow], most_names: int) -> Iterator[str]:
-    groups = group_by_key((_outcome(row), row) for row in rows)
-    for outcome, (singular, plural) in _SENTENCES.items():
-        if members := groups.get(outcome):
-            distinct = {row.guest for row in members}
-            guests = list_guests(distinct, most_names)
-            pattern = singular if len(distinct) == 1 else plural
-            nodes = list_nodes(row.recovered_to for row in members)
-            state = "unavailable" if any(row.lost_network_first for row in members) else "down"
-            duration, age = _joint_duration(members), _joint_age(members)
-            yield pattern.format(
-                guests=guests, nodes=nodes, state=state, duration=duration, age=age, reason=_joint_reason(members)
-            )
+def _describe_outcome(rows: Sequence[ImpactRow], most_names: int) -> str:
+    """Return the sentence on rows that have the same outcome."""
+    guests = {row.guest for row in rows}
+    singular, plural = _SENTENCES[_outcome(rows[0])]
+    pattern = singular if len(guests) == 1 else plural
+    return pattern.format(
+        guests=list_guests(guests, most_names),
+        nodes=list_nodes(row.recovered_to for row in rows),
+        state="unavailable" if any(row.lost_network_first for row in rows) else "down",
+        duration=_joint_duration(rows),
+        age=_joint_age(rows),
+        reason=_joint_reason(rows),
+    )
 
 
 _SENTENCES = {

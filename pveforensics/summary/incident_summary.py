@@ -81,8 +81,8 @@ def _chart_label(incident: AssessedIncident) -> str:
 
 def _with_ongoing_failure(logs: LogContext, incident: AssessedIncident, title: str) -> str:
     """Add what makes the incident ongoing, if that is not the failure in its title."""
-    ongoing = incident.ongoing
-    if not ongoing or any(failure in incident.view.group for failure in ongoing):
+    ongoing = incident.aftermath
+    if not ongoing:
         return title
     return f"{title}. {write_clause(ongoing[:1], 'present', logs.count_nodes()) or title_of(ongoing[0])}"
 

@@ -64,12 +64,11 @@ def _introduce(index: CaseIndex, worst: AssessedIncident) -> str:
     return f"This rating is for the worst outage, which was on {when}. {worst.rating.reason}"
 
 
-def _write_overview(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> Overview:
-    """Return the overview of these incidents, which is empty unless there were outages at different times."""
-    outages = _dated_outages(incidents)
+def _write_overview(index: CaseIndex, failures: Sequence[AssessedIncident]) -> Overview:
+    """Return the overview of these failures, which is empty unless there were outages at different times."""
+    outages = _dated_outages(failures)
     if _count_periods(outages) < 2:
         return Overview()
-    failures = [incident for incident in incidents if incident.status is not Status.NO_FAILURE]
     newest_first = sorted(filter(_has_row, failures), key=attrgetter("start_us"), reverse=True)
     # One that is ongoing is never hidden among those that are over.
     repeats = group_by_key(((incident.repeat_key, bool(incident.ongoing)), incident) for incident in newest_first)
@@ -144,11 +143,8 @@ def _title(index: CaseIndex, incident: AssessedIncident) -> str:
 
 def _remaining_failure(index: CaseIndex, incident: AssessedIncident) -> str:
     """Return what keeps an incident ongoing after its main failure is over, so that the two are not confused."""
-    ongoing = index.ongoing
-    if incident.status is not Status.ONGOING or any(failure.id in ongoing for failure in incident.view.group):
-        return ""
-    remaining = (failure for failure in incident.view.problems if failure.id in ongoing)
-    return next(filter(None, (write_clause([failure], "present", index.count_nodes()) for failure in remaining)), "")
+    clauses = (write_clause([failure], "present", index.count_nodes()) for failure in incident.aftermath)
+    return next(filter(None, clauses), "")
 
 
 def _length(incident: AssessedIncident) -> OutageLength | None:

@@ -1,7 +1,8 @@
 """The timeline of an incident, from its first cause to the recovery."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import groupby
+from typing import TypeVar
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -42,6 +43,8 @@ _WHY_INFERRED = {
 }
 
 _ESSENTIAL, _IMPORTANT, _SUPPORTING, _REPEATED, _ROUTINE = range(5)
+
+_Item = TypeVar("_Item")
 
 
 class _Entry(Struct, frozen=True):
@@ -163,7 +166,7 @@ def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Ite
     findings = _without_mirrors(findings, (root.id, view.head.id))
     rules_seen: set[tuple[str, tuple[str, ...]]] = set()
     starts = [(at, each) for each in findings if (at := first_seen(index, each))]
-    for at, group in _group_simultaneous(starts):
+    for at, group in _group_simultaneous(starts, is_same_failure):
         kind = (group[0].rule, group[0].nodes)
         priority = _REPEATED if kind in rules_seen else _IMPORTANT
         if _is_wait_after_boot(index, group[0]) or _is_told_by_cause(view, group[0]):
@@ -213,11 +216,12 @@ def _without_mirrors(findings: Sequence[Finding], leading: Sequence[str]) -> lis
 def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Finding]) -> Iterator[_Entry]:
     """Yield the entries for the ends of the findings. Only the end of the main failure is essential."""
     logged = [finding for finding in findings if finding.start and finding.end != finding.recovered_by]
-    for at, group in _group_simultaneous([(each.end, each) for each in logged if each.end]):
+    for at, group in _group_simultaneous([(each.end, each) for each in logged if each.end], is_same_failure):
         priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
         if entry := _end_entry(index, at, group, priority):
             yield entry
-    for at, group in _group_simultaneous((each.recovered_by, each) for each in findings if each.recovered_by):
+    shown_by_output = ((finding.recovered_by, finding) for finding in findings if finding.recovered_by)
+    for at, group in _group_simultaneous(shown_by_output, is_same_failure):
         priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
         yield _output_entry(index, at, group, priority)
 
@@ -249,17 +253,19 @@ def _has_own_time(index: CaseIndex, finding: Finding) -> bool:
     return finding.class_ != "evidence_gap" and not is_setting
 
 
-def _group_simultaneous(dated: Iterable[tuple[Instant, Finding]]) -> list[tuple[Instant, list[Finding]]]:
-    """Group equal findings that are only seconds apart, under the time of the first."""
-    groups: list[tuple[Instant, list[Finding]]] = []
-    for at, finding in sorted(dated, key=lambda pair: pair[0].us):
-        # Only the last 20 groups are searched, which keeps the time linear in the number of findings.
+def _group_simultaneous(
+    dated: Iterable[tuple[Instant, _Item]], is_equal: Callable[[_Item, _Item], bool]
+) -> list[tuple[Instant, list[_Item]]]:
+    """Group equal findings or milestones that are only seconds apart, under the time of the first."""
+    groups: list[tuple[Instant, list[_Item]]] = []
+    for at, item in sorted(dated, key=lambda pair: pair[0].us):
+        # Only the last 20 groups are searched, which keeps the time linear in the number of items.
         recent = (group for first, group in reversed(groups[-20:]) if at.us - first.us <= _TOGETHER_US)
-        group = next((each for each in recent if is_same_failure(each[0], finding)), None)
+        group = next((group for group in recent if is_equal(group[0], item)), None)
         if group is None:
-            groups.append((at, [finding]))
+            groups.append((at, [item]))
         else:
-            group.append(finding)
+            group.append(item)
     return groups
 
 
@@ -427,16 +433,9 @@ def _without_repeated_recoveries(milestones: Iterable[Milestone], entries: Seque
 
 def _milestone_entries(index: CaseIndex, milestones: Iterable[Milestone], entries: Sequence[_Entry]) -> list[_Entry]:
     """Return the milestones, with those that several nodes or guests reached together as one entry."""
-    groups: list[list[Milestone]] = []
-    for milestone in sorted(_without_repeated_recoveries(milestones, entries), key=lambda each: each.at.us):
-        # Only the last 20 groups are searched, which keeps the time linear in the number of milestones.
-        recent = (group for group in reversed(groups[-20:]) if milestone.at.us - group[0].at.us <= _TOGETHER_US)
-        group = next((each for each in recent if each[0].sentences == milestone.sentences), None)
-        if group is None:
-            groups.append([milestone])
-        else:
-            group.append(milestone)
-    return [_joint_entry(group, index.count_nodes()) for group in groups]
+    dated = ((milestone.at, milestone) for milestone in _without_repeated_recoveries(milestones, entries))
+    groups = _group_simultaneous(dated, lambda one, other: one.sentences == other.sentences)
+    return [_joint_entry(group, index.count_nodes()) for _, group in groups]
 
 
 def _joint_entry(group: Sequence[Milestone], cluster_size: int) -> _Entry:

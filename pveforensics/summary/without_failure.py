@@ -112,34 +112,29 @@ def _unrecognized_error(index: CaseIndex, times: TimePhrases) -> Opening | None:
     error = index.case.unexplained[0]
     nodes = tuple(node for node in error.fields["nodes"].split() if node != UNKNOWN_NODE)
     subject = start_with_nodes(list_nodes(nodes, index.count_nodes())) or "The node"
+    when = times.at("at" if error.count == 1 else "starting at", error.at) if error.at else ()
     if error.fields.get("says"):
-        return _recognized_error(index, times, error, subject, nodes)
-    kinds = len(index.case.unexplained)
-    what = "an unrecognized error" if kinds == 1 else f"{kinds} kinds of unrecognized errors"
-    begin: Sentence = (Phrase(f"{subject} logged {what}", strong=True),)
-    if kinds > 1:
-        begin = (Phrase(f"The logs contain {what}.", strong=True), Phrase(f" {subject} logged one"))
-    if error.at is not None:
-        begin += times.at("at" if error.count == 1 else "starting at", error.at)
-    quote = quote_within(error.fields["text"], MOST_WORDS - count_headline_words(begin))
+        clause = f"{subject} logged an error"
+        headline = _with_meaning((Phrase(clause, strong=True), *when), error)
+    else:
+        clause = f"{subject} logged an unrecognized error"
+        begin: Sentence = (Phrase(clause, strong=True), *when)
+        if (kinds := len(index.case.unexplained)) > 1:
+            count = Phrase(f"The logs contain {kinds} kinds of unrecognized errors.", strong=True)
+            begin = (count, Phrase(f" {subject} logged one"), *when)
+        quote = quote_within(error.fields["text"], MOST_WORDS - count_headline_words(begin))
+        headline = (*begin, Phrase(f": {quote}."))
     lines = index.lines_at(error.at, error.evidence) if error.at else ()
-    row = StoryRow(error.at, "", "", f"{subject} logged an unrecognized error.", nodes, evidence=lines[:1])
-    return Opening((*begin, Phrase(f": {quote}.")), Status.UNKNOWN, story=(row,) if lines else ())
+    row = StoryRow(error.at, "", "", f"{clause}.", nodes, evidence=lines[:1])
+    return Opening(headline, Status.UNKNOWN, story=(row,) if lines else ())
 
 
-def _recognized_error(
-    index: CaseIndex, times: TimePhrases, error: Event, subject: str, nodes: tuple[str, ...]
-) -> Opening:
-    """Lead with a known message that no finding covers, and say what it means."""
-    begin: Sentence = (Phrase(f"{subject} logged an error", strong=True),)
-    if error.at is not None:
-        begin += times.at("at" if error.count == 1 else "starting at", error.at)
+def _with_meaning(begin: Sentence, error: Event) -> Sentence:
+    """Complete the headline about a known message that no finding covers with what that message means."""
     meaning = Phrase(f" {error.fields['says'].partition('. ')[0].removesuffix('.')}.")
     spare_words = MOST_WORDS - count_headline_words((*begin, meaning))
     quote = f": {quote_within(error.fields['text'], spare_words)}" if spare_words >= _SHORTEST_QUOTE else ""
-    lines = index.lines_at(error.at, error.evidence) if error.at else ()
-    row = StoryRow(error.at, "", "", f"{subject} logged an error.", nodes, evidence=lines[:1])
-    return Opening((*begin, Phrase(f"{quote}."), meaning), Status.UNKNOWN, story=(row,) if lines else ())
+    return (*begin, Phrase(f"{quote}."), meaning)
 
 
 def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:

@@ -14,7 +14,17 @@ from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.findings.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
-from pveforensics.model import POSSIBLE, Course, Criticality, Ending, Evidence, Finding, Interval, Link
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    POSSIBLE,
+    Course,
+    Criticality,
+    Ending,
+    Evidence,
+    Finding,
+    Interval,
+    Link,
+)
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.timebase import SECOND, Instant
@@ -30,8 +40,7 @@ SAME_CLOCK_S = 1.0
 MOST_DOUBT_S = 60.0
 """No order is claimed within the errors of two clocks. Larger errors than this do not widen the range of a link."""
 
-_HA_CLASSES = ("ha_failure", "ha_replication_mismatch")
-_NODE_LOSS_CLASSES = ("fencing", "unclean_boot", "kernel_crash", "node_lost")
+HA_CLASSES = ("ha_failure", "ha_replication_mismatch")
 _REJOIN_S = 180.0  # HA has recovered the guests of a lost node, or the node has rejoined, this long after its boot.
 
 LOOKED_BACK = 64  # At most this many causes of one class, the latest ones, are considered for one effect.
@@ -154,7 +163,7 @@ def _blocks(leads: CausalPath, storage: Finding, hang: Finding) -> bool:
 
 def _spared_guests(loss: Finding, effect: Finding, downtimes: _Downtimes) -> bool:
     """Return whether the guests of an HA failure went down on other nodes, after HA had dealt with the loss of a node."""
-    if loss.class_ not in _NODE_LOSS_CLASSES or effect.class_ not in _HA_CLASSES or effect.start is None:
+    if loss.class_ not in NODE_ENDING_CLASSES or effect.class_ not in HA_CLASSES or effect.start is None:
         return False
     by_guest = [downtimes.of_guest(guest, effect) for guest in effect.guests]
     if not by_guest or not all(by_guest):
