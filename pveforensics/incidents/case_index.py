@@ -301,8 +301,7 @@ class CaseIndex:
             return None
         series = (self.series(f"node:{node}", "fence_claimed") for node in finding.nodes)
         claims = (claim for of_node in series for claim in of_node.citing(finding.proof))
-        cited = (claim for claim in claims if not set(claim.evidence).isdisjoint(finding.proof))
-        return next((claim for claim in cited if claim.fields.get("own_log") == "no"), None)
+        return next((claim for claim in claims if claim.fields.get("own_log") == "no"), None)
 
     def fence_confirmed_at(self, finding: Finding) -> Instant | None:
         """Return when the HA manager confirmed a fence that only it reports. It has no end while its node is down."""

@@ -1,6 +1,6 @@
 """An incident with its main failure, and how much each incident and finding deserves the headline."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Hashable, Iterable, Sequence
 from functools import cached_property
 
 from pveforensics.common.grouping import group_by_key
@@ -109,12 +109,14 @@ def _supersedes(node_end: Finding, finding: Finding) -> bool:
 
 def is_same_failure(one: Finding, other: Finding) -> bool:
     """Return whether one sentence is true of both findings, once it names the nodes or guests of both."""
-    if one.id == other.id:
-        return True
-    first, second = one.headline, other.headline
-    if one.rule != other.rule or not first.says or (first.says, first.because) != (second.says, second.because):
-        return False
-    return first.about != "thing" or first.subject == second.subject
+    return one.rule == other.rule and failure_key(one) == failure_key(other)
+
+
+def failure_key(finding: Finding) -> Hashable:
+    """Return a key that is equal for the findings that one sentence can describe."""
+    headline = finding.headline
+    subject = headline.subject if headline.about == "thing" else ""
+    return finding.rule, headline.says or finding.id, headline.because, subject
 
 
 def is_same_job(one: Finding, other: Finding) -> bool:

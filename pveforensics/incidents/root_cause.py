@@ -26,8 +26,6 @@ from pveforensics.model import (
 )
 from pveforensics.timebase import MINUTE
 
-_BMC_CLOCK_US = 10 * MINUTE
-"""A BMC has its own clock, so its record of a failure may be this far from the node's."""
 _LEAD_UP_US = 30 * MINUTE
 """A failure that began at least this long before the main failure is not part of the same event."""
 
@@ -133,7 +131,7 @@ def _explain(index: CaseIndex, view: IncidentView) -> Explanation | None:
         return Explanation(votes, head.confidence, is_complete=True)
     causes = claimed_causes(head)
     weighed = causes[0] if causes and causes[0].confidence >= LIKELY else None
-    linked = _linked_reason(view, weighed) or _hardware_record(index, head, weighed)
+    linked = _linked_reason(view, weighed)
     if linked is not None:
         confidence = _confidence_of_link(head, linked, weighed)
         return Explanation(
@@ -273,25 +271,6 @@ def _describes(finding: Finding, cause: Cause) -> bool:
 def is_cause_settled(head: Finding, root: Finding) -> bool:
     """Return whether the root finding shows the leading cause of the main failure and states its own reason."""
     return bool(root.headline.because and head.causes) and _describes(root, head.causes[0])
-
-
-def _hardware_record(index: CaseIndex, head: Finding, weighed: Cause | None) -> Finding | None:
-    """Return the finding that names the failed part, if hardware is the weighed cause."""
-    edges = [edge.us for edge in (head.start, head.end) if edge is not None]
-    if weighed is None or weighed.cause != "hardware" or not edges:
-        return None
-    first_us, last_us = min(edges) - _BMC_CLOCK_US, max(edges) + _BMC_CLOCK_US
-    for finding in filter(_names_failed_part, index.dated_findings.touching(first_us, last_us)):
-        is_near = finding.start and first_us <= finding.start.us <= last_us
-        if is_near and set(finding.nodes) & set(head.nodes):
-            return finding
-    return None
-
-
-def _names_failed_part(finding: Finding) -> bool:
-    """Return whether a finding is a serious hardware error that can be cited as a reason."""
-    is_serious = finding.criticality.rank >= Criticality.HIGH.rank
-    return finding.class_ == "hardware_error" and is_serious and bool(finding.headline.reason)
 
 
 def _confidence_of_link(head: Finding, cause: Finding, weighed: Cause | None) -> float | None:

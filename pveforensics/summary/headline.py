@@ -206,12 +206,7 @@ def write_headline(
     view, impact = incident.view, incident.impact
     forms = _forms_of_failure(logs, incident, times)
     full = _first_that_fits(forms, most_words)
-    # Why HA left a guest down says more than that it is down.
-    on_guests = [
-        *_blocked_guests(logs, incident),
-        *_why_guests_are_down(logs, view, impact),
-        *_impact_options(view, impact),
-    ]
+    on_guests = [*_blocked_guests(logs, incident), *_impact_options(view, impact)]
     on_remainder = list(_remaining_failure(logs, incident))
     urgent = list(on_guests) if any(map(_is_grave, impact)) else []
     # Data that can still be saved matters more than a downtime that is over.
@@ -388,16 +383,6 @@ def _blocked_guests(logs: LogContext, incident: AssessedIncident) -> Iterator[Ph
     yield Phrase(f" {subject} still down because {fault}.", strong=True)
 
 
-def _why_guests_are_down(logs: LogContext, view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
-    """Yield the stated reason why HA has not recovered guests that are not known to be running again."""
-    missing = {row.guest for row in rows if row.effect == "down" and row.end is None}
-    for failure in _ha_failures(view):
-        if failure.headline.because and failure.impact.effect == "down" and missing.intersection(failure.guests):
-            group = [finding for finding in view.problems if is_same_failure(failure, finding)]
-            clause = f"{describe(group, logs.count_nodes())} because {failure.headline.because}"
-            yield Phrase(f" {as_sentence(clause)}", strong=True)
-
-
 def _ha_failure(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
     """Yield the worst thing that HA did, or failed to do, after the main failure."""
     for failure in _ha_failures(view)[:1]:
@@ -449,9 +434,6 @@ def _quote_log(detail: str, spare: int) -> Phrase:
     `spare` is the number of words that the sentence may have. The introduction `The log states:` takes three of them,
     and `Message:` takes one.
     """
-    # A long error is quoted from the reason that it gives, which a cut at the end would lose.
-    if _BEFORE_REASON.search(detail) and len(detail.split()) > spare - 3:
-        return Phrase(f" Message: {quote_error(detail, spare - 1)}.")
     first_sentence = _SENTENCE_END.split(detail)[0]
     texts = (detail, first_sentence) if len(first_sentence.split()) > 2 * _FEWEST_QUOTED_WORDS else (detail,)
     for text in texts:

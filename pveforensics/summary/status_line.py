@@ -1,7 +1,7 @@
 """The status line: what is wrong at the end of the logs, then what is known to work, then what is unknown."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Hashable, Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -10,7 +10,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import is_presumably_down
 from pveforensics.incidents.guests_at_end import find_lasting_disk_loss
-from pveforensics.incidents.incident_view import is_mirror, is_same_failure, is_same_job, weigh_finding
+from pveforensics.incidents.incident_view import failure_key, is_mirror, is_same_job, weigh_finding
 from pveforensics.incidents.repeats import find_recurrence
 from pveforensics.incidents.status import rests_on_partial_export
 from pveforensics.model import (
@@ -224,24 +224,17 @@ def _group_failures(failures: Sequence[Finding], leading: Sequence[Finding]) -> 
     """Return the failures with equal ones together, those of the leading incident first."""
     leading_ids = {finding.id for finding in leading}
     findings = sorted(failures, key=lambda failure: (failure.id not in leading_ids, -weigh_finding(failure)))
-    groups: list[list[Finding]] = []
-    # Only failures of one job, or with one headline, are compared, because every guest can have a failure of its own.
+    groups: dict[Hashable, list[Finding]] = defaultdict(list)
+    # Only failures of one job are compared, because every guest can have a failure of its own.
     firsts_by_jobs: dict[tuple[str, ...], list[Finding]] = defaultdict(list)
-    by_headline: dict[tuple[str, ...], list[list[Finding]]] = defaultdict(list)
     for finding in findings:
         if finding.jobs and any(is_same_job(first, finding) for first in firsts_by_jobs[finding.jobs]):
             continue
-        headline = finding.headline
-        subject = headline.subject if headline.about == "thing" else ""
-        alike = by_headline[finding.rule, headline.says or finding.id, headline.because, subject]
-        group = next((group for group in alike if is_same_failure(group[0], finding)), None)
-        if group is None:
-            groups.append([finding])
-            alike.append(groups[-1])
+        group = groups[failure_key(finding)]
+        if not group:
             firsts_by_jobs[finding.jobs].append(finding)
-        else:
-            group.append(finding)
-    return groups
+        group.append(finding)
+    return list(groups.values())
 
 
 def _ongoing_failures(groups: Sequence[Sequence[Finding]], cluster_size: int) -> Iterator[str]:

@@ -10,7 +10,7 @@ from itertools import product
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK, reach
-from pveforensics.model import Course, Criticality, Ending, Finding, Link
+from pveforensics.model import Criticality, Ending, Finding, Link
 from pveforensics.timebase import DAY, SECOND
 
 OUTAGE_S = 120.0  # The kernel, pvestatd and other nodes report one storage outage up to this many seconds apart.
@@ -38,7 +38,6 @@ def group_findings(findings: Sequence[Finding], pairs: Iterable[tuple[str, str]]
         *_undated_on_same_storage(findings),
         *_on_adjoining_lines([each for each in failures if not _is_status(each)]),
         *_statuses_of_guests(failures),
-        *_statuses_of_open_failures(failures),
         *_statuses_of_jobs(failures),
         *_on_same_disk(failures),
         *_of_sibling_daemons(failures),
@@ -163,23 +162,6 @@ def _statuses_of_guests(failures: Sequence[Finding]) -> Iterator[tuple[str, str]
             latest.update(dict.fromkeys(keys, finding))
         elif known := [latest[key] for key in keys if key in latest]:
             yield max(known, key=start_us).id, finding.id
-
-
-def _statuses_of_open_failures(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
-    """Yield pairs of ids that join an undated status to the latest logged failure of the same rule and subject.
-
-    A failure whose recovery is logged does not explain the status. `failures` must be in time order, with the undated
-    ones last.
-    """
-    latest: dict[tuple[str, str], Finding] = {}
-    for finding in failures:
-        if finding.course is Course.EVENT or not finding.subject:
-            continue
-        key = (finding.rule, finding.subject)
-        if finding.start is not None:
-            latest[key] = finding
-        elif finding.end is None and key in latest and latest[key].ending is not Ending.RECOVERY:
-            yield latest[key].id, finding.id
 
 
 def _statuses_of_jobs(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:

@@ -359,8 +359,7 @@ class _FindingsOfClass:
         ends = self._blocking_ends if leads.blocks_io else self._last_signs
         first = bisect_left(self._latest_blocking_ends if leads.blocks_io else self._latest_signs, earliest)
         positions = range(max(first, last - LOOKED_BACK), last)
-        near = [self._findings[position] for position in positions if ends[position] >= earliest]
-        return [cause for cause in near if _is_still_blocking(leads, cause) or _last_seen_us(cause, effect) >= earliest]
+        return [self._findings[position] for position in positions if ends[position] >= earliest]
 
 
 def _last_seen_us(cause: Finding, effect: Finding) -> int:
