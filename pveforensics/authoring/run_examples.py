@@ -14,7 +14,7 @@ from pveforensics.findings.error_series import reads_unrecognized_errors
 from pveforensics.model import BundleInfo, Case, Check, Finding, NotRead, Options, Outcome, Repair
 from pveforensics.pipeline import make_case
 from pveforensics.rulepack import RulePack
-from pveforensics.rulepack.clauses import BenignRule, Example, Rule
+from pveforensics.rulepack.clauses import BenignRule, CheckConditions, Example, Rule
 from pveforensics.rulepack.errors import using_errors
 from pveforensics.rulepack.procedures import RepairExample
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
@@ -155,7 +155,8 @@ def _with_plain_outcomes(pack: RulePack) -> RulePack:
 
     An example tests the steps of its rule. It is always an excerpt, and need not show the rule's component.
     """
-    return pack._replace(rules=tuple(replace(rule, check="", component="") for rule in pack.rules))
+    plain = (replace(rule, check="", component="", check_conditions=CheckConditions()) for rule in pack.rules)
+    return pack._replace(rules=tuple(plain))
 
 
 def example_files(example: Example, pack: RulePack) -> dict[str, str]:

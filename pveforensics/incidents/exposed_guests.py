@@ -137,5 +137,9 @@ def find_storages_without_guests(index: CaseIndex, findings: Iterable[Finding]) 
     if not are_named or not are_current or "vmlist" not in index.source_kinds:
         return []
     failed = {name for failure in failures for name in failure.storages}
+    return sorted(failed) if _are_all_disks_elsewhere(index, failed) else []
+
+
+def _are_all_disks_elsewhere(index: CaseIndex, storages: set[str]) -> bool:
     used = (record.storages for record in index.guests.values())
-    return sorted(failed) if all(known is not None and failed.isdisjoint(known) for known in used) else []
+    return all(known is not None and storages.isdisjoint(known) for known in used)

@@ -95,6 +95,8 @@ def test_no_logs_renders_the_page_without_the_stored_excerpts(fenced, tmp_path):
     assert json.loads((fenced / "case.json").read_text())["log_excerpts"]
     run("render", fenced / "case.json", "--no-logs", "-o", "rendered.html", cwd=tmp_path)
     document = {**json.loads((fenced / "case.json").read_text()), "log_excerpts": []}
+    for line in document["evidence"].values():
+        line.update(before=[], after=[])
     (tmp_path / "case.json").write_text(json.dumps(document))
     run("render", "case.json", "-o", "expected.html", cwd=tmp_path)
     assert (tmp_path / "rendered.html").read_bytes() == (tmp_path / "expected.html").read_bytes()

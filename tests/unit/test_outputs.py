@@ -60,7 +60,7 @@ def test_an_inspection_sees_every_output_and_can_stop_all_of_them(tmp_path, capf
 
 PROGRAM = """
 import os, pathlib, resource, signal, time
-from pveforensics import interrupts
+from pveforensics.common import interrupts
 from pveforensics.report.output_files import write_outputs
 for number in interrupts.STOPS:
     signal.signal(number, signal.SIG_DFL)

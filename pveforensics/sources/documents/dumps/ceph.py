@@ -56,7 +56,7 @@ def read(page: DocumentPage) -> DocumentReading:
         elif found := _OSD_TREE_ROW.match(text):
             dump.text = dump.text or text
             host = found["host"] or host
-            problem = f"{found['osd']} (host={host}) is down" if found["state"] == "down" else ""
+            problem = _problem_of_osd(found, host)
         elif _MONITORS_UNREACHABLE.search(text) or output.number in timeouts:
             if not dump.text:
                 dump.line, dump.text = output.number, text
@@ -68,6 +68,10 @@ def read(page: DocumentPage) -> DocumentReading:
             output.add({"what": problem[:300]})
     dump.node = output.node
     return output.reading(KIND)
+
+
+def _problem_of_osd(row: re.Match[str], host: str) -> str:
+    return f"{row['osd']} (host={host}) is down" if row["state"] == "down" else ""
 
 
 def _percent_used(usage: re.Match[str]) -> str:
