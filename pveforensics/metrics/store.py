@@ -136,7 +136,7 @@ class MetricStore:
         return self._clocks.get(subject, _uncorrected_time)
 
     def _stored_period(self, subject: MetricSubject, start: Instant | None, end: Instant | None) -> range:
-        """Return the stored times that can lie in a period of the common clock."""
+        """Return the stored times that can fall within a period of the common clock."""
         first_s = start.us // SECOND if start else 0
         last_s = end.us // SECOND if end else END_OF_TIME_S
         clock = self._clock(subject)

@@ -29,7 +29,7 @@ class StoryFact(Struct, frozen=True):
     findings: Sequence[Finding] = ()
     """The findings that need no further sentence once this fact has been used."""
     guests: Sequence[str] = ()
-    """The guests whose state needs no further sentence then. Their restarts are still told."""
+    """The guests whose state needs no further sentence then. Their restarts are still reported."""
     count: int | None = None
     """How many things the value names, if it is a phrase such as `all 3 nodes`."""
 

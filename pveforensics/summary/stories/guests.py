@@ -1,4 +1,4 @@
-"""The part of every narrative that tells what happened to the guests: who was restarted, and why the others were not."""
+"""The part of every narrative that says what happened to the guests: who was restarted, and why the others were not."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
@@ -67,7 +67,7 @@ class StartSettings(Struct, frozen=True):
 
 
 class GuestPart:
-    """Writes the sentences about the guests of one incident, in which the findings in `covered` have been told."""
+    """Writes the sentences about the guests of one incident, in which the findings in `covered` are described."""
 
     def __init__(self, incident: AssessedIncident, covered: Collection[str], settings: StartSettings) -> None:
         self._incident = incident

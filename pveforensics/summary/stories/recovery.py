@@ -1,4 +1,4 @@
-"""The part of every narrative that tells when the nodes came back or the failure ended."""
+"""The part of every narrative that says when the nodes came back or the failure ended."""
 
 from collections.abc import Sequence
 

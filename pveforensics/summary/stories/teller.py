@@ -131,7 +131,7 @@ class _Narration:
         return [self._tell(first), *between, main]
 
     def _tell(self, group: _Group) -> list[Statement]:
-        """Return the story of equal findings, or else their general form. It is empty if they have been told."""
+        """Return the story of equal findings, or else their general form. It is empty if they are already covered."""
         if group[0].id in self._covered:
             return []
         self._cover(group)
