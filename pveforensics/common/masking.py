@@ -20,11 +20,11 @@ from typing import Any, NamedTuple
 from msgspec import Struct, msgpack
 from msgspec.structs import replace
 
-from pveforensics.common import typed_input
+from pveforensics.common import marks, typed_input
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 
-MASK = typed_input.MASK
+MASK = marks.MASK
 
 _PLAIN = re.compile(r"(?:[a-z]{1,3}-)?[0-9a-f:.TZ+-]{0,35}|[0-9a-f]{64}")
 """Times, numbers, ids and file hashes contain no secrets, and make up a third of all strings in a case."""
@@ -104,7 +104,7 @@ def _hide(secret: str) -> str:
 # --- names, and what follows them ------------------------------------------------------------------
 
 _NUMBER = re.compile(r"\d{1,8}(?:[./]\d{1,8})*(?:ms|s|%)?")
-_PLACEHOLDER = re.compile(r"<[^<>]+>|\{[\w.]+\}?|\$\{?[A-Z_]+\}?|\(masked\)|\*+|\.\.\.")
+_PLACEHOLDER = re.compile(r"<[^<>]+>|\{[\w.]+\}?|\$\{?[A-Z_]+\}?|\(masked\)|\[withheld\]?|\*+|\.\.\.")
 _PROSE = re.compile(r"[a-z]{2,}")
 _NEXT_WORD = re.compile(r" [a-z]{2,}\b(?![:=])")
 

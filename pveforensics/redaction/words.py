@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from pveforensics.common.typed_input import KNOWN_PROGRAMS
+from pveforensics.common.command_lines import KNOWN_PROGRAMS
 from pveforensics.resources import read_table, rules_folder, templates_folder
 
 _TABLE = read_table(__file__, "words.toml")
