@@ -6,8 +6,10 @@ from msgspec.structs import replace
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.cluster_state.build import build_cluster_state
 from pveforensics.history.configuration import machines, unknown_keys, versions
+from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.from_configuration import add_configuration
 from pveforensics.history.node_periods import record_node_periods
+from pveforensics.history.outdated_copies import find_outdated_nodes
 from pveforensics.history.quorum_votes import choose_cluster_configuration
 from pveforensics.history.sampled_storages import cite_storage_usage
 from pveforensics.history.standalone import is_standalone
@@ -62,6 +64,7 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
     """
     notes: list[str] = []
     view = _view_with_boots(timeline, naming, notes)
+    view = replace(view, outdated_nodes=attempt(notes, view.outdated_nodes, find_outdated_nodes, view))
     found: list[Interval] = [*timeline.clock_states]
     for tracker in TRACKERS:
         found += attempt(notes, (), tracker, view)
@@ -78,6 +81,7 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
     history = replace(
         history,
         is_standalone=is_standalone(view),
+        dependencies=attempt(notes, history.dependencies, dependencies_of_view, view, loss="dependencies are unknown"),
         machine_ids=attempt(
             notes, history.machine_ids, machines.find_machine_ids, view, loss="machine IDs are missing"
         ),

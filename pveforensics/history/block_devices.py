@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
-from pveforensics.history.configuration import Storage
+from pveforensics.history.cluster_config import Storage
 from pveforensics.history.timeline_index import TimelineIndex
 
 

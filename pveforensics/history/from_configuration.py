@@ -6,8 +6,9 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.history.bundle_time import newest_time
+from pveforensics.history.cluster_config import Configuration
+from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.configuration import (
-    Configuration,
     bridge_ports,
     bridge_uplinks,
     diverged_replicas,
@@ -22,7 +23,6 @@ from pveforensics.history.configuration import (
     unmounted_storages,
     working_things,
 )
-from pveforensics.history.configuration.build import configuration_of_view
 from pveforensics.history.configuration.changes import changes, newest_changes
 from pveforensics.history.configuration.node_tasks import find_good_backups
 from pveforensics.history.configuration.storage_servers import find_lost_servers

@@ -1,10 +1,10 @@
 """Decides whose view of /etc/pve is outdated, because the node had no quorum or its pmxcfs received no updates."""
 
 from pveforensics.history.by_node import remembered
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.membership import unreachable_nodes
 from pveforensics.history.trackers.cluster.quorum import windows_without_quorum
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.history.trackers.node.hangs import hung_pmxcfs
 from pveforensics.history.trackers.node.services import blocked_pmxcfs
 from pveforensics.model import LAPSED_AT, ClosedBy, Snapshot
@@ -16,8 +16,12 @@ _LAG_US = MINUTE
 
 def is_from_outdated_copy(view: TimelineIndex, dump: Snapshot) -> bool:
     """Return whether a file was collected on a node whose /etc/pve is outdated. The file may describe another node."""
-    path = dump.evidence[0].path if dump.evidence else ""
-    return _has_outdated_copy(view, view.naming.node_of_path.get(path, ""))
+    return _has_outdated_copy(view, view.collecting_node(dump))
+
+
+def find_outdated_nodes(view: TimelineIndex) -> frozenset[str]:
+    """Return the nodes whose /etc/pve is outdated."""
+    return frozenset(node for node in view.nodes if _has_outdated_copy(view, node))
 
 
 def has_ended_without_quorum(view: TimelineIndex, node: str) -> bool:

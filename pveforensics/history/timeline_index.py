@@ -246,6 +246,8 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
     _logs: Mapping[str, NodeEvents] = field(default_factory=dict)
     _learned: Mapping[int, str] = field(default_factory=dict)
     _remembered: dict[Hashable, Any] = field(default_factory=dict)
+    outdated_nodes: frozenset[str] = frozenset()
+    """The nodes whose /etc/pve is outdated. They are determined before the configuration is built."""
 
     def remember(self, key: Hashable, make: Callable[[], Answer]) -> Answer:
         """Return the result of `make`, cached under `key` because several trackers need the same results."""
@@ -393,6 +395,10 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
     def dumps(self, *kinds: str) -> Iterator[Snapshot]:
         """Yield the command outputs and configuration files (dumps) of these kinds from all nodes."""
         return self.remember("dumps", lambda: DumpsByKind(self.timeline.snapshots)).of_kinds(kinds)
+
+    def collecting_node(self, dump: Snapshot) -> str:
+        """Return the node on which a file was collected. A file of /etc/pve may describe another node."""
+        return self.naming.node_of_path.get(dump.evidence[0].path, "") if dump.evidence else ""
 
     def uncut_dumps(self, *kinds: str) -> Iterator[Snapshot]:
         """Return the dumps that were read in full. Only these prove that an entry is absent."""

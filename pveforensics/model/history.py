@@ -9,6 +9,7 @@ from pveforensics.metrics.store import MetricStore
 from pveforensics.model.basics import (
     NO_FIELDS,
 )
+from pveforensics.model.dependencies import Dependencies
 from pveforensics.model.evidence import (
     Coverage,
     Event,
@@ -382,6 +383,8 @@ class History(Struct, frozen=True):
     node_periods: Mapping[str, tuple[NodePeriod, ...]] = field(default_factory=dict)
     is_standalone: bool = False
     """Whether the only node is shown to belong to no cluster."""
+    dependencies: Dependencies = field(default_factory=Dependencies)
+    """What needs what. It is neither masked nor stored, so it knows nothing in a restored or redacted case."""
 
     @property
     def backup_servers(self) -> frozenset[str]:

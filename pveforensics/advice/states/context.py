@@ -9,8 +9,8 @@ from pveforensics.advice.placeholders import Fact, RepairFacts
 from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.same_steps import ANY_NODE
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.history.configuration import Configuration
-from pveforensics.history.configuration.build import configuration_of_view
+from pveforensics.history.cluster_config import Configuration
+from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident

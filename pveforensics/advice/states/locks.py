@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.configuration import Guest
+from pveforensics.history.cluster_config import Guest
 from pveforensics.model import Finding, Interval
 
 _RULES = ("lock-without-task", "lock-blocks-recovery", "guest-locked")

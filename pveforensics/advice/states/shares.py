@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.storage_facts import guest_records, name_on_node, open_faults, running_guests
-from pveforensics.history.configuration import Storage, split_words
+from pveforensics.history.cluster_config import Storage, split_words
 from pveforensics.history.configuration.storage_servers import server_of
 from pveforensics.history.trackers.storage.mount_tables import required_mount_point
 from pveforensics.model import Finding, Interval, join_names

@@ -9,7 +9,7 @@ from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 
 from msgspec import Struct, field
 
-from pveforensics.history.configuration import Configuration
+from pveforensics.history.cluster_config import Configuration
 from pveforensics.model import Cluster, Evidence, NodeState
 from pveforensics.timebase import Instant
 

@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 
 from pveforensics.history.bundle_time import newest_time
+from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.cluster_state import ClusterState
 from pveforensics.history.cluster_state.guests import find_guests, with_guests_on_last_nodes
 from pveforensics.history.cluster_state.ha_manager import find_ha_manager
 from pveforensics.history.cluster_state.network import find_qdevice, find_shared_storages
 from pveforensics.history.cluster_state.nodes import find_nodes
 from pveforensics.history.cluster_state.settings import corosync_settings
-from pveforensics.history.configuration.build import configuration_of_view
 from pveforensics.history.guests import guest_records
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import History, Interval

@@ -6,10 +6,10 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.bundle_time import end_of_logs
+from pveforensics.history.cluster_config import Configuration, Guest, ReplicationJob
 from pveforensics.history.cluster_state import ClusterNode, GuestRuntime, HaManager
 from pveforensics.history.cluster_state.ha_manager import newest_ha_status, time_of_ha_status_us
 from pveforensics.history.cluster_state.recency import UNDATED_US, Observation, first_line, newest, time_of_dump_us
-from pveforensics.history.configuration import Configuration, Guest, ReplicationJob
 from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import evidence_of_row, whole_number
 from pveforensics.history.guests import EndOfLogs, GuestRecord

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from msgspec.structs import replace
 
 from pveforensics.history.by_node import remembered
+from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.cluster_state import HaManager, HaServiceStatus
 from pveforensics.history.cluster_state.recency import (
     UNDATED_US,
@@ -17,7 +18,6 @@ from pveforensics.history.cluster_state.recency import (
     time_of_dump_us,
 )
 from pveforensics.history.cluster_state.settings import FileSettings, datacenter_settings
-from pveforensics.history.configuration import Configuration
 from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import evidence_of_row
 from pveforensics.history.timeline_index import TimelineIndex

@@ -4,6 +4,7 @@ import contextlib
 import ipaddress
 from collections.abc import Iterator, Mapping, Sequence
 
+from pveforensics.history.cluster_config import Configuration, Storage, split_words
 from pveforensics.history.cluster_state import (
     IpAddress,
     LinkAddress,
@@ -14,7 +15,6 @@ from pveforensics.history.cluster_state import (
 )
 from pveforensics.history.cluster_state.recency import first_line, newest_dump
 from pveforensics.history.cluster_state.settings import FileSettings
-from pveforensics.history.configuration import Configuration, Storage, split_words
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Member, Snapshot

@@ -6,8 +6,8 @@ from typing import Generic, TypeVar
 from msgspec import Struct
 
 from pveforensics.history.bundle_time import end_of_logs, newest_time
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import Evidence, Snapshot
 
 UNDATED_US = -1

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.configuration import Configuration, bridge_of
+from pveforensics.history.cluster_config import Configuration, bridge_of
 from pveforensics.history.configuration.bridge_uplinks import GUEST_PORT
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
-from pveforensics.history.configuration import Configuration, Guest, bridge_of
+from pveforensics.history.cluster_config import Configuration, Guest, bridge_of
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex

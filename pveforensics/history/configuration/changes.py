@@ -14,11 +14,11 @@ from pveforensics.history.configuration import versions
 from pveforensics.history.copies_of_etc_pve import written_files
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.meanings import meaning_of
+from pveforensics.history.row_times import row_time
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.tasks import CHANGES, NodeTask, tasks_of_node
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import Change, Event, Evidence, Interval, Snapshot
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.rulepack.package_versions import compare, is_version

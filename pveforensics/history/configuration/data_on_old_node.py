@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from pveforensics.history.by_node import remembered
-from pveforensics.history.configuration import Configuration, Disk, NodeDatasets, ReplicationJob, copied_runs
+from pveforensics.history.cluster_config import Configuration, Disk, NodeDatasets, ReplicationJob, copied_runs
 from pveforensics.history.configuration.successful_runs import runs_copied_to
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import GuestChangeKind, changes_by_guest

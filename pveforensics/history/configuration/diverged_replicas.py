@@ -11,7 +11,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.configuration import (
+from pveforensics.history.cluster_config import (
     Configuration,
     DatasetSnapshot,
     Disk,
@@ -22,7 +22,7 @@ from pveforensics.history.configuration import (
     copied_runs,
     replication_snapshot_time,
 )
-from pveforensics.history.configuration.affinity import possible_nodes
+from pveforensics.history.cluster_config.affinity import possible_nodes
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval

@@ -4,12 +4,12 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.configuration import Configuration
+from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows, whole_number
+from pveforensics.history.row_times import row_time
 from pveforensics.history.standalone import reports_no_cluster
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import boot_end_after
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.history.trackers.node.services import OWN, RESULTS, unit_of
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.timebase import DAY, SECOND, Instant

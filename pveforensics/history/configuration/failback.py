@@ -5,8 +5,8 @@ A migration runs the replication job to its target even if the job is disabled (
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.configuration import Configuration, HaResource
-from pveforensics.history.configuration.affinity import affinity_of, node_priorities
+from pveforensics.history.cluster_config import Configuration, HaResource
+from pveforensics.history.cluster_config.affinity import affinity_of, node_priorities
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Interval

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.configuration import Configuration
+from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.configuration.node_tasks import find_good_backups
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex

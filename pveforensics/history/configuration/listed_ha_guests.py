@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from pveforensics.history.configuration import Configuration, Storage
+from pveforensics.history.cluster_config import Configuration, Storage
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot

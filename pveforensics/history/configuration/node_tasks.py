@@ -5,12 +5,12 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
-from pveforensics.history.configuration import Configuration, Guest
+from pveforensics.history.cluster_config import Configuration, Guest
 from pveforensics.history.copies_of_etc_pve import written_files
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.tasks import SETTERS, NodeTask, tasks_of_node, when_overtaken
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import GoodBackup, Interval, Snapshot
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 

@@ -5,14 +5,15 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
-from pveforensics.history.configuration import Configuration, Disk, ReplicationJob, Storage, replication_snapshot_time
+from pveforensics.history.cluster_config import Configuration, Disk, ReplicationJob, Storage, replication_snapshot_time
+from pveforensics.history.cluster_config.schedules import longest_interval
 from pveforensics.history.configuration.data_on_old_node import (
     RecoveredGuest,
     find_saved_volumes,
     may_have_run_unseen,
     was_replicated_back,
 )
-from pveforensics.history.configuration.replication_runs import GRACE_S, INTERVALS, longest_interval
+from pveforensics.history.configuration.replication_runs import GRACE_S, INTERVALS
 from pveforensics.history.configuration.successful_runs import runs_copied_to
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.nodes import ends_by_time, misses_of_node

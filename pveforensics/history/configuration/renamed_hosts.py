@@ -6,7 +6,7 @@ The host looks only in the directory of its new name, so it finds none of its gu
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.configuration import Configuration
+from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Interval, join_names

@@ -3,7 +3,7 @@
 import itertools
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.configuration import Configuration, Guest, NodeDatasets
+from pveforensics.history.cluster_config import Configuration, Guest, NodeDatasets
 
 # Proxmox VE owns every volume with such a name (pve-storage:src/PVE/Storage/ZFSPoolPlugin.pm).
 _OWNED = LazyPattern(r"(?:vm|base|subvol|basevol)-(?P<vmid>\d+)-")

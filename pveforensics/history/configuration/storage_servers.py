@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.configuration import Configuration
+from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Interval, join_names
 

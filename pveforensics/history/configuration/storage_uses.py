@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.block_devices import mount_points_of, storages_on_device
 from pveforensics.history.by_node import remembered
-from pveforensics.history.configuration import Configuration, Guest, Storage, name_guests, split_words
+from pveforensics.history.cluster_config import Configuration, Guest, Storage, name_guests, split_words
 from pveforensics.history.guests import GuestRecord, location_records
 from pveforensics.history.options import is_set
 from pveforensics.history.timeline_index import TimelineIndex

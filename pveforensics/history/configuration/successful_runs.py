@@ -1,6 +1,6 @@
 """Finds the successful runs of a replication job in the snapshots that they left."""
 
-from pveforensics.history.configuration import Configuration, copied_runs
+from pveforensics.history.cluster_config import Configuration, copied_runs
 from pveforensics.history.trackers.storage.logged_runs import instants_of_epochs
 from pveforensics.timebase import Instant
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.configuration import Configuration
+from pveforensics.history.cluster_config import Configuration
 
 _SIZE = LazyPattern(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
 _MIB_PER_UNIT = {"": 0, "m": 1, "g": 1024, "t": 1024**2}

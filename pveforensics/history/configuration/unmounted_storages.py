@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import group_neighbours
-from pveforensics.history.configuration import Configuration
+from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.evidence import distinct_lines, evidence_of_row
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, Snapshot

@@ -8,12 +8,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.configuration import Configuration
+from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.evidence import line_of_field, lines_of_rows, whole_number
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.ha_dumps import DEAD
 from pveforensics.history.trackers.guest.tasks import storage_of_backup_job
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.history.trackers.node.services import unit_of
 from pveforensics.history.trackers.storage.storage_signs import is_healthy_pool
 from pveforensics.model import Evidence, Interval, Snapshot

@@ -10,8 +10,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.configuration import AffinityRule, Configuration, Guest, HaResource, ReplicationJob
-from pveforensics.history.configuration.affinity import (
+from pveforensics.history.cluster_config import AffinityRule, Configuration, Guest, HaResource, ReplicationJob
+from pveforensics.history.cluster_config.affinity import (
     affinity_of,
     are_all_targets_known,
     nodes_taken_by_others,

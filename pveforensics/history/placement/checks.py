@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.configuration import (
+from pveforensics.history.cluster_config import (
     Configuration,
     Disk,
     Guest,

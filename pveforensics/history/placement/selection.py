@@ -7,8 +7,8 @@ from typing import NamedTuple
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from pveforensics.history.configuration import AffinityRule, Configuration, HaResource
-from pveforensics.history.configuration.affinity import (
+from pveforensics.history.cluster_config import AffinityRule, Configuration, HaResource
+from pveforensics.history.cluster_config.affinity import (
     affinity_of,
     node_priorities,
     nodes_taken_by_others,

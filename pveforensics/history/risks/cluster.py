@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.configuration import SERVER_OPTIONS, Configuration, Storage, split_words
+from pveforensics.history.cluster_config import SERVER_OPTIONS, Configuration, Storage, split_words
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows, whole_number
 from pveforensics.history.quorum_votes import options_against_qdevice, options_that_stop_corosync
 from pveforensics.history.risks import make_risk

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.configuration import Configuration, Guest, name_guests, split_words
+from pveforensics.history.cluster_config import Configuration, Guest, name_guests, split_words
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
 from pveforensics.history.options import is_set
 from pveforensics.history.risks import make_risk

@@ -6,7 +6,7 @@ from itertools import count, pairwise, takewhile
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.bundle_time import newest_time
-from pveforensics.history.configuration import Configuration
+from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.risks import make_risk
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity

@@ -4,9 +4,9 @@ from collections.abc import Iterator, Mapping
 
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.outdated_copies import is_outdated_status
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.ha_dumps import DEAD, DEAD_AFTER_S
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.history.trackers.node.services import unit_of
 from pveforensics.model import Interval, NodeClock, Snapshot
 from pveforensics.timebase import Instant

@@ -12,7 +12,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Coverage, Event, Evidence, Interval
 from pveforensics.sources.logs.coverage import comparable_time, time_between
 from pveforensics.sources.logs.formats.line_reader import LineReader
-from pveforensics.timebase import DAY, SECOND, Instant, parse_moment
+from pveforensics.timebase import DAY, SECOND, Instant
 
 _reader = LineReader()
 _UPTIME = LazyPattern(r"(?:^[^\d\[]*|kernel: +)\[ *(\d{1,9})\.\d+\]")
@@ -38,14 +38,6 @@ def time_by_neighbour(text: str, near: Evidence, common: Instant, names: Mapping
     apart = time_between(comparable_time(own.stamp), comparable_time(other.stamp))
     # Only a line from shortly before its neighbor is dated this way, with a second of tolerance for rounding.
     return common.plus(-apart / SECOND) if apart is not None and -SECOND <= apart <= 40 * DAY else None
-
-
-def stated_moment(text: str) -> Instant | None:
-    """Return the time that a text states with its UTC offset, or None if it is not such a timestamp."""
-    try:
-        return parse_moment(text)
-    except (ValueError, OverflowError):
-        return None
 
 
 def uptime_us(about: Event | Interval) -> int | None:

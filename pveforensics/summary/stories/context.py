@@ -5,8 +5,8 @@ from typing import TypeAlias
 
 from msgspec import Struct
 
-from pveforensics.history.configuration import Configuration
-from pveforensics.history.configuration.build import configuration_of_view
+from pveforensics.history.cluster_config import Configuration
+from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident

@@ -5,8 +5,8 @@ from collections.abc import Hashable, Iterable, Mapping, Sequence
 from functools import cached_property
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.cluster_config import AffinityRule
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.configuration import AffinityRule
 from pveforensics.history.placement.checks import PlacementCheck, check_guest, first_nodes_alike, is_portable
 from pveforensics.history.placement.selection import NodeChoice
 from pveforensics.whatif.engine.service import ManagedService, ServiceState

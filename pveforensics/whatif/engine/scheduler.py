@@ -6,7 +6,7 @@ from collections.abc import Collection, Hashable, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.configuration.affinity import node_priorities
+from pveforensics.history.cluster_config.affinity import node_priorities
 from pveforensics.history.placement.selection import (
     ChoiceReason,
     NodeChoice,

@@ -4,7 +4,7 @@ from enum import Enum, auto
 
 from msgspec import Struct, field
 
-from pveforensics.history.configuration import AffinityRule, HaResource
+from pveforensics.history.cluster_config import AffinityRule, HaResource
 from pveforensics.history.placement.checks import PlacementCheck
 from pveforensics.whatif.outcome import GuestMove, StartAttempt
 

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Mapping
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.history.cluster_config import NodeDatasets
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.configuration import NodeDatasets
 from pveforensics.history.quorum_votes import with_votes_counted
 from pveforensics.model import Cluster
 

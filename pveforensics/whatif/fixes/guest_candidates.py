@@ -7,9 +7,9 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.cluster_config import AffinityRule, Guest, Storage, bridge_of, split_words
+from pveforensics.history.cluster_config.affinity import affinity_of
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.configuration import AffinityRule, Guest, Storage, bridge_of, split_words
-from pveforensics.history.configuration.affinity import affinity_of
 from pveforensics.history.placement.checks import (
     PlacementCheck,
     PlacementRow,

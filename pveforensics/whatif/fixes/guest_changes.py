@@ -2,8 +2,15 @@
 
 from msgspec.structs import replace
 
+from pveforensics.history.cluster_config import (
+    AffinityRule,
+    Disk,
+    Guest,
+    NodeDatasets,
+    ReplicationJob,
+    ReplicationState,
+)
 from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.configuration import AffinityRule, Disk, Guest, NodeDatasets, ReplicationJob, ReplicationState
 from pveforensics.history.configuration.replica_names import name_aside
 from pveforensics.model import join_names
 from pveforensics.model.wording import sort_names

@@ -10,7 +10,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.configuration import Configuration
+from pveforensics.history.cluster_config import Configuration
 from pveforensics.model import join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.resources import rules_folder

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.row_times import row_time
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.timebase import Instant, Meaning
 

@@ -7,13 +7,13 @@ from msgspec.structs import replace
 from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.outdated_copies import has_ended_without_quorum, is_outdated_status
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.disarmed_ha import still_disarmed
 from pveforensics.history.trackers.cluster.ha_daemons import watchdog_armed_at
 from pveforensics.history.trackers.cluster.membership import unreachable_nodes
 from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind, guest_changes
 from pveforensics.history.trackers.guest.guests import configured_guests
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot
 from pveforensics.timebase import MINUTE, Instant, Meaning
 

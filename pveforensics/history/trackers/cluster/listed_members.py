@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Mapping
 
 from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import Interval, Snapshot
 
 _LIVE_LRM = ("active", "idle", "maintenance mode")

@@ -13,10 +13,10 @@ from pveforensics.history.corosync_runs import DISCONNECTED, corosync_of, corosy
 from pveforensics.history.evidence import whole_number
 from pveforensics.history.quorum_votes import needed_votes, quorum_by_votes, votes_of
 from pveforensics.history.rings import RingMembership, ring_memberships
+from pveforensics.history.row_times import row_time
 from pveforensics.history.sorted_times import SortedTimes, TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.added_nodes import with_added_node
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 

@@ -7,10 +7,10 @@ from msgspec import Struct
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.guest_requests import guest_requests
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import Evidence
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import Instant

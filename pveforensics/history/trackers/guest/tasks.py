@@ -15,11 +15,11 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import first_lines, for_every_node, remembered
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
+from pveforensics.history.row_times import row_time
 from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.guest.guest_changes import name_guest, settle_guest_types
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import Event, Evidence, Interval, NodeClock, Snapshot
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error, what_error_means

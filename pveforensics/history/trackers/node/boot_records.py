@@ -1,4 +1,4 @@
-"""Reads the boots that wtmp (`last -x`) and `journalctl --list-boots` record, and the times in command output."""
+"""Reads the boots that wtmp (`last -x`) and `journalctl --list-boots` record."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -9,23 +9,17 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import lines_of_rows, whole_number
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.node.task_boots import find_listed_reboots
-from pveforensics.history.trackers.undated_lines import stated_moment
-from pveforensics.model import Evidence, Interval, NodeClock, Snapshot
+from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.sources.documents.dumps.boot_list import start_of_journal
 from pveforensics.sources.documents.dumps.last import date_in_year
 from pveforensics.timebase import (
     DAY,
     MINUTE,
-    QUARTER,
-    SECOND,
     Instant,
-    TimeBasis,
-    load_zone,
-    offsets_at,
     parse_local,
-    parse_offset,
 )
 
 _LENGTH = LazyPattern(r"\((?:(\d{1,5})\+)?(\d{1,2}):(\d\d)(?::\d\d)?\)", re.ASCII)
@@ -298,47 +292,3 @@ def end_in_wtmp(view: TimelineIndex, node: str, following: Instant | None) -> Bo
     if not between or "unknown" in between:
         return None
     return between.get("shutdown") or between.get("crash") or replace(reboot, what="crash")
-
-
-_EPOCH = re.compile(r"\d{9,11}(?:\.\d{1,6})?", re.ASCII)
-
-
-def row_time(view: TimelineIndex, node: str, text: str, boot_id: str = "") -> Instant | None:
-    """Return a time from command output on the common clock, or None if the text is not a time.
-
-    The text may be RFC 3339, seconds since the epoch, or a local time in the node's time zone.
-    """
-    word = text.strip()
-    clock = view.timeline.clocks.get(node, NodeClock())
-    if _EPOCH.fullmatch(word):
-        own: Instant | None = Instant(int(float(word) * SECOND))
-    else:
-        own = stated_moment(word) or _local_moment(word, clock.timezone or "")
-    if own is None:
-        return None
-    if node in view.timeline.misdated_boots:
-        own = _correct_boot_clock(view, node, own, boot_id)
-    return own.plus(-clock.offset_s) if clock.offset_s else own
-
-
-def _correct_boot_clock(view: TimelineIndex, node: str, at: Instant, boot_id: str) -> Instant:
-    """Return the true time for one that a wrong hardware clock showed, unless another boot may have shown it too."""
-    boots = [
-        boot for boot in view.timeline.misdated_boots[node] if boot.has_shown(at.us) and boot_id in ("", boot.boot_id)
-    ]
-    if len(boots) != 1 or (not boot_id and view.covered(node, at, at)):
-        return at
-    return at.plus(boots[0].step_us / SECOND)
-
-
-def _local_moment(text: str, zone_name: str) -> Instant | None:
-    """Return a local time by the offset that follows it, or else in the given time zone, or else in UTC."""
-    local = parse_local(text)
-    if local is None:
-        return None
-    offset = parse_offset(text.rsplit(" ", 1)[-1])
-    if offset is not None:
-        return Instant(local - offset)
-    zone = load_zone(zone_name)
-    shift = offsets_at(zone, local // QUARTER)[0] if zone is not None else parse_offset(zone_name) or 0
-    return Instant(local - shift, 0, TimeBasis.ZONE_INFERRED)

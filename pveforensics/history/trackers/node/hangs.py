@@ -10,8 +10,8 @@ from typing import NamedTuple
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import for_every_node, remembered
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.history.trackers.storage.storages import configured_storages, guest_in_backup
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import Instant

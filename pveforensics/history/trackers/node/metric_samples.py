@@ -6,9 +6,9 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from pveforensics.history.evidence import evidence_of_row
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.node.boot_ends import NodeLife
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.history.trackers.node.node_life import lives_with_ends
 from pveforensics.model import BootManner, Evidence
 from pveforensics.timebase import MINUTE, SECOND, Instant

@@ -3,9 +3,9 @@
 from msgspec.structs import replace
 
 from pveforensics.history.by_node import remembered
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.node.boot_ends import BootEnd, NodeLife
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import BootManner, Event
 from pveforensics.timebase import MINUTE, SECOND, Instant
 

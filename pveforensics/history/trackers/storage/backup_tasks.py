@@ -10,8 +10,8 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.node.boot_records import row_time
 from pveforensics.model import Event, Evidence, Snapshot
 from pveforensics.sources.documents.dumps.backup_server_tasks import LIST, LOG
 from pveforensics.timebase import HOUR, SECOND, Instant

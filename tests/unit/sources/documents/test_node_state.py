@@ -7,7 +7,8 @@ import base64
 import pytest
 from nodelog import NODE, boot, dump, log, told
 
-from pveforensics.history.configuration import Configuration, dumped_states
+from pveforensics.history.cluster_config import Configuration
+from pveforensics.history.configuration import dumped_states
 from pveforensics.history.configuration.dumped_states import expired_certificates, failed_units
 from pveforensics.sources.documents import read_document
 

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.history.configuration import AffinityRule, Configuration, HaResource, split_words
+from pveforensics.history.cluster_config import AffinityRule, Configuration, HaResource, split_words
 from pveforensics.history.evidence import whole_number
 from pveforensics.history.options import is_set
 from pveforensics.model import Evidence, join_names

@@ -3,12 +3,11 @@
 import re
 from collections import defaultdict
 from collections.abc import Callable, Container, Iterable, Mapping
-from functools import partial
 from typing import TypeVar
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
-from pveforensics.history.configuration import (
+from pveforensics.history.cluster_config import (
     OLD_RECOVERY_CLEARS,
     RECOVERY_CLEARS,
     AffinityRule,
@@ -23,7 +22,7 @@ from pveforensics.history.configuration import (
     replication_snapshot_time,
     split_words,
 )
-from pveforensics.history.configuration.affinity import (
+from pveforensics.history.cluster_config.affinity import (
     guests_bound_to_nodes,
     guests_kept_apart,
     guests_kept_together,
@@ -32,11 +31,10 @@ from pveforensics.history.configuration.affinity import (
     priorities,
     read_affinity_rules,
 )
-from pveforensics.history.configuration.replication_runs import replication_states
+from pveforensics.history.cluster_config.replication_states import replication_states
 from pveforensics.history.copies_of_etc_pve import CopiesOfEtcPve
 from pveforensics.history.evidence import evidence_of_row, whole_number
 from pveforensics.history.options import is_set
-from pveforensics.history.outdated_copies import is_from_outdated_copy
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 
@@ -48,9 +46,15 @@ _Parsed = TypeVar("_Parsed")
 
 
 @remembered
+def copies_of_view(view: TimelineIndex) -> CopiesOfEtcPve:
+    """Return the dumps of a bundle, with those from the best copy of /etc/pve first."""
+    return CopiesOfEtcPve(view.timeline.snapshots, lambda dump: view.collecting_node(dump) in view.outdated_nodes)
+
+
+@remembered
 def configuration_of_view(view: TimelineIndex) -> Configuration:
     """Return the guests, storages, replication jobs and HA settings that the bundle shows."""
-    copies = CopiesOfEtcPve(view.timeline.snapshots, partial(is_from_outdated_copy, view))
+    copies = copies_of_view(view)
     guests = _guests(copies)
     groups = _ha_groups(copies)
     rule_sections = _section_lines(copies, "ha_rules")

@@ -1,0 +1,404 @@
+"""The guests, storages, replication jobs and HA settings of a cluster.
+
+A value of None means that the bundle lacks the information, which is different from an empty value.
+"""
+
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from functools import cached_property
+
+from msgspec import Struct, field
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.options import is_set
+from pveforensics.model import NO_FIELDS, Evidence, join_names
+from pveforensics.timebase import Instant
+
+_BRIDGE = LazyPattern(r"(?:^|,)bridge=(?P<bridge>[\w.-]+)")
+ALWAYS_SHARED = frozenset({"nfs", "cifs", "rbd", "cephfs", "iscsi", "iscsidirect", "zfs", "drbd", "pbs", "glusterfs"})
+"""The storage types that are always shared between nodes (pve-storage:src/PVE/Storage/*Plugin.pm)."""
+
+SERVER_OPTIONS = ("server", "portal", "monhost")
+"""The options of a storage that name its servers."""
+
+RECOVERY_CLEARS = frozenset(
+    {"backup", "mounted", "migrate", "clone", "rollback", "snapshot", "snapshot-delete", "suspending", "suspended"}
+)
+"""The locks that an HA recovery removes (pve-ha-manager:src/PVE/HA/Manager.pm, since 3.0-5 in PVE 6.1)."""
+
+OLD_RECOVERY_CLEARS = frozenset({"backup", "mounted"})  # Earlier versions removed only these.
+_REPLICATE = LazyPattern(r"__replicate_(?P<job>\d+-\d+)_(?P<epoch>\d{9,11})__", re.ASCII)
+_INNER_NUMBER = re.compile(r"(?<=\D)\d+(?=\D)")
+
+
+def bridge_of(value: str) -> str:
+    """Return the bridge in the value of an option such as `net0`, or an empty string if it has none."""
+    found = _BRIDGE.search(value)
+    return found["bridge"] if found else ""
+
+
+def split_words(text: str) -> tuple[str, ...]:
+    """Split a list at commas, semicolons and whitespace, and drop duplicates."""
+    return tuple(dict.fromkeys(filter(None, re.split(r"[,;\s]+", text))))
+
+
+class Disk(Struct, frozen=True):
+    """A volume in the configuration of a guest.
+
+    `kind` is disk, efi, tpm, rootfs, mount, vmstate, unused, cdrom, cloudinit, bind (a host path) or device (a host
+    device).
+    """
+
+    key: str
+    kind: str
+    storage: str = ""
+    volume: str = ""
+    options: Mapping[str, str] = NO_FIELDS
+    evidence: Evidence | None = None
+
+    @property
+    def name(self) -> str:
+        """The name of the volume, without the base image of a linked clone."""
+        return self.volume.rpartition("/")[2]
+
+    @property
+    def shared(self) -> bool:
+        """Whether the configuration marks the volume as available on all nodes."""
+        return self.options.get("shared") == "1"
+
+    @property
+    def replicated(self) -> bool:
+        """Whether replication includes the disk."""
+        return self.options.get("replicate", "1") != "0"
+
+
+class Guest(Struct, frozen=True):
+    """A VM or container and its configuration on `node`.
+
+    If HA moved the guest to a node where it cannot run properly, `landed` is that node and `node` is the one with its
+    disks. After any other recovery, `came_from` is the previous node, which still has the old disks.
+    """
+
+    sid: str
+    vmid: str
+    node: str
+    name: str = ""
+    lock: str = ""
+    disks: tuple[Disk, ...] = ()
+    snapshots: tuple[str, ...] = ()
+    options: Mapping[str, str] = NO_FIELDS
+    lines: Mapping[str, Evidence] = field(default_factory=dict)
+    evidence: Evidence | None = None
+    landed: str = ""
+    landing: Evidence | None = None
+    came_from: str = ""
+    incomplete_snapshots: Mapping[str, Evidence] = field(default_factory=dict)
+    """The `snapstate` line of each snapshot whose creation or removal has not finished."""
+
+    @property
+    def template(self) -> bool:
+        """Whether the guest is a template, which never starts."""
+        return self.options.get("template") == "1"
+
+
+def name_guests(guests: Sequence[Guest], most: int) -> str:
+    """Return a list such as `vm:100 (web) and ct:150`. Guests beyond `most` are only counted."""
+    return join_names([f"{each.sid} ({each.name})" if each.name else each.sid for each in guests], most)
+
+
+class Storage(Struct, frozen=True):
+    """A section of storage.cfg. `nodes` is None if the storage is not restricted to certain nodes."""
+
+    id: str
+    type: str
+    nodes: frozenset[str] | None = None
+    marked_shared: bool = False
+    disabled: bool = False
+    options: Mapping[str, str] = NO_FIELDS
+    evidence: Evidence | None = None
+
+    @property
+    def shared(self) -> bool:
+        """Whether all nodes see the same content, because of the storage type or the `shared` option."""
+        # ZFS pools and thin pools are local even if storage.cfg marks them as shared.
+        return self.type in ALWAYS_SHARED or (self.marked_shared and self.type not in ("zfspool", "lvmthin"))
+
+    @property
+    def servers(self) -> tuple[str, ...]:
+        """The addresses or names of the servers, portals or monitors, as storage.cfg writes them."""
+        return split_words(" ".join(self.options.get(key, "") for key in SERVER_OPTIONS))
+
+    @property
+    def mounted_by_hand(self) -> str:
+        """The storage's path if it looks like a manual mount that lacks `is_mountpoint`, or an empty string.
+
+        PVE writes to such a directory even if nothing is mounted there.
+        """
+        path = self.options.get("path", "").rstrip("/")
+        # PVE itself manages the mounts below /mnt/pve.
+        is_manual_mount = self.type in ("dir", "btrfs") and re.fullmatch(r"/(?:mnt|media|srv)/(?!pve/)\S+", path)
+        return path if is_manual_mount and not is_set(self.options, "is_mountpoint") else ""
+
+    def is_usable_on(self, node: str) -> bool:
+        """Return whether the configuration allows the node to use the storage. `local` is always allowed."""
+        return self.id == "local" or self.nodes is None or node in self.nodes
+
+
+class ReplicationJob(Struct, frozen=True):
+    """A storage replication job."""
+
+    id: str
+    vmid: str
+    target: str
+    source: str = ""
+    schedule: str = "*/15"
+    disabled: bool = False
+    removing: bool = False
+    evidence: Evidence | None = None
+
+
+class HaResource(Struct, frozen=True):
+    """A guest that HA manages. `state` is the requested state.
+
+    `failback` is false if the resource sets `failback 0` or its group sets `nofailback`.
+    """
+
+    sid: str
+    state: str = "started"
+    group: str = ""
+    evidence: Evidence | None = None
+    max_restart: int = 1
+    max_relocate: int = 1
+    failback: bool = True
+
+    @property
+    def should_run(self) -> bool:
+        """Whether HA restarts the guest on another node if its node fails."""
+        return self.state in ("started", "enabled")
+
+
+class AffinityRule(Struct, frozen=True):
+    """An HA rule of PVE 9, or an HA group of PVE 4 to 8.
+
+    `kind` is `nodes` if the resources are bound to `nodes`, which maps names to priorities. Otherwise it is `together`
+    or `apart`.
+
+    `avoided` holds the nodes that a negative node affinity rule names. Its `nodes` are all other known nodes.
+    """
+
+    id: str
+    nodes: Mapping[str, int]
+    strict: bool = False
+    resources: frozenset[str] = frozenset()
+    kind: str = "nodes"
+    evidence: Evidence | None = None
+    avoided: frozenset[str] = frozenset()
+
+
+class DatasetSnapshot(Struct, frozen=True):
+    """A ZFS snapshot. `guid` and `creation` (epoch seconds) are empty if the list does not show them."""
+
+    name: str
+    guid: str = ""
+    creation: int | None = None
+    evidence: Evidence | None = None
+
+
+class NodeDatasets(Struct, frozen=True, dict=True):
+    """The output of `zfs list` on one node.
+
+    `datasets` has the datasets with a row of their own, and `snapshots` has the snapshots by dataset. `latest` is the
+    newest time in the output, in epoch seconds.
+    """
+
+    datasets: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    snapshots: Mapping[str, tuple[DatasetSnapshot, ...]] = field(default_factory=dict)
+    evidence: Mapping[str, Evidence] = field(default_factory=dict)
+    latest: int = 0
+
+    @cached_property
+    def _datasets_by_job(self) -> Mapping[str, list[str]]:
+        runs = (
+            (replication_snapshot_time(snapshot.name), dataset)
+            for dataset, snapshots in self.snapshots.items()
+            for snapshot in snapshots
+        )
+        return group_by_key(dict.fromkeys((run[0], dataset) for run, dataset in runs if run))
+
+    @cached_property
+    def _datasets_by_number(self) -> Mapping[str, list[str]]:
+        return group_by_key((number, name) for name in self._positions for number in _INNER_NUMBER.findall(name))
+
+    @cached_property
+    def _positions(self) -> Mapping[str, list[int]]:
+        return group_by_key((name, position) for position, name in enumerate((*self.datasets, *self.snapshots)))
+
+    def datasets_of_job(self, job: str) -> Sequence[str]:
+        """Return the datasets that have a snapshot of a replication job."""
+        return self._datasets_by_job.get(job, ())
+
+    def possible_copies(self, disk: Disk, job: str) -> list[str]:
+        """Return the datasets with the disk's VMID in their name or a snapshot of the job, in the order of the lists."""
+        vmid = _INNER_NUMBER.search(disk.name)
+        named = self._datasets_by_number.get(vmid[0], ()) if vmid else self._positions
+        by_position = {at: name for name in (*named, *self.datasets_of_job(job)) for at in self._positions[name]}
+        return [name for _, name in sorted(by_position.items())]
+
+
+class ReplicationState(Struct, frozen=True):
+    """What a source node has recorded about the runs of a replication job.
+
+    `last` is the last successful run. It is None if there was none or if `last_known` is false. `cut_at` is the boot
+    that shows that an unfinished run was interrupted.
+    """
+
+    vmid: str
+    source: str
+    target: str
+    last: Instant | None = None
+    last_known: bool = True
+    failures: int = 0
+    error: str = ""
+    duration_s: float | None = None
+    seen: Instant | None = None
+    running: bool = False
+    cut_at: Instant | None = None
+    jobid: str = ""
+    evidence: Evidence | None = None
+    next_run: Instant | None = None
+    last_written: str = ""
+    """The `LastSync` column of `pvesr status`."""
+
+
+class Configuration(Struct, frozen=True, dict=True):
+    """The configuration and inventory of a cluster.
+
+    A part is None if no file in the bundle describes it. `whole` is true if the bundle has a complete copy of /etc/pve.
+    """
+
+    nodes: tuple[str, ...] = ()
+    guests: Mapping[str, Guest] = field(default_factory=dict)
+    storages: Mapping[str, Storage] | None = None
+    jobs: tuple[ReplicationJob, ...] | None = None
+    resources: tuple[HaResource, ...] | None = None
+    groups: Mapping[str, AffinityRule] | None = None
+    rules: tuple[AffinityRule, ...] | None = None
+    apart: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    together: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    ignored: tuple[tuple[AffinityRule, str], ...] = ()
+    mappings: Collection[tuple[str, str, str]] | None = None
+    """The type, name and node of each resource mapping entry. The node may be empty."""
+    listings: Mapping[str, NodeDatasets] = field(default_factory=dict)
+    volumes: Mapping[str, Mapping[tuple[str, str], Evidence]] = field(default_factory=dict)
+    status: Mapping[str, Mapping[str, tuple[str, str, Evidence | None]]] = field(default_factory=dict)
+    bridges: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    vnets: frozenset[str] = frozenset()
+    devices: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    syncs: tuple[ReplicationState, ...] = ()
+    recovery_clears: frozenset[str] = RECOVERY_CLEARS
+    whole: bool = False
+    has_all_nodes: bool = False
+    """Whether `nodes` comes from the cluster configuration. Otherwise the cluster may have more nodes."""
+
+    @cached_property
+    def _sids_under_ha(self) -> frozenset[str]:
+        return frozenset(resource.sid for resource in self.resources or ())
+
+    @cached_property
+    def sids_to_keep_running(self) -> frozenset[str]:
+        """The guests that HA restarts on another node if their node fails."""
+        return frozenset(resource.sid for resource in self.resources or () if resource.should_run)
+
+    @cached_property
+    def rules_by_sid(self) -> Mapping[str, AffinityRule]:
+        """The first node affinity rule of each guest that has one."""
+        return {sid: rule for rule in reversed(self.rules or ()) for sid in rule.resources}
+
+    @cached_property
+    def jobs_by_id(self) -> Mapping[str, ReplicationJob]:
+        """The first replication job with each ID."""
+        return {job.id: job for job in reversed(self.jobs or ())}
+
+    @cached_property
+    def _jobs_by_vmid(self) -> Mapping[str, list[ReplicationJob]]:
+        return group_by_key((job.vmid, job) for job in self.jobs or ())
+
+    @cached_property
+    def _syncs_by_vmid(self) -> Mapping[str, list[ReplicationState]]:
+        return group_by_key((sync.vmid, sync) for sync in self.syncs)
+
+    def storage(self, name: str) -> Storage | None:
+        """Return a storage by name. `local` exists even if undefined (pve-storage:src/PVE/Storage/Plugin.pm)."""
+        found = (self.storages or {}).get(name)
+        return found or (Storage("local", "dir", options={"path": "/var/lib/vz"}) if name == "local" else None)
+
+    def guest_of(self, vmid: str) -> Guest | None:
+        """Return the VM or container with this VMID, or None."""
+        return self.guests.get(f"vm:{vmid}") or self.guests.get(f"ct:{vmid}")
+
+    def is_under_ha(self, sid: str) -> bool:
+        """Return whether HA manages the guest."""
+        return sid in self._sids_under_ha
+
+    def jobs_of(self, vmid: str) -> tuple[ReplicationJob, ...]:
+        """Return the replication jobs of a guest."""
+        return tuple(self._jobs_by_vmid.get(vmid, ()))
+
+    def syncs_of(self, vmid: str) -> tuple[ReplicationState, ...]:
+        """Return the replication states of a guest."""
+        return tuple(self._syncs_by_vmid.get(vmid, ()))
+
+    def sync(self, vmid: str, source: str, target: str) -> ReplicationState:
+        """Return the replication state of a guest between two nodes. If the bundle has none, `last_known` is false."""
+        found = (each for each in self.syncs_of(vmid) if (each.source, each.target) == (source, target))
+        return next(found, ReplicationState(vmid, source, target, last_known=False))
+
+    def dataset(self, disk: Disk) -> str:
+        """Return the ZFS dataset of a disk on a `zfspool` storage, or an empty string for other storages."""
+        storage = self.storage(disk.storage)
+        pool = storage.options.get("pool", "") if storage is not None and storage.type == "zfspool" else ""
+        return f"{pool}/{disk.name}" if pool and disk.name else ""
+
+    def listing(self, node: str) -> NodeDatasets:
+        """Return the datasets of a node. The result is empty if the bundle lists none."""
+        return self.listings.get(node, NodeDatasets())
+
+    def holds(self, node: str, disk: Disk) -> bool | None:
+        """Return whether the node's own pool has the disk, or None if no dataset list shows it either way."""
+        dataset, listing = self.dataset(disk), self.listing(node)
+        if dataset and (dataset in listing.datasets or dataset in listing.snapshots):
+            return True
+        return False if dataset and listing.datasets else None  # A list of only snapshots may omit it.
+
+    def copied_runs(self, node: str, disk: Disk, job: str) -> dict[int, Evidence | None]:
+        """Return the runs of a job whose snapshots of this disk exist on the node."""
+        return copied_runs(self.listing(node).snapshots.get(self.dataset(disk), ()), job)
+
+    def status_of(self, node: str, storage: str) -> tuple[str, str, Evidence | None]:
+        """Return the status, total size and source line of a storage in the node's `pvesm status`."""
+        return self.status.get(node, {}).get(storage, ("", "", None))
+
+    def same_group(self, group: str, one: str, other: str) -> bool:
+        """Return whether two nodes list identical volumes in a volume group, which suggests a shared LUN."""
+        here, there = ({lv for vg, lv in self.volumes.get(node, {}) if vg == group} for node in (one, other))
+        return bool(here) and here == there
+
+
+def replication_snapshot_time(snapshot: str) -> tuple[str, int] | None:
+    """Return the job ID and epoch time in the name of a replication snapshot, or None for other snapshots."""
+    found = _REPLICATE.fullmatch(snapshot)
+    return (found["job"], int(found["epoch"])) if found else None
+
+
+def copied_runs(snapshots: Iterable[DatasetSnapshot], job: str) -> dict[int, Evidence | None]:
+    """Return the start (epoch seconds) and source line of each run of a job that left one of the snapshots."""
+    runs: dict[int, Evidence | None] = {}
+    for snapshot in snapshots:
+        run = replication_snapshot_time(snapshot.name)
+        if run is None:
+            continue
+        job_id, started_s = run
+        if job_id == job:
+            runs.setdefault(started_s, snapshot.evidence)
+    return runs

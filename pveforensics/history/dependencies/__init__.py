@@ -1,0 +1,1 @@
+"""Builds the model of what needs what from the configuration and the command output in a bundle."""
