@@ -44,6 +44,7 @@ from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.downtime_rows import add_downtimes
 from pveforensics.incidents.guest_outages import add_guest_outages
 from pveforensics.incidents.linking import order_incidents
+from pveforensics.incidents.requirements import add_requirements
 from pveforensics.incidents.wall_clock import find_wall_clock
 from pveforensics.model import Case, Event, Facts, Finding, History, Options, Timeline, Verdicts
 from pveforensics.model.known_secrets import KnownSecrets
@@ -206,6 +207,7 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     case = _find_incidents(given, history, pack, options)
     case = add_guest_outages(case)
     case = add_state_at_end(case)
+    case = add_requirements(case)
     case = _date_incident_time(case)
     case = accept_findings(case, entries)
     findings, steps = give_advice(drop_node_steps(case.findings, history.backup_servers), history, case.at_end)

@@ -84,6 +84,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         partitions=twins.convert(history.partitions),
         beliefs=twins.convert(history.beliefs),
         placement=twins.convert(history.placement),
+        requirements=twins.convert(case.requirements),
         changes=twins.convert(history.changes),
         repairs=twins.convert(case.repairs),
         steps=twins.convert(case.steps),

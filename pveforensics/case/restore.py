@@ -64,6 +64,7 @@ def restore_case(document: schema.Document) -> model.Case:
         events=restorer.twins(model.Event, document.events),
         findings=tuple(map(restorer.finding, document.findings)),
         incidents=tuple(map(restorer.incident, document.incidents)),
+        requirements=restorer.twins(model.RequirementRow, document.requirements),
         repairs=restorer.twins(model.Repair, document.repairs or ()),
         steps=restorer.twins(model.AdvisedStep, document.steps),
         checks=restorer.twins(model.Check, document.checks),

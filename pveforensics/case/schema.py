@@ -189,6 +189,20 @@ class Belief(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     lrm: str = ""
 
 
+class RequirementRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    user: str
+    needs: str
+    purpose: str = "start"
+    chain: list[str] = []
+    defect: str = ""
+    expected: str = ""
+    actual: str = ""
+    basis: str = "shown"
+    finding: str | None = None
+    incident: str | None = None
+    evidence: list[str] = []
+
+
 class Placement(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     guest: str
     node: str = ""
@@ -728,6 +742,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     partitions: list[Partition] = []
     beliefs: list[Belief] = []
     placement: list[Placement] = []
+    requirements: list[RequirementRow] = []
     changes: list[Change] = []
     findings: list[Finding] = []
     repairs: list[Repair] | None = None  # It is None in the report of an earlier release.

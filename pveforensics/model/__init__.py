@@ -101,6 +101,7 @@ from pveforensics.model.incidents import (
     LastBackup,
     Link,
     NodeAtEnd,
+    RequirementRow,
     Status,
 )
 from pveforensics.model.summary import (
@@ -228,6 +229,7 @@ __all__ = [
     "Repair",
     "RepairStage",
     "RepairStep",
+    "RequirementRow",
     "RuleTraits",
     "RuledOut",
     "Snapshot",

@@ -9,7 +9,7 @@ from pveforensics.model.advice import Repair
 from pveforensics.model.evidence import BundleInfo, Event, NotRead, SourceInfo
 from pveforensics.model.findings import Finding, Verdicts
 from pveforensics.model.history import History, NodeInfo
-from pveforensics.model.incidents import AtEnd, GuestOutage, ImpactRow, Incident
+from pveforensics.model.incidents import AtEnd, GuestOutage, ImpactRow, Incident, RequirementRow
 from pveforensics.model.summary import DowntimeRow, GuestStory, LeadUp, LogExcerpt, StoryRow, Summary
 
 
@@ -86,6 +86,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     events: tuple[Event, ...] = ()
     incidents: tuple[Incident, ...] = ()
     guest_outages: tuple[GuestOutage, ...] = ()
+    requirements: tuple[RequirementRow, ...] = ()
     repairs: tuple[Repair, ...] = ()
     summary: Summary = Summary()
     at_end: AtEnd = AtEnd()

@@ -228,3 +228,21 @@ class ImpactRow(Struct, frozen=True):
     def affected_s(self) -> float:
         """The duration without the uptime within it, or 0 if it is unknown."""
         return (self.duration_s or 0) - self.uptime_s
+
+
+class RequirementRow(Struct, frozen=True):
+    """Something that a guest, storage, job or service needs and lacks. Its first line of evidence configures the need."""
+
+    user: str
+    needs: str
+    purpose: str
+    chain: tuple[str, ...] = ()
+    """The resources from the user down to the broken one."""
+    defect: str = ""
+    expected: str = ""
+    actual: str = ""
+    basis: str = "shown"
+    """`shown` by the collected state, `stated` by an error, or `suspected`."""
+    finding: str | None = None
+    incident: str | None = None
+    evidence: tuple[Evidence, ...] = ()
