@@ -2,15 +2,20 @@
 
 import functools
 import re
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
 from ipaddress import ip_address
-from itertools import groupby, pairwise
+from itertools import chain, groupby, pairwise
 
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.readings import MatchedLine, ScannedLog
 from pveforensics.timebase import DAY, SECOND
 
 NAMED = "host_named"
 """This is the kind of a log line that sets the name of a machine."""
+JOURNAL_DIRECTORY = LazyPattern(r"(?:^|/)journal/(?!0{32})(?P<machine_id>[0-9a-f]{32})/[^/]+\.journal~?$")
+"""journald keeps the files of one machine in a directory that is named after its ID."""
 _STOPPED = ("clean_", "journal_stopped")
 """The kinds of the lines that a machine logs while it shuts down begin like this."""
 _LAST_LINES = 10
@@ -71,6 +76,23 @@ def find_former_names(scan: ScannedLog) -> dict[str, str]:
     }
 
 
+def find_names_of_journals(scans: Iterable[ScannedLog]) -> dict[str, str]:
+    """Map each former name in the journal of a machine to its current name, however long the machine was off.
+
+    Nodes that were cloned from one image begin with the same name, which therefore belongs to none of them.
+    """
+    directories = ((JOURNAL_DIRECTORY.search(scan.path), scan) for scan in scans if scan.records)
+    journals = group_by_key((scan.path[: found.end("machine_id")], scan) for found, scan in directories if found)
+    owners: dict[str, set[str]] = defaultdict(set)
+    for files in journals.values():
+        current = max((file.records[-1] for file in files), key=_clock_s).host
+        if not machine_name(current):
+            continue
+        for host in filter(machine_name, chain.from_iterable(file.hosts for file in files)):
+            owners[short_host_name(host)].add(short_host_name(current))
+    return {host: min(names) for host, names in owners.items() if len(names) == 1 and host not in names}
+
+
 def _sets_host_name(record: MatchedLine, name: str) -> bool:
     """Return whether systemd-hostnamed set this name. Other such messages do not count, as every boot logs one."""
     return (
@@ -88,7 +110,7 @@ def _restarts_as(before: Sequence[MatchedLine], other: MatchedLine) -> bool:
     one = before[-1]
     return (
         _NODE_NUMBER.sub("", short_host_name(one.host)) != _NODE_NUMBER.sub("", short_host_name(other.host))
-        and other.kind == "boot_started"
+        and other.kind in ("boot_started", "journal_started")
         and 0 <= _clock_s(other) - _clock_s(one) <= _MAX_DOWNTIME_S
         and any(record.kind.startswith(_STOPPED) for record in before[-_LAST_LINES - 1 :])
     )

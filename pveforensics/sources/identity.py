@@ -12,7 +12,13 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Member
 from pveforensics.sources.clusters import find_cluster
-from pveforensics.sources.host_names import find_former_names, find_machines, is_address, short_host_name
+from pveforensics.sources.host_names import (
+    find_former_names,
+    find_machines,
+    find_names_of_journals,
+    is_address,
+    short_host_name,
+)
 from pveforensics.sources.logfiles import rotation_of
 from pveforensics.sources.readings import DOUBTFUL, Document, NodeNames, ScannedLog
 
@@ -203,7 +209,7 @@ def _collect_aliases(
 
 
 def _former_names(scans: Sequence[ScannedLog], members: Collection[str]) -> dict[str, str]:
-    """Map the lower-case former name of each renamed host to its next name, unless a member has the former name."""
+    """Map the other names of each renamed host, in lower case, to its current name or its name in the cluster."""
     names = {}
     for scan in scans:
         if len(scan.hosts) <= 1:
@@ -211,6 +217,12 @@ def _former_names(scans: Sequence[ScannedLog], members: Collection[str]) -> dict
         for old, new in find_former_names(scan).items():
             if short_host_name(old) not in members:
                 names[short_host_name(old).lower()] = short_host_name(new)
+    for old, new in find_names_of_journals(scans).items():
+        if old not in members:
+            names[old.lower()] = new
+            names.pop(new.lower(), None)  # A host can get its first name back.
+        elif new not in members:
+            names[new.lower()] = old
     return names
 
 

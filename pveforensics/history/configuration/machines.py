@@ -1,10 +1,8 @@
 """Finds the machine ID of each node, by which a cluster is recognized in another bundle."""
 
-from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import SourceInfo
-
-_JOURNAL_DIRECTORY = LazyPattern(r"(?:^|/)journal/(?!0{32})(?P<machine_id>[0-9a-f]{32})/[^/]+\.journal~?$")
+from pveforensics.sources.host_names import JOURNAL_DIRECTORY
 
 
 def find_machine_ids(view: TimelineIndex) -> dict[str, str]:
@@ -26,7 +24,7 @@ def _ids_of_newest_journal(sources: list[SourceInfo]) -> set[str]:
     journals = [
         (source.last.us, found["machine_id"])
         for source in sources
-        if source.last is not None and (found := _JOURNAL_DIRECTORY.search(source.path))
+        if source.last is not None and (found := JOURNAL_DIRECTORY.search(source.path))
     ]
     newest_us = max((last_us for last_us, _ in journals), default=None)
     return {machine_id for last_us, machine_id in journals if last_us == newest_us}

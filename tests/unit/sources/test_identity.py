@@ -429,3 +429,24 @@ def test_file_names_do_not_split_the_lines_of_one_host():
 
 def test_an_address_in_the_host_column_goes_before_the_name_of_the_bundle():
     assert name_nodes([log("syslog", "ticket", **{"192_0_2_2": 8})], []).nodes == ("192.0.2.2",)
+
+
+def journal(folder, *hosts):
+    records = said(*((host, "journal_started", 7200 * boot) for boot, host in enumerate(hosts)))
+    path = f"{folder}/var/log/journal/{'5a' * 16}/system.journal"
+    return structs.replace(log(path, folder, **dict.fromkeys(hosts, 20)), records=records)
+
+
+@pytest.mark.parametrize("hosts", [("pve1", "pve2"), ("pve2", "attic", "pve2")])
+def test_all_names_in_the_journal_of_one_machine_are_one_node(hosts):
+    assert name_nodes([journal("pve2", *hosts)], []).nodes == ("pve2",)
+
+
+def test_a_renamed_member_keeps_its_name_in_the_cluster():
+    cluster = document("attic/corosync.conf", "attic", clusters=(config("alpha", "beta"),))
+    naming = name_nodes([journal("attic", "beta", "attic")], [cluster])
+    assert (naming.nodes, set(naming.node_of_path.values())) == (("alpha", "beta"), {"beta"})
+
+
+def test_a_clone_is_not_the_node_whose_journal_it_inherited():
+    assert name_nodes([journal("pve1", "pve1"), journal("pve2", "pve1", "pve2")], []).nodes == ("pve1", "pve2")

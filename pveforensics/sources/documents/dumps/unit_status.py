@@ -101,6 +101,8 @@ def read(page: DocumentPage) -> DocumentReading:
         elif unit and (found := _ACTIVE.match(text)):
             output.add(_row_of_status(unit, startup, found))
             unit = ""
+        elif _NO_CLUSTER.search(text):
+            output.add(_row("corosync.service", active="", result=STANDALONE))
     return output.table(KIND)
 
 
