@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
+from pveforensics.history.dependencies.service_table import ServiceRole, units_with
 from pveforensics.history.guests import GuestRecord, overlaps
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.exposed_guests import find_node_outages
@@ -15,9 +16,7 @@ from pveforensics.timebase import Instant
 
 _IMPAIR_GUESTS = ("ha_failure", "ha_replication_mismatch", "resource_exhaustion", "storage_failure")
 _BLOCK_STARTS = ("ha_failure", "quorum_loss")
-_SERVICES_THAT_START_GUESTS = tuple(
-    f"service:{unit}@" for unit in ("corosync", "pve-cluster", "pve-guests", "pve-ha-lrm", "watchdog-mux")
-)
+_SERVICES_THAT_START_GUESTS = tuple(f"service:{unit}@" for unit in units_with(ServiceRole.STARTS_GUESTS))
 _STATES_THAT_NEED_THE_MASTER = ("node", "fence", "recovery")
 
 

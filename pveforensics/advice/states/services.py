@@ -1,27 +1,30 @@
 """Finds the nodes on which Proxmox VE services are stopped, failed or hung. Each gets one repair for all units."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.pmxcfs import pmxcfs_facts
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.trackers.node.services import OWN, unit_of
+from pveforensics.history.dependencies.service_table import (
+    AUTOSTART,
+    PMXCFS,
+    PROXMOX_UNITS,
+    ServiceRole,
+    in_start_order,
+    unit_of,
+    units_with,
+)
 from pveforensics.model import Finding, GuestState, NodeState, Remedy, RepairStage
 
-_PMXCFS = "pve-cluster"
 _LRM = "pve-ha-lrm"
-_GUESTS = "pve-guests"
-_HA_UNITS = frozenset({"watchdog-mux", "pve-ha-crm", _LRM})
+_HA_UNITS = frozenset(units_with(ServiceRole.HA))
 
 _RULES_OF_ANY_UNIT = ("daemon-crashed", "daemon-start-limit", "unit-in-bad-state")
 _PMXCFS_DOWN = ("pmxcfs-stopped", "pmxcfs-not-running", "pmxcfs-database-not-loaded")
 _PMXCFS_HUNG = ("pmxcfs-hangs", "pmxcfs-blocked", "pmxcfs-offline-by-status")
-_UNIT_OF_RULE = dict.fromkeys((*_PMXCFS_DOWN, *_PMXCFS_HUNG), _PMXCFS) | {"lrm-dead": _LRM}
+_UNIT_OF_RULE = dict.fromkeys((*_PMXCFS_DOWN, *_PMXCFS_HUNG), PMXCFS) | {"lrm-dead": _LRM}
 _END_WITH_PMXCFS = ("proxy-without-certificate", "pvestatd-degraded", "scheduled-jobs-skipped")
-
-_BOOT_ORDER = ("watchdog-mux", "pve-firewall", "pvedaemon", "pvestatd", "pveproxy", "pve-ha-crm", _LRM, "pvescheduler")
-"""The daemons that run on every node, in the order in which they depend on each other."""
 
 _FindingsByUnit = Mapping[str, Sequence[Finding]]
 
@@ -29,7 +32,9 @@ _FindingsByUnit = Mapping[str, Sequence[Finding]]
 def find_failed_services(context: StateContext) -> Iterator[Need]:
     """Yield a need for each running node with services that may still be out of order."""
     findings = context.open_findings(*_RULES_OF_ANY_UNIT, *_UNIT_OF_RULE)
-    by_node = group_by_key((node, each) for each in findings if _unit_of_finding(each) in OWN for node in each.nodes)
+    by_node = group_by_key(
+        (node, each) for each in findings if _unit_of_finding(each) in PROXMOX_UNITS for node in each.nodes
+    )
     without_watchdog = {node for each in context.open_findings("watchdog-not-available") for node in each.nodes}
     for node, of_node in by_node.items():
         # HA cannot start without the device. The remedies of that finding free it first, and then start these units.
@@ -38,7 +43,7 @@ def find_failed_services(context: StateContext) -> Iterator[Need]:
             continue
         failures = dict(group_by_key((_unit_of_finding(each), each) for each in of_node))
         facts = _unit_facts(context, node, failures)
-        if _PMXCFS in failures:
+        if PMXCFS in failures:
             yield _pmxcfs_need(context, node, of_node, facts)
         else:
             yield Need("services-down", subject=node, facts=facts, findings=tuple(of_node), nodes=(node,))
@@ -48,7 +53,11 @@ def find_suspended_daemons(context: StateContext) -> Iterator[Need]:
     """Yield a need for each node with daemons that a signal has stopped."""
     findings = context.open_findings("daemon-suspended")
     for node, of_node in group_by_key((node, each) for each in findings for node in each.nodes).items():
-        units = [unit for unit in _BOOT_ORDER if context.index.intervals(f"service:{unit}@{node}", "suspended")]
+        units = [
+            unit
+            for unit in units_with(ServiceRole.DAEMON)
+            if context.index.intervals(f"service:{unit}@{node}", "suspended")
+        ]
         yield Need("resume-daemons", subject=node, facts={"node": node, "units": units}, findings=of_node)
 
 
@@ -66,16 +75,16 @@ def _unit_of_finding(finding: Finding) -> str:
 
 
 def _pmxcfs_need(context: StateContext, node: str, findings: Sequence[Finding], unit_facts: RepairFacts) -> Need:
-    own = [finding for finding in findings if _unit_of_finding(finding) == _PMXCFS]
+    own = [finding for finding in findings if _unit_of_finding(finding) == PMXCFS]
     rules = {finding.rule for finding in own}
-    hangs = context.index.intervals(f"service:{_PMXCFS}@{node}", "hung")
+    hangs = context.index.intervals(f"service:{PMXCFS}@{node}", "hung")
     facts = {
         **unit_facts,
         **pmxcfs_facts(context, node, own),
         "was_stopped": "pmxcfs-stopped" in rules,
         "is_suspended": any(hang.fields.get("sign") == "stopped" for hang in hangs),
         "is_clustered": len(context.nodes) > 1 or len(context.view.cluster.members) > 1,
-        "is_listed": _listed_states(context, node).get(_PMXCFS) in ("failed", "inactive"),
+        "is_listed": _listed_states(context, node).get(PMXCFS) in ("failed", "inactive"),
     }
     symptoms = (finding for finding in context.open_findings(*_END_WITH_PMXCFS) if node in finding.nodes)
     return Need(
@@ -98,7 +107,7 @@ def _listed_states(context: StateContext, node: str) -> dict[str, str]:
 def _unit_facts(context: StateContext, node: str, failures: _FindingsByUnit) -> RepairFacts:
     """Return the facts for the procedure `start-units`."""
     listed = _listed_states(context, node)
-    units = {*failures, *(unit for unit in _BOOT_ORDER if listed.get(unit) == "failed")}
+    units = {*failures, *(unit for unit in units_with(ServiceRole.DAEMON) if listed.get(unit) == "failed")}
     silences = context.index.intervals(f"ha:{node}", "dead") if _LRM in failures else ()
     startup = silences[-1].fields.get("startup", "") if silences else ""
     lrm = "" if startup else _lrm_doubt(failures.get(_LRM, ()), listed.get(_LRM, ""))
@@ -106,20 +115,20 @@ def _unit_facts(context: StateContext, node: str, failures: _FindingsByUnit) -> 
         units.remove(_LRM)
     return {
         "node": node,
-        "units": _in_boot_order(units - {_PMXCFS, _GUESTS}),
+        "units": in_start_order(units - {PMXCFS, AUTOSTART}),
         "corrections": _corrections(failures),
         "lacks_watchdog_mux": "watchdog-mux" in units,
         "lrm": lrm,
         "ha_startup": startup,
         "has_no_ha": context.configuration.resources == (),
-        "autostart_unit": _GUESTS if _GUESTS in units else "",
+        "autostart_unit": AUTOSTART if AUTOSTART in units else "",
         "are_guests_known": _has_guests_down(context, node),
     }
 
 
 def _corrections(failures: _FindingsByUnit) -> list[str]:
     """Return the remedies for the errors that the units stated, such as a port in use. They precede the start."""
-    if _PMXCFS in failures:
+    if PMXCFS in failures:
         return []  # The other units only report that pmxcfs is missing.
     remedies = (remedy for findings in failures.values() for finding in findings for remedy in finding.remedies)
     return [_describe_correction(remedy) for remedy in remedies if remedy.step == "press"]
@@ -139,8 +148,3 @@ def _lrm_doubt(findings: Sequence[Finding], listed_state: str) -> str:
     if {finding.rule for finding in findings} != {"lrm-dead"} or listed_state in ("failed", "inactive"):
         return ""
     return "hung" if listed_state else "unknown"
-
-
-def _in_boot_order(units: Collection[str]) -> list[str]:
-    helpers = sorted(unit for unit in units if unit not in _BOOT_ORDER)
-    return [*helpers, *(unit for unit in _BOOT_ORDER if unit in units)]

@@ -12,6 +12,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actors import actor_of
 from pveforensics.history.configuration import versions
 from pveforensics.history.copies_of_etc_pve import written_files
+from pveforensics.history.dependencies.service_table import ServiceRole, units_with
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.row_times import row_time
@@ -33,7 +34,7 @@ _CLUSTER_PACKAGE = LazyPattern(
     r"corosync|lib(?:knet|nozzle|qb|cpg|cmap|cfg|corosync|votequorum)|(?:lib)?pve-cluster|pve-ha-manager"
 )
 _CLUSTER_FILE = LazyPattern(r"corosync\.conf$|(?:^|/)(?:ha|sdn)/|\.fw$")
-_CLUSTER_SERVICES = frozenset({"corosync", "pve-cluster", "pve-ha-crm", "pve-ha-lrm", "networking"})
+
 _TOPICS_OF_TASKS = {
     "clustercreate": "cluster",
     "clusterjoin": "cluster",
@@ -302,7 +303,7 @@ def _topic_of_task(task: NodeTask) -> str:
     """
     if not task.type.startswith("srv"):
         return _TOPICS_OF_TASKS.get(task.type, "")
-    if task.tid in _CLUSTER_SERVICES:
+    if task.tid in units_with(ServiceRole.CLUSTER):
         return "cluster"
     return "" if task.type == "srvstop" else "routine"
 

@@ -5,12 +5,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.cluster_config import Configuration
+from pveforensics.history.dependencies.service_table import PROXMOX_UNITS, unit_of
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows, whole_number
 from pveforensics.history.row_times import row_time
 from pveforensics.history.standalone import reports_no_cluster
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import boot_end_after
-from pveforensics.history.trackers.node.services import OWN, RESULTS, unit_of
+from pveforensics.history.trackers.node.services import RESULTS
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.timebase import DAY, SECOND, Instant
 
@@ -156,7 +157,7 @@ def _unit_failure(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -
         "ended": "silent" if is_silent else RESULTS.get(result, "failed"),
         "restarted": "no",
         "restarts": "0",
-        "own": "yes" if unit in OWN or unit == "corosync" else "",
+        "own": "yes" if unit in PROXMOX_UNITS else "",
         "reason": "",
         "count": "1",
         "closed_by": "",

@@ -9,12 +9,12 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_config import Configuration
+from pveforensics.history.dependencies.service_table import unit_of
 from pveforensics.history.evidence import line_of_field, lines_of_rows, whole_number
 from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.ha_dumps import DEAD
 from pveforensics.history.trackers.guest.tasks import storage_of_backup_job
-from pveforensics.history.trackers.node.services import unit_of
 from pveforensics.history.trackers.storage.storage_signs import is_healthy_pool
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.timebase import MINUTE, SECOND, Instant

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator, Mapping
 
+from pveforensics.history.dependencies.service_table import ServiceRole, unit_of, units_with
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.outdated_copies import is_outdated_status
 from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.ha_dumps import DEAD, DEAD_AFTER_S
-from pveforensics.history.trackers.node.services import unit_of
 from pveforensics.model import Interval, NodeClock, Snapshot
 from pveforensics.timebase import Instant
 
@@ -16,7 +16,6 @@ _BAD_DAEMON_STATES = (DEAD, "lost_agent_lock", "wait_for_agent_lock", _DRIFT, "u
 """How the bad states of the master and the LRMs begin (pve-ha-manager:src/PVE/API2/HA/Status.pm)."""
 _BAD_GUEST_STATES = ("fence", "recovery", "freeze")
 _PLANNED_MODES = ("restart mode", "shutdown mode")
-_ALWAYS_RUNNING = frozenset({"pve-cluster", "pvedaemon", "pveproxy", "pvescheduler", "pvestatd"})
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
@@ -102,7 +101,7 @@ def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
     dumps = view.snapshots_of(node, "unit_status")
     newest = {row["unit"]: (dump, row) for dump in dumps for row in dump.rows if row["active"]}
     for name, (dump, row) in newest.items():
-        is_stopped = row["active"] == "inactive" and unit_of(name) in _ALWAYS_RUNNING
+        is_stopped = row["active"] == "inactive" and unit_of(name) in units_with(ServiceRole.ESSENTIAL)
         if is_stopped and unit_of(name) == "pve-cluster" and row.get("since"):
             continue  # This has a state of its own, `stopped`.
         is_other_failure = row["active"] == "failed" and not unit_of(name) and name != "corosync.service"

@@ -3,11 +3,12 @@
 from collections.abc import Iterator
 
 from pveforensics.history.by_node import for_every_node
+from pveforensics.history.dependencies.service_table import unit_of
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
 from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import boot_end_after, is_stopping
-from pveforensics.history.trackers.node.services import HEALED, blocked_pmxcfs, unit_of
+from pveforensics.history.trackers.node.services import HEALED, blocked_pmxcfs
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 

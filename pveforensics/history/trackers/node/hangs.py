@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import for_every_node, remembered
+from pveforensics.history.dependencies.service_table import ServiceRole, units_with
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
 from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
@@ -27,8 +28,6 @@ _LAYER_OF_MOUNT = {"nfs": "nfs", "nfs4": "nfs", "cifs": "cifs", "smb3": "cifs", 
 _SYSTEM_MOUNT = LazyPattern(r"/etc/pve$|/var/lib/lxcfs$|/(?:proc|sys|run)/")
 
 _BACKUP_PROGRAMS = frozenset({"vzdump", "cstream", "tar", "rsync", "vma", "zstd", "lzop", "gzip", "pigz"})
-
-_MANAGEMENT_DAEMONS = ("pvedaemon", "pveproxy", "pvescheduler", "pvestatd")
 
 _SILENT_S = 60
 """pvestatd sends metrics every 10 s. If it has sent none for this long, it has not just begun to wait."""
@@ -79,7 +78,7 @@ def _hangs_on_node(view: TimelineIndex, node: str) -> Iterator[Interval]:
 def _suspended_daemons(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield `service:<unit>@<n>` suspended for each daemon that a signal has stopped. systemd shows it as active."""
     collection = _collection_of(view, node)
-    for unit in _MANAGEMENT_DAEMONS:
+    for unit in units_with(ServiceRole.DAEMON, ServiceRole.ESSENTIAL):
         if stopped := _stopped_by_signal(collection, unit):
             lines = collection.lines((), stopped)
             yield Interval(f"service:{unit}@{node}", "suspended", collection.at, None, {"unit": unit}, lines)

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import for_every_node, remembered, sort_times_by_name
 from pveforensics.history.corosync_runs import corosync_runs
+from pveforensics.history.dependencies.service_table import PROXMOX_UNITS, unit_of, unit_of_process
 from pveforensics.history.sorted_times import SortedSpans, SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.quorum import windows_without_quorum
@@ -23,29 +24,8 @@ from pveforensics.history.trackers.episodes import (
     is_stopping,
 )
 from pveforensics.model import ClosedBy, Event, Interval
-from pveforensics.resources import read_table
 from pveforensics.rulepack.reasons import find_last_error, find_reason_around
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
-
-UNITS = read_table(__file__, "units.toml")
-OWN = frozenset(UNITS["own"].split())
-"""The services of Proxmox VE itself."""
-_KNOWN = OWN.union(UNITS["base"].split())
-_INSTANCE_UNIT = LazyPattern(r"^(?:ceph-(?:osd|mon|mgr|mds|volume)|zfs-import)@\S+$")
-
-
-def unit_of(unit: str, description: str = "") -> str:
-    """Return the short name of a tracked unit, or the empty text for any other. `unit` may end with `.service`.
-
-    Without a unit name, systemd's description is used. For example, `Import ZFS pool tank` gives `zfs-import@tank`.
-    """
-    name = unit.strip().removesuffix(".service")
-    if not name and description:
-        name = UNITS["descriptions"].get(description.strip(), "")
-        pool = description.strip().removeprefix("Import ZFS pool ")
-        name = name or (f"zfs-import@{pool.rstrip('.')}" if pool != description.strip() else "")
-    return name if name in _KNOWN or _INSTANCE_UNIT.match(name) else ""
-
 
 _PROGRAM = LazyPattern(r"^/usr/s?bin/([\w-]+)$")
 
@@ -247,7 +227,7 @@ def _new_outage(node: str, failure: _UnitFailure, at: Instant | None) -> Episode
         "began": failure.ended,
         "restarted": "no",
         "restarts": "0",
-        "own": "yes" if failure.unit in OWN else "",
+        "own": "yes" if failure.unit in PROXMOX_UNITS else "",
         "reason": "",
     }
     return Episode(f"service:{failure.unit}@{node}", "down", at, at, fields=fields)
@@ -352,7 +332,7 @@ def _failure_of_event(event: Event) -> _UnitFailure | None:
     unit, process = _unit_named_by(event), fields.get("process", "").strip()
     match event.kind:
         case "process.segfault" | "process.trap":
-            return _UnitFailure(unit_of(UNITS["processes"].get(process, process)), "crash")
+            return _UnitFailure(unit_of_process(process), "crash")
         # A control process runs a reload or a pre-start command, so its exit counts only if it was killed.
         case "service.exited" if fields.get("which", "").lower() != "control" or fields.get("name") == "KILL":
             return _failure_of_exit(unit, fields.get("code", ""), fields.get("status", ""), fields.get("name", ""))
