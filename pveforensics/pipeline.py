@@ -40,9 +40,10 @@ from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.findings.unexplained import account_for_errors, drop_lines_of_successful_tasks
 from pveforensics.history import Reconstruction, reconstruct_boots, reconstruct_with_state
 from pveforensics.history.tracker_runs import attempt
+from pveforensics.incidents.assess import assess_case, findings_of_outages
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.downtime_rows import add_downtimes
-from pveforensics.incidents.guest_outages import add_guest_outages
+from pveforensics.incidents.guest_outages import add_guest_outages, restore_outages
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.requirements import add_requirements
 from pveforensics.incidents.wall_clock import find_wall_clock
@@ -55,7 +56,8 @@ from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import NodeNames
-from pveforensics.summary.assemble import add_summary, settle_case
+from pveforensics.summary.accepted_findings import without_accepted
+from pveforensics.summary.assemble import choose_opening, settle_case, write_summary
 from pveforensics.summary.lead_up.assemble import make_lead_ups
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
 from pveforensics.summary.stories.teller import Storyteller
@@ -209,14 +211,16 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     case = add_state_at_end(case)
     case = add_requirements(case)
     case = _date_incident_time(case)
-    case = accept_findings(case, entries)
+    if entries:
+        case = accept_findings(case, entries, findings_of_outages(case))
     findings, steps = give_advice(drop_node_steps(case.findings, history.backup_servers), history, case.at_end)
-    advised = replace(case, findings=findings, steps=steps)
+    case = settle_case(replace(case, findings=findings, steps=steps))
+    assessment = assess_case(without_accepted(case))
     planner = RepairPlanner(pack.procedures, reconstruction.view)
     teller = Storyteller(pack.stories, reconstruction.view)
     if options.guest is not None:
-        return _add_lead_ups(restrict_to_guest(settle_case(advised), options.guest, planner, teller))
-    summarized = add_downtimes(add_summary(advised, planner, teller))
+        return _add_lead_ups(restrict_to_guest(case, assessment, options.guest, planner, teller))
+    summarized = add_downtimes(write_summary(case, assessment, choose_opening, planner, teller))
     return _add_next_failure(_add_lead_ups(summarized), reconstruction)
 
 
@@ -349,7 +353,9 @@ def load_or_analyze(
     document = load_document(Path(path).read_bytes(), path)
     if not entries:
         return document
-    accepted = {finding.id: finding.accepted for finding in accept_findings(restore_case(document), entries).findings}
+    case = restore_outages(restore_case(document))
+    case = accept_findings(case, entries, findings_of_outages(case))
+    accepted = {finding.id: finding.accepted for finding in case.findings}
     return replace(document, findings=[replace(each, accepted=accepted[each.id]) for each in document.findings])
 
 

@@ -8,6 +8,7 @@ from types import FrameType
 
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.errors import InputError, UsageError
+from pveforensics.incidents.assess import assess_case
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Finding, Options, Phrase
@@ -15,6 +16,7 @@ from pveforensics.model.wording import name_guests
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import RulePack
 from pveforensics.summary import assemble
+from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.headline import plain_text
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import Opening
@@ -71,7 +73,7 @@ def trace_headline(case: Case) -> list[str]:
         lines.extend(_describe_parts(index, opening, authors))
         return opening
 
-    assemble.write_summary(case, choose_and_describe)
+    assemble.write_summary(case, assess_case(without_accepted(case)), choose_and_describe)
     return lines
 
 

@@ -56,9 +56,10 @@ def write_accept_file(files: OutputSet, path: str | None, case: "Case") -> str:
     if not path:
         return ""
     from pveforensics.findings.first_accept_file import FirstAcceptFile
+    from pveforensics.incidents.assess import findings_of_outages
 
     check_accept_output(path)  # Somebody may have saved a file while the analysis ran.
-    first_file = FirstAcceptFile(case)
+    first_file = FirstAcceptFile(case, findings_of_outages(case))
     files.write(path, first_file.text().encode())
     return "" if path == STDOUT else f"Wrote {path}. {first_file.describe()}"
 

@@ -12,8 +12,6 @@ from pveforensics.errors import AcceptWarning
 from pveforensics.model import Acceptance, Case, Finding
 from pveforensics.model.wording import count_words
 
-_OUTAGE_CLASSES = frozenset({"fencing", "unclean_boot", "quorum_loss", "node_lost", "kernel_crash"})
-
 
 class AcceptEntry(Struct, frozen=True):
     """One entry of the file of `--accept`. Without `subjects`, it applies to every finding of its rule.
@@ -27,12 +25,9 @@ class AcceptEntry(Struct, frozen=True):
     origin: str
 
 
-def accept_findings(case: Case, entries: Sequence[AcceptEntry]) -> Case:
-    """Return the case with `accepted` set on the findings that the entries cover. Warns about those of an outage."""
-    if not entries:
-        return case
+def accept_findings(case: Case, entries: Sequence[AcceptEntry], in_outage: Container[str]) -> Case:
+    """Return the case with `accepted` set on the findings that the entries cover. Warns about those `in_outage`."""
     by_rule = group_by_key((entry.rule, entry) for entry in entries)
-    in_outage = findings_of_outages(case)
     findings: list[Finding] = []
     refused: list[AcceptEntry] = []
     for finding in case.findings:
@@ -78,7 +73,7 @@ def _names_another_thing(name: str, subjects: set[str]) -> bool:
 
 
 def is_acceptable(finding: Finding, in_outage: Container[str]) -> bool:
-    """Return whether an entry can cover a finding. `in_outage` is the result of `findings_of_outages`."""
+    """Return whether an entry can cover a finding. `in_outage` has the ids of the findings of all outages."""
     return finding.id not in in_outage or finding.class_ == "misconfiguration"
 
 
@@ -88,24 +83,6 @@ def subjects_to_accept(finding: Finding) -> Sequence[str]:
     narrow = (names for names in things if not any(name.startswith(("node:", "cluster:")) for name in names))
     broad = () if finding.subject == "cluster:all" else nodes
     return next(filter(any, (guests, jobs, *narrow, storages)), broad)
-
-
-def findings_of_outages(case: Case) -> set[str]:
-    """Return the ids of all findings in incidents in which a node failed or a guest was down without a plan."""
-    outages = {finding.id for finding in case.findings if _is_outage(finding)}
-    ids = set(outages)
-    for incident in case.incidents:
-        has_downtime = any(guest.planned is not True for guest in incident.guests)
-        if has_downtime or not outages.isdisjoint(incident.findings):
-            ids.update(incident.findings)
-    return ids
-
-
-def _is_outage(finding: Finding) -> bool:
-    """Return whether a finding shows an outage by itself. No other line may show the downtime of a killed guest."""
-    has_happened = finding.start is not None and finding.class_ not in ("misconfiguration", "planned_shutdown")
-    took_guests_down = has_happened and bool(finding.guests) and finding.impact.effect == "down"
-    return took_guests_down or finding.class_ in _OUTAGE_CLASSES
 
 
 def _covering_entries(finding: Finding, entries: Sequence[AcceptEntry]) -> list[AcceptEntry]:

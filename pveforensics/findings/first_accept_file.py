@@ -3,12 +3,12 @@
 import json
 import re
 import textwrap
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.masking import mask_secrets
 from pveforensics.findings.accept_file import ACCEPT_SCHEMA
-from pveforensics.findings.accepted import findings_of_outages, is_acceptable, subjects_to_accept
+from pveforensics.findings.accepted import is_acceptable, subjects_to_accept
 from pveforensics.model import Case, Criticality, Finding
 from pveforensics.model.wording import count_words
 
@@ -45,9 +45,9 @@ _ABOUT_INACTIVE = (
 class FirstAcceptFile:
     """The findings of a case that could be accepted, divided into active entries and those left to the user."""
 
-    def __init__(self, case: Case) -> None:
+    def __init__(self, case: Case, in_outage: Container[str]) -> None:
         self._ongoing = set(case.at_end.ongoing)
-        self._in_outage = findings_of_outages(case)
+        self._in_outage = in_outage
         findings = sorted(case.counted_findings, key=lambda finding: (-finding.criticality.rank, finding.rule))
         acceptable = [finding for finding in findings if is_acceptable(finding, self._in_outage)]
         self._outage_count = len(findings) - len(acceptable)

@@ -1,6 +1,7 @@
 """Makes every decision about each incident, before any sentence is written."""
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.exposed_guests import find_nodes_without_guests, find_storages_without_guests
@@ -19,18 +20,32 @@ from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.roles import assign_roles
 from pveforensics.incidents.root_cause import decide_cause, find_later_fault, find_node_loss, find_risks
 from pveforensics.incidents.status import status_of_incident
-from pveforensics.model import Ending, Finding, ImpactRow, IncidentCategory, Status
+from pveforensics.model import Case, Ending, Finding, ImpactRow, IncidentCategory, Status
 from pveforensics.timebase import Instant
 
 
-def assess_incidents(index: CaseIndex) -> list[AssessedIncident]:
+class Assessment(NamedTuple):
+    """The records of all incidents, and the indexed case from which they were made."""
+
+    counted: CaseIndex
+    incidents: Sequence[AssessedIncident]
+
+
+def assess_case(case: Case) -> Assessment:
     """Return the ranked record of every incident. Those with a failure are in order of time."""
+    index = CaseIndex(case)
     views = [*view_incidents(index), *view_requested_stops(index)]
     incidents = [assess_incident(index, view) for view in views]
     is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)
     if is_uneventful and not index.case.unexplained and (notable := view_notable_finding(index)):
         incidents.append(assess_incident(index, notable))
-    return rank_incidents(index, incidents)
+    return Assessment(index, rank_incidents(index, incidents))
+
+
+def findings_of_outages(case: Case) -> set[str]:
+    """Return the ids of all findings of the incidents that are outages."""
+    outages = (incident for incident in assess_case(case).incidents if incident.is_outage)
+    return {finding.id for outage in outages for finding in outage.view.findings}
 
 
 def assess_incident(

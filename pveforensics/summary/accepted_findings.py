@@ -2,7 +2,7 @@
 
 from msgspec.structs import replace
 
-from pveforensics.findings.accepted import findings_of_outages
+from pveforensics.incidents.assess import findings_of_outages
 from pveforensics.incidents.failures import is_failure
 from pveforensics.model import Case, Finding, Incident, KeyFact
 from pveforensics.model.wording import count_words

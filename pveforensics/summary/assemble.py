@@ -8,7 +8,7 @@ from pveforensics.advice.pacemaker import drop_proxmox_steps
 from pveforensics.advice.prevention import choose_prevention
 from pveforensics.advice.repair_selection import select_repairs
 from pveforensics.advice.repairs import RepairPlanner
-from pveforensics.incidents.assess import assess_incidents
+from pveforensics.incidents.assess import Assessment, assess_case
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import settle_causes
 from pveforensics.incidents.downtime_rows import rows_of_planned_stops
@@ -59,8 +59,9 @@ ChooseOpening = Callable[[CaseIndex, TimePhrases, Sequence[AssessedIncident]], O
 
 
 def add_summary(case: Case, planner: RepairPlanner | None = None, teller: Storyteller | None = None) -> Case:
-    """Return a case that has `at_end` and its advice with the summary, the impact, the story and ordered actions."""
-    return write_summary(settle_case(case), choose_opening, planner, teller)
+    """Return a case that was made outside of the pipeline, such as a stored one, assessed and with its summary."""
+    case = settle_case(case)
+    return write_summary(case, assess_case(without_accepted(case)), choose_opening, planner, teller)
 
 
 def settle_case(case: Case) -> Case:
@@ -69,12 +70,15 @@ def settle_case(case: Case) -> Case:
 
 
 def write_summary(
-    case: Case, choose: ChooseOpening, planner: RepairPlanner | None = None, teller: Storyteller | None = None
+    case: Case,
+    assessment: Assessment,
+    choose: ChooseOpening,
+    planner: RepairPlanner | None = None,
+    teller: Storyteller | None = None,
 ) -> Case:
     """Return a case whose causes are settled with its summary, led by the opening that `choose` returns."""
-    index = CaseIndex(without_accepted(case))
+    index, incidents = assessment
     times = TimePhrases(index.clock, index.start, index.end)
-    incidents = assess_incidents(index)
     if planner is not None:
         case = planner.add_repairs(case, index, incidents)
     opening = choose(index, times, incidents)

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.advice.repairs import RepairPlanner
-from pveforensics.incidents.assess import assess_incidents
+from pveforensics.incidents.assess import Assessment
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import row_of_outages
 from pveforensics.incidents.downtime_rows import (
@@ -43,14 +43,18 @@ from pveforensics.summary.stories.teller import Storyteller
 
 
 def restrict_to_guest(
-    advised: Case, given: str, planner: RepairPlanner | None = None, teller: Storyteller | None = None
+    advised: Case,
+    assessment: Assessment,
+    given: str,
+    planner: RepairPlanner | None = None,
+    teller: Storyteller | None = None,
 ) -> Case:
     """Return the case `advised`, whose causes are settled, with the summary of one guest.
 
     Raises UsageError unless `given` names exactly one guest.
     """
     guest = find_guest(advised, given)
-    counted = CaseIndex(without_accepted(advised))
+    counted, assessed = assessment
     # The state at the end of the logs is otherwise known only for the guests of an incident.
     state = find_state_of_guest(counted, guest)
     index = CaseIndex(replace(advised, at_end=replace(advised.at_end, guests=(state,))))
@@ -58,7 +62,6 @@ def restrict_to_guest(
     case = replace(index.case, guest_story=story)
     opener = GuestOpener(index, state, case.counted_findings)
     scope = CaseIndex(without_accepted(_with_state_of_story(case, guest, opener.node)))
-    assessed = assess_incidents(counted)
     incidents = list(_select_incidents(scope, assessed, guest))
     opening, selection = opener.open(incidents)
 

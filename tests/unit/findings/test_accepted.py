@@ -14,11 +14,14 @@ from pveforensics.errors import PveForensicsWarning, UsageError
 from pveforensics.findings.accept_file import AcceptEntry, load_entries
 from pveforensics.findings.accepted import accept_findings
 from pveforensics.findings.first_accept_file import DESIGN_CHOICES, FirstAcceptFile
+from pveforensics.incidents.assess import findings_of_outages
+from pveforensics.incidents.guest_outages import restore_outages
 from pveforensics.model import (
     Acceptance,
     AtEnd,
     Case,
     Cluster,
+    Course,
     Criticality,
     Finding,
     GuestImpact,
@@ -62,7 +65,8 @@ def acceptances(findings, entries, guests=()):
     incident = Incident("Title", findings[0].id, tuple(each.id for each in findings), guests=guests)
     parts = {"version": "", "rules_sha256": "", "options": Options(), "bundles": (), "nodes": ()}
     case = Case(findings=tuple(findings), incidents=(incident,), history=History(Cluster()), **parts)
-    return [each.accepted for each in accept_findings(case, entries).findings]
+    case = restore_outages(case)
+    return [each.accepted for each in accept_findings(case, entries, findings_of_outages(case)).findings]
 
 
 @pytest.mark.parametrize(
@@ -154,6 +158,11 @@ def test_only_unplanned_downtime_makes_an_outage():
         assert acceptances(findings, [entry()], (GuestImpact("vm:1", planned=False),)) == [None]
 
 
+def test_a_storage_outage_is_not_accepted_although_no_guest_stopped():
+    with pytest.warns(PveForensicsWarning, match="outage cannot be accepted"):
+        assert acceptances([finding("storage_failure", course=Course.OUTAGE)], [entry()]) == [None]
+
+
 def analyze_failing_disk(folder, text, redactor=None):
     (folder / "syslog").write_text(DISK_LOG)
     return pipeline.analyze([str(folder / "syslog")], pack(), options(folder, text), redactor=redactor)
@@ -187,12 +196,14 @@ def test_subjects_and_reasons_are_redacted(tmp_path):
 def first_file_for(*findings, ongoing=()):
     parts = {"version": "", "rules_sha256": "", "options": Options(), "bundles": (), "nodes": ()}
     case = Case(findings=findings, history=History(Cluster()), at_end=AtEnd(ongoing=ongoing), **parts)
-    return case, FirstAcceptFile(case).text()
+    return case, FirstAcceptFile(case, findings_of_outages(case)).text()
 
 
 def accepted_rules(folder, case, text):
     entries = load_entries(options(folder, text), pack())
-    return [found.rule for found in accept_findings(case, entries).findings if found.accepted]
+    return [
+        found.rule for found in accept_findings(case, entries, findings_of_outages(case)).findings if found.accepted
+    ]
 
 
 def test_a_first_file_accepts_only_choices_of_design_and_lists_the_rest(tmp_path):

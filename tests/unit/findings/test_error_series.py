@@ -132,6 +132,6 @@ def test_the_accept_entry_of_a_failed_operation_does_not_cover_other_storage_err
     case = analyze((600, line), *repeat(STORAGE_ERROR, 2000, 30))
     path = tmp_path / "accept.yaml"
     path.write_text("- rule: storage-operation-failed\n  reason: The array is being replaced.\n")
-    case = accept_findings(case, load_entries(Options(accept=str(path)), PACK))
+    case = accept_findings(case, load_entries(Options(accept=str(path)), PACK), ())
     accepted = {finding.rule: finding.accepted is not None for finding in case.findings}
     assert accepted == {"storage-operation-failed": True, "unrecognized-storage-error": False}

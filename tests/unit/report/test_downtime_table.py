@@ -11,6 +11,7 @@ from typer.testing import CliRunner
 from pveforensics.api import LoadedCase
 from pveforensics.case.document import make_document
 from pveforensics.cli import app
+from pveforensics.incidents.assess import assess_case
 from pveforensics.incidents.downtime_rows import add_downtimes
 from pveforensics.model import GuestEffect
 from pveforensics.summary.assemble import add_summary
@@ -43,7 +44,7 @@ def test_each_downtime_has_its_own_row():
 
 def test_a_report_about_one_guest_has_only_its_rows():
     case = add_downtimes(fenced_twice())
-    assert [row.guest for row in restrict_to_guest(case, "7").downtimes] == ["ct:7"]
+    assert [row.guest for row in restrict_to_guest(case, assess_case(case), "7").downtimes] == ["ct:7"]
 
 
 def test_a_report_without_the_table_gives_the_same_one():

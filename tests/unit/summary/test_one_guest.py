@@ -11,6 +11,7 @@ from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.case.document import document_json, make_document
 from pveforensics.errors import UsageError
 from pveforensics.history.timeline_index import index_timeline
+from pveforensics.incidents.assess import assess_case
 from pveforensics.model import (
     Cluster,
     Course,
@@ -28,6 +29,7 @@ from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.identity import name_nodes
+from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.one_guest.mentions import numbers_in_event
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
@@ -56,7 +58,8 @@ def story(guest, *findings, **keys):
     case = account(*findings, **keys)
     case = replace(case, history=replace(case.history, guest_names=NAMES, guest_nodes=HOMES))
     findings, steps = give_advice(case.findings, case.history, case.at_end)
-    return restrict_to_guest(replace(case, findings=findings, steps=steps), guest, planner())
+    case = replace(case, findings=findings, steps=steps)
+    return restrict_to_guest(case, assess_case(without_accepted(case)), guest, planner())
 
 
 def planner():
