@@ -2,18 +2,18 @@
 
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
 from typing import TypeAlias
 
+from pveforensics.findings.fact_templates import conditions_hold, fill_placeholders, resolve_optional, write_names
 from pveforensics.findings.remedies import as_argument
-from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE
-from pveforensics.model import join_names
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model.wording import name_guests
-from pveforensics.rulepack.procedures import FACT, ConditionalText
+from pveforensics.rulepack.procedures import ConditionalText
 
 Fact: TypeAlias = "str | bool | Sequence[str] | Sequence[RepairFacts]"
 RepairFacts: TypeAlias = Mapping[str, Fact]
 
-MOST_NAMED = 8
 _CODE = re.compile(r"(`[^`]*`)")
 
 
@@ -36,14 +36,7 @@ def _applies(template: ConditionalText, facts: RepairFacts) -> bool:
     version = facts.get("pve")
     if template.pve and version and version not in template.pve.split():
         return False
-    is_excluded = any(_holds(condition, facts) for condition in template.unless)
-    return not is_excluded and all(_holds(condition, facts) for condition in template.when)
-
-
-def _holds(condition: str, facts: RepairFacts) -> bool:
-    name, equals, values = condition.partition("=")
-    fact = facts.get(name, "")
-    return fact in values.split("|") if equals else bool(fact)
+    return conditions_hold(template, facts.get)
 
 
 def names_in(facts: RepairFacts, name: str) -> list[str]:
@@ -55,9 +48,9 @@ def names_in(facts: RepairFacts, name: str) -> list[str]:
 def fill_text(template: str, facts: RepairFacts) -> str | None:
     """Return a text with its facts, or None if one is unknown. Code in it is quoted, because a reader may type it."""
     pieces = []
-    for piece in _CODE.split(_resolve_optional(template, facts, fill_text)):
+    for piece in _CODE.split(resolve_optional(template, partial(fill_text, facts=facts))):
         is_code = _CODE.fullmatch(piece) is not None
-        filled = _fill(piece[1:-1], facts, _as_code) if is_code else _fill(piece, facts, _as_prose)
+        filled = _fill_code(piece[1:-1], facts, _as_code) if is_code else _fill_prose(piece, facts)
         if filled is None:
             return None
         pieces.append(f"`{filled}`" if is_code else filled)
@@ -66,29 +59,22 @@ def fill_text(template: str, facts: RepairFacts) -> str | None:
 
 def fill_shell(template: str, facts: RepairFacts) -> str | None:
     """Return a command with each name as one argument, or None if a name is unknown or cannot be made safe."""
-    return _fill(_resolve_optional(template, facts, fill_shell), facts, _as_arguments)
+    return _fill_code(resolve_optional(template, partial(fill_shell, facts=facts)), facts, _as_arguments)
 
 
-def _resolve_optional(template: str, facts: RepairFacts, fill: Callable[[str, RepairFacts], str | None]) -> str:
-    return OPTIONAL.sub(lambda part: "" if fill(part[1], facts) is None else part[1], template)
+def _fill_code(template: str, facts: RepairFacts, quote: Callable[[Sequence[str], str], str]) -> str | None:
+    def write(placeholder: re.Match[str], before: str) -> str | None:
+        return quote(names_in(facts, placeholder["name"]), before) or None
+
+    return fill_placeholders(template, write)
 
 
-def _fill(template: str, facts: RepairFacts, write: Callable[[Sequence[str], str], str]) -> str | None:
-    filled = ""
-    position = 0
-    for placeholder in FACT.finditer(template):
-        filled += template[position : placeholder.start()]
-        name = placeholder[1]
-        value = write(names_in(facts, name), filled) if name else placeholder[0][0]
-        if not value:
-            return None
-        filled += value
-        position = placeholder.end()
-    return filled + template[position:]
+def _fill_prose(template: str, facts: RepairFacts) -> str | None:
+    def write(placeholder: re.Match[str], _before: str) -> str | None:
+        names = names_in(facts, placeholder["name"])
+        return write_names(placeholder, names) if names else None
 
-
-def _as_prose(names: Sequence[str], _before: str) -> str:
-    return join_names(names, MOST_NAMED)
+    return fill_placeholders(template, write)
 
 
 def _as_code(names: Sequence[str], before: str) -> str:

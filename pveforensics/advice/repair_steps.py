@@ -5,10 +5,11 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.advice.placeholders import MOST_NAMED, RepairFacts, fill_shell, fill_text, names_in, select_facts
+from pveforensics.advice.placeholders import RepairFacts, fill_shell, fill_text, names_in, select_facts
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.states.context import Need
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.fact_templates import MOST_NAMED
 from pveforensics.model import RepairStep, StepRole
 from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.rulepack.procedures import FACT, ConditionalText, Procedure, StepTemplate

@@ -7,13 +7,15 @@ from msgspec.structs import replace
 from pveforensics.advice.adapt import find_prohibitions, is_forbidden
 from pveforensics.advice.backup_server_steps import needs_proxmox_ve
 from pveforensics.advice.pacemaker import is_general_repair, is_pacemaker_cluster
-from pveforensics.advice.placeholders import MOST_NAMED, fill_shell, fill_text, names_in, select_facts
+from pveforensics.advice.placeholders import fill_shell, fill_text, names_in, select_facts
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.states import FINDERS
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.guests_down import GUEST_STOPPED, find_guests_down, find_start_obstacles
+from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.fact_templates import MOST_NAMED
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.incidents.case_index import CaseIndex
@@ -43,6 +45,9 @@ class RepairPlanner:
         context = StateContext(index, incidents, self._view)
         notes = list(case.notes)
         needs: list[Need] = []
+        needs += attempt(
+            notes, (), find_matched_needs, context, self._procedures.values(), loss="repairs may be missing"
+        )
         for finder in FINDERS:
             needs += attempt(notes, (), finder, context, loss="repairs may be missing")
         # A missing repair may be the one that has to precede the start of a guest.

@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from pveforensics.authoring.procedure_lint import procedure_problems
 from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems, why_dangerous
+from pveforensics.authoring.step_fact_lint import step_fact_problems
 from pveforensics.authoring.story_lint import story_problems
 from pveforensics.authoring.verdict_lint import find_errors_without_rule, look_problems, verdict_problems
 from pveforensics.errors import RulePackError
@@ -23,6 +24,7 @@ from pveforensics.rulepack.load import (
     rule_files,
 )
 from pveforensics.rulepack.procedure_files import load_procedures
+from pveforensics.rulepack.procedures import Procedure
 from pveforensics.rulepack.required_literals import texts_of_groups
 from pveforensics.rulepack.routine_files import read_routine_files
 from pveforensics.rulepack.signatures import Signature
@@ -34,6 +36,7 @@ from pveforensics.rulepack.single_files import (
     read_bases,
     unknown_base,
 )
+from pveforensics.rulepack.stories import StoryTemplate
 from pveforensics.rulepack.story_files import load_stories
 from pveforensics.rulepack.taken_names import BUILTIN, TakenName, find_taken_ids, find_taken_names
 from pveforensics.rulepack.unknown_names import (
@@ -117,13 +120,18 @@ def lint_pack(only: Sequence[str] = (), more: Sequence[str] = ()) -> list[LintPr
         stories = load_stories(every[0]) if every[0] in own else ()
     except RulePackError as error:
         return [*problems, _problem_of_error(error)]
-    found = list(_run_checks(pack, problems))
-    for procedure in procedures:
-        found += (LintProblem(procedure.path, line, message) for line, message in procedure_problems(procedure))
-    rules = [entry for entry in entries if isinstance(entry, Rule)]
-    for story in stories:
-        found += (LintProblem(story.path, line, message) for line, message in story_problems(story, rules))
+    found = [*_run_checks(pack, problems), *_check_templates(pack, (*procedures, *stories))]
     return sorted(found, key=lambda each: (each.path, each.line, each.message))
+
+
+def _check_templates(pack: LintedPack, templates: Sequence[Procedure | StoryTemplate]) -> Iterator[LintProblem]:
+    """Yield the problems of repairs and stories."""
+    rules = {rule.id: rule for rule in pack.rules}
+    for template in templates:
+        own = procedure_problems(template) if isinstance(template, Procedure) else story_problems(template, pack.rules)
+        yield from (LintProblem(template.path, line, message) for line, message in own)
+        for message in step_fact_problems(template, rules, pack.names):
+            yield LintProblem(template.path, template.line, message)
 
 
 def _load_linted_pack(entries: Sequence[Entry], own: Sequence[Path], every: Sequence[Path]) -> LintedPack:

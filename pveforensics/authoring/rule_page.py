@@ -105,7 +105,7 @@ def _entry_page(entry: Rule | Question | clauses.BenignRule, pack: RulePack) -> 
 def _story_page(story: StoryTemplate) -> str:
     """Return the source of a story, after comments on the facts that it can use."""
     facts = "".join(f"#   {name}: {text}\n" for name, text in describe_facts(story.facts).items())
-    return f"# {story.path}:{story.line}\n# Facts:\n{facts}{_source_text(Path(story.path), story.line)}"
+    return f"# {story.path}:{story.line}\n# Facts, in addition to the steps of its rules:\n{facts}{_source_text(Path(story.path), story.line)}"
 
 
 def _source_text(path: Path, line: int) -> str:

@@ -6,7 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pveforensics.findings.sentences import OPTIONAL
 from pveforensics.rulepack.clauses import Rule
 from pveforensics.rulepack.fields import suggest_word
-from pveforensics.rulepack.stories import STORY_FACT, SentenceTemplate, StoryTemplate
+from pveforensics.rulepack.procedures import FACT
+from pveforensics.rulepack.stories import SentenceTemplate, StoryTemplate
 from pveforensics.summary.stories.facts import describe_facts, list_fact_modules
 
 _STRAY_MARK = re.compile(r"\{[^{} ]*\}?|\}|\[\[|\]\]")
@@ -18,8 +19,9 @@ def story_problems(story: StoryTemplate, rules: Sequence[Rule]) -> Iterator[tupl
         yield from ((story.line, problem) for problem in missing)
         return
     facts = describe_facts(story.facts)
+    facts |= {step.name: "" for rule in rules if rule.id in story.rules for step in rule.find}
     rule_ids = {rule.id for rule in rules}
-    problems = [*_unknown("rule", story.rules, rule_ids), *_unknown("fact", (*story.when, *story.unless), facts)]
+    problems = list(_unknown("fact", (*story.when, *story.unless), facts))
     if not any(example.says for example in story.examples):
         problems.append("examples: add one with `says`")
     yield from ((story.line, problem) for problem in problems)
@@ -32,8 +34,8 @@ def _sentence_problems(sentence: SentenceTemplate, facts: Mapping[str, str], cov
     names = [*sentence.when, *sentence.unless, *sentence.cite, sentence.at]
     for alternative in sentence.alternatives:
         names += (*alternative.when, *alternative.unless)
-        names += (placeholder["name"] for placeholder in STORY_FACT.finditer(alternative.text))
-        prose = STORY_FACT.sub("", OPTIONAL.sub(r"\1", alternative.text))
+        names += (placeholder["name"] for placeholder in FACT.finditer(alternative.text))
+        prose = FACT.sub("", OPTIONAL.sub(r"\1", alternative.text))
         if stray := _STRAY_MARK.search(prose):
             yield f"text: '{stray[0]}' is not a valid placeholder"
     yield from _unknown("fact", filter(None, names), facts)
@@ -43,5 +45,5 @@ def _sentence_problems(sentence: SentenceTemplate, facts: Mapping[str, str], cov
 def _unknown(kind: str, names: Iterable[str], known: Iterable[str]) -> Iterator[str]:
     """Yield a message for each unknown name. A name may be that of a condition such as `lock=backup`."""
     choices = frozenset(known)
-    for name in sorted({condition.partition("=")[0] for condition in names} - choices):
+    for name in sorted({re.split("[.=]", condition)[0] for condition in names} - choices):
         yield f"unknown {kind} '{name}'{suggest_word(name, choices)}"

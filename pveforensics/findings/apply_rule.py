@@ -14,7 +14,7 @@ from pveforensics.findings.known_faults import FoundFault, find_known_fault
 from pveforensics.findings.later_output import end_by_later_output
 from pveforensics.findings.rule_run import RuleRun
 from pveforensics.findings.subjects import aspects_in_state, guests_in_state, subject_of_match
-from pveforensics.model import Cause, Course, Criticality, Finding, RuledOut
+from pveforensics.model import Cause, Course, Criticality, Finding, RuledOut, RuleMatch, StepMatch
 from pveforensics.rulepack.clauses import Rule, RuleStep, ThresholdClause, VerdictClause
 
 CAUSES_TOLD = 8  # A finding lists at most this many causes.
@@ -30,6 +30,16 @@ class FindingDraft(Struct, frozen=True):
     times: int = 1
     members: tuple["FindingDraft", ...] = ()
     """The drafts that were merged into this one."""
+
+    def facts(self) -> tuple[RuleMatch, ...]:
+        """Return the matches that the finding keeps."""
+        if self.members:
+            return tuple(match for member in self.members for match in member.facts())
+        steps = {
+            name: StepMatch(match.node, match.start, match.end, match.fields, match.evidence, match.subject)
+            for name, match in self.bound.items()
+        }
+        return (RuleMatch(steps, self.finding.guests),)
 
 
 def try_steps(

@@ -388,6 +388,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, index: FactIndex) -> Finding
         manual=manual_section(rule),
         references=rule.references,
         kind=kind_of_rule(rule),
+        facts=draft.facts(),
     )
     written = tell_stated_error(written, error)
     written = replace(written, course=rule.course) if rule.course else derive_missing_keys(written)

@@ -104,6 +104,7 @@ from pveforensics.model.incidents import (
     RequirementRow,
     Status,
 )
+from pveforensics.model.matches import RuleMatch, StepMatch
 from pveforensics.model.summary import (
     BackupPeriod,
     CauseBasis,
@@ -230,11 +231,13 @@ __all__ = [
     "RepairStage",
     "RepairStep",
     "RequirementRow",
+    "RuleMatch",
     "RuleTraits",
     "RuledOut",
     "Snapshot",
     "SourceInfo",
     "Status",
+    "StepMatch",
     "StepRole",
     "StoryRow",
     "Summary",

@@ -19,6 +19,7 @@ from pveforensics.model.evidence import (
     Event,
     Evidence,
 )
+from pveforensics.model.matches import RuleMatch
 from pveforensics.timebase import Instant
 
 
@@ -213,6 +214,8 @@ class Finding(Struct, frozen=True, dict=True):
     reading: bool = False
     """True for a mere measurement, such as a high load. It can explain a failure, but is none by itself."""
     traits: RuleTraits = RuleTraits()
+    facts: tuple[RuleMatch, ...] = ()
+    """What the rule matched, in order of time. A redacted finding and one from a stored report have none."""
 
     @functools.cached_property
     def id(self) -> str:

@@ -8,7 +8,14 @@ from pveforensics.model import RepairStage, StepRole
 from pveforensics.rulepack import fields
 from pveforensics.rulepack.fields import Required, Table, YamlPlace
 from pveforensics.rulepack.load import load_entries
-from pveforensics.rulepack.procedures import ConditionalText, Procedure, RepairExample, StepTemplate
+from pveforensics.rulepack.procedures import (
+    FACT_NAME,
+    ConditionalText,
+    GuestStarts,
+    Procedure,
+    RepairExample,
+    StepTemplate,
+)
 
 
 def load_procedures(folder: Path) -> tuple[Procedure, ...]:
@@ -35,7 +42,8 @@ def _check_includes(procedure: Procedure, by_id: Mapping[str, Procedure], includ
 def _parse_procedure(data: Any, origin: YamlPlace) -> Procedure:
     values = fields.parse_mapping(_PROCEDURE, data, origin)
     stage = RepairStage(values.pop("stage", RepairStage.GUESTS))
-    return Procedure(stage=stage, path=origin.path, line=origin.line, **values)
+    starts = GuestStarts(values.pop("starts", GuestStarts.GUESTS_WAIT))
+    return Procedure(stage=stage, starts=starts, path=origin.path, line=origin.line, **values)
 
 
 def _parse_step(data: Any, origin: YamlPlace) -> StepTemplate:
@@ -60,7 +68,7 @@ def _parse_example(data: Any, origin: YamlPlace) -> RepairExample:
 
 
 _TEXTS = fields.parse_one_or_more(fields.parse_text)
-_CONDITIONS = fields.parse_one_or_more(fields.accept_name("a fact, or fact=value|value", r"[a-z][a-z0-9_]*(=.*)?"))
+_CONDITIONS = fields.parse_one_or_more(fields.accept_name("a fact, or fact=value|value", f"{FACT_NAME}(=.*)?"))
 CONDITIONS: Table = {"when": _CONDITIONS, "unless": _CONDITIONS}
 _SELECTION: Table = {**CONDITIONS, "each": fields.parse_text, "pve": fields.parse_scalar}
 _INCLUDE: Table = {**_SELECTION, "include": fields.parse_identifier}
@@ -85,6 +93,10 @@ _EXAMPLE: Table = {
 }
 _PROCEDURE: Table = {
     "id": Required(fields.parse_identifier),
+    **CONDITIONS,
+    "rules": fields.parse_one_or_more(fields.parse_identifier),
+    "subject": fields.parse_text,
+    "starts": fields.parse_one_of(tuple(GuestStarts)),
     "stage": fields.parse_one_of(tuple(RepairStage)),
     **dict.fromkeys(("goal", "goal_many"), fields.parse_text),
     "table": fields.parse_named_texts,

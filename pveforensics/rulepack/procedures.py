@@ -1,5 +1,6 @@
 """The repair procedures of `rules/repairs`, as they are written: with placeholders and conditions on facts."""
 
+import enum
 from collections.abc import Mapping
 
 from msgspec import Struct
@@ -8,16 +9,36 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import NO_FIELDS, RepairStage, StepRole
 from pveforensics.rulepack.clauses import Example
 
-FACT = LazyPattern(r"\{\{|\}\}|\{([a-z][a-z0-9_]*)\}")
-"""A placeholder with the name of its fact, or a doubled brace, which stands for a literal one."""
+FACT_NAME = r"[a-z][a-z0-9_]*(?:\.(?:node|end|(?:fields|words)\.\w+))?"
+"""The name of a fact, or that of a rule's step with one of its parts."""
+
+FACT = LazyPattern(
+    r"\{\{|\}\}|"
+    rf"\{{(?P<name>{FACT_NAME})"
+    r"(?:\.(?P<form>at|since|time)|:(?P<singular>[^{}|]*)\|(?P<plural>[^{}|]*))?\}"
+)
+"""A placeholder for a fact, its time or a word that agrees with it in number. A doubled brace is a literal one."""
 
 
-class ConditionalText(Struct, frozen=True, kw_only=True):
-    """A text that applies if all of `when` and none of `unless` hold, once for each item of the list `each`."""
+class GuestStarts(enum.StrEnum):
+    """How a procedure that names its `rules` relates to the start of the guests that are down."""
 
-    text: str = ""
+    GUESTS_WAIT = "guests_wait"
+    NODE_WAITS = "node_waits"
+    INCLUDED = "included"
+
+
+class Conditional(Struct, frozen=True, kw_only=True):
+    """A part of a story or repair that applies if all of `when` and none of `unless` hold."""
+
     when: tuple[str, ...] = ()
     unless: tuple[str, ...] = ()
+
+
+class ConditionalText(Conditional, frozen=True, kw_only=True):
+    """A text that is written once for each item of the list `each`, on the major versions in `pve`."""
+
+    text: str = ""
     each: str = ""
     pve: str = ""
 
@@ -45,11 +66,15 @@ class RepairExample(Example, frozen=True):
     says: tuple[str, ...] = ()
 
 
-class Procedure(Struct, frozen=True, kw_only=True):
+class Procedure(Conditional, frozen=True, kw_only=True):
     """How to end one state. A procedure without a `goal` is a fragment that others include."""
 
     id: str
     steps: tuple[StepTemplate, ...]
+    rules: tuple[str, ...] = ()
+    """The rules whose findings it repairs. Without any, a function in `advice/states` finds the state."""
+    subject: str = ""
+    starts: GuestStarts = GuestStarts.GUESTS_WAIT
     stage: RepairStage = RepairStage.GUESTS
     goal: str = ""
     goal_many: str = ""

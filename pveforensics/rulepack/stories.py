@@ -2,17 +2,9 @@
 
 import enum
 
-from msgspec import Struct
-
-from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import NarrativeRole
 from pveforensics.rulepack.clauses import Example
-from pveforensics.rulepack.procedures import ConditionalText
-
-STORY_FACT = LazyPattern(
-    r"\{(?P<name>[a-z][a-z0-9_]*)(?:\.(?P<form>at|since|time)|:(?P<singular>[^{}|]*)\|(?P<plural>[^{}|]*))?\}"
-)
-"""A placeholder for the value of a fact, for its time, or for a word that agrees with it in number."""
+from pveforensics.rulepack.procedures import Conditional, ConditionalText
 
 
 class SharedPart(enum.StrEnum):
@@ -25,13 +17,11 @@ class SharedPart(enum.StrEnum):
     UNKNOWN = "unknown"
 
 
-class SentenceTemplate(Struct, frozen=True, kw_only=True):
+class SentenceTemplate(Conditional, frozen=True, kw_only=True):
     """One sentence of a story. Its text is the first of the `alternatives` whose facts are known."""
 
     alternatives: tuple[ConditionalText, ...]
     role: NarrativeRole = NarrativeRole.MECHANISM
-    when: tuple[str, ...] = ()
-    unless: tuple[str, ...] = ()
     at: str = ""
     cite: tuple[str, ...] = ()
     link: tuple[str, ...] = ()
@@ -48,7 +38,7 @@ class StoryExample(Example, frozen=True):
     never: tuple[str, ...] = ()
 
 
-class StoryTemplate(Struct, frozen=True, kw_only=True):
+class StoryTemplate(Conditional, frozen=True, kw_only=True):
     """The paragraph about a failure that one of `rules` found. `facts` names the modules that provide its facts."""
 
     id: str
@@ -56,8 +46,6 @@ class StoryTemplate(Struct, frozen=True, kw_only=True):
     title: str = ""
     rules: tuple[str, ...] = ()
     facts: tuple[str, ...] = ()
-    when: tuple[str, ...] = ()
-    unless: tuple[str, ...] = ()
     hedges: bool = False
     examples: tuple[StoryExample, ...] = ()
     path: str = ""

@@ -8,7 +8,7 @@ from pveforensics.rulepack import fields
 from pveforensics.rulepack.fields import Required, Table, YamlPlace
 from pveforensics.rulepack.load import load_entries
 from pveforensics.rulepack.procedure_files import CONDITIONS, EXAMPLE_BUNDLE
-from pveforensics.rulepack.procedures import ConditionalText
+from pveforensics.rulepack.procedures import FACT_NAME, ConditionalText
 from pveforensics.rulepack.stories import SentenceTemplate, SharedPart, StoryExample, StoryTemplate
 
 STORY_FILES = "stories/**/*.yaml"
@@ -42,7 +42,7 @@ def _parse_example(data: Any, origin: YamlPlace) -> StoryExample:
 
 
 _TEXTS = fields.parse_one_or_more(fields.parse_text)
-_NAME = fields.accept_name("a name in lowercase with underscores", r"[a-z][a-z0-9_]*")
+_NAME = fields.accept_name("a name in lowercase with underscores", FACT_NAME)
 _ALTERNATIVE: Table = {**CONDITIONS, "text": Required(fields.parse_text)}
 _SENTENCE: Table = {
     **CONDITIONS,

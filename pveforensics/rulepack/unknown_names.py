@@ -64,7 +64,7 @@ class KnownNames(Struct, frozen=True):
 
     def check_placeholders(self, rule: Rule, texts: Sequence[str]) -> Iterator[str]:
         """Check that the fields in some texts of a rule are fields of the steps that they name."""
-        given = {step.name: self._fields_of(step.clause) for step in rule.find}
+        given = {step.name: self.fields_of(step.clause) for step in rule.find}
         for name, part in dict.fromkeys(each for text in texts for each in placeholders(text)):
             field = part.removeprefix("fields.")
             known = given.get(name)
@@ -88,7 +88,7 @@ class KnownNames(Struct, frozen=True):
         added = frozenset() if KINDS_WITH_SENDER.isdisjoint(kinds) else frozenset({"sender"})
         return added.union(*(self.kinds.get(kind, frozenset()) for kind in kinds))
 
-    def _fields_of(self, clause: Clause) -> frozenset[str] | None:
+    def fields_of(self, clause: Clause) -> frozenset[str] | None:
         """Return the fields that a match of a clause may have, or None if they are not known."""
         match clause:
             case clauses.EventClause():
@@ -97,7 +97,7 @@ class KnownNames(Struct, frozen=True):
                 known = [fields for state in clause.states if (fields := fields_of_state(state)) is not None]
                 return frozenset().union(*known) if len(known) == len(clause.states) else None
             case clauses.VerdictClause() if clause.question in self.questions:
-                return self._fields_of(self.questions[clause.question].about.clause)
+                return self.fields_of(self.questions[clause.question].about.clause)
             case _:
                 return None
 
@@ -133,17 +133,17 @@ def kinds_of(signatures: Sequence[Signature]) -> dict[str, frozenset[str]]:
 
 def texts_of_rule(rule: Rule) -> list[str]:
     """Return all texts of a rule that can contain placeholders, and the fields that have phrases."""
-    return [*_texts_of(rule), *(f"{{{name}}}" for name in rule.phrases)]
+    return [*texts_in(rule), *(f"{{{name}}}" for name in rule.phrases)]
 
 
-def _texts_of(part: object) -> Iterator[str]:
+def texts_in(part: object) -> Iterator[str]:
     """Yield every string in a part of a rule. Examples are skipped, because they hold log lines and not templates."""
     if isinstance(part, str):
         yield part
     elif isinstance(part, Struct) and not isinstance(part, clauses.Example):
-        yield from _texts_of(tuple(getattr(part, name) for name in part.__struct_fields__))
+        yield from texts_in(tuple(getattr(part, name) for name in part.__struct_fields__))
     elif isinstance(part, tuple | Mapping):
-        yield from (text for each in (part.values() if isinstance(part, Mapping) else part) for text in _texts_of(each))
+        yield from (text for each in (part.values() if isinstance(part, Mapping) else part) for text in texts_in(each))
 
 
 @cache

@@ -1,4 +1,7 @@
 id: duplicate-volume-group
+rules: volume-group-twice
+subject: "{node}"
+starts: node_waits
 stage: storage
 goal: Resolve the duplicate volume group name[[ on {node}]].
 cautions:

@@ -2,32 +2,32 @@ id: blocked-ceph
 title: Ceph blocks I/O
 rules: ceph-unhealthy
 facts: ceph
-when: problem=osds_down|osds_filled|osd_is_full|no_quorum
+when: [health.fields.io=blocked, health.fields.cause=osds_down|osds_filled|osd_is_full|no_quorum]
 sentences:
   - role: trigger
     text: "{stopped.at}, a stop of {stopped} was requested."
     unless: is_first # The hint of the rule then says this.
     link: a stop
   - text:
-      - {text: "[[{failure.at}, ]]Ceph reported inactive placement groups, with {lost_osds} down.", when: problem=osds_down}
-      - {text: "{failure.at}, at least one of {full_osds} had reached the full ratio.", when: [problem=osds_filled, are_several_full]}
-      - {text: "[[{failure.at}, ]]{full_osds} had reached the full ratio.", when: problem=osds_filled|osd_is_full}
-      - {text: "With {absent_monitors} down as well, the[[ {monitor_count}]] Ceph monitors lost their majority.", when: [problem=no_quorum, stopped], unless: is_first}
+      - {text: "[[{failure.at}, ]]Ceph reported inactive placement groups, with {health.fields.lost_names} down.", when: health.fields.cause=osds_down}
+      - {text: "{failure.at}, at least one of {health.fields.who} had reached the full ratio.", when: [health.fields.cause=osds_filled, are_several_full]}
+      - {text: "[[{failure.at}, ]]{health.fields.who} had reached the full ratio.", when: health.fields.cause=osds_filled|osd_is_full}
+      - {text: "With {health.fields.absent_monitors} down as well, the[[ {health.fields.mons}]] Ceph monitors lost their majority.", when: [health.fields.cause=no_quorum, stopped], unless: is_first}
       - "[[{failure.at}, ]]{failure}[[{reason}]]."
     at: failure
     cite: failure
     link: [inactive placement groups, full ratio, lost their majority]
   - text:
-      - {text: "The pools keep {replicas} copies, and Ceph blocks reads and writes of data with fewer than {min_size} (min_size).", when: problem=osds_down}
-      - {text: "Ceph blocks reads and writes of data that has fewer copies than min_size.", when: problem=osds_down}
-      - {text: "To protect its data, Ceph blocks writes to every pool that uses a full OSD.", when: problem=osds_filled|osd_is_full}
+      - {text: "The pools keep {replicas} copies, and Ceph blocks reads and writes of data with fewer than {min_size} (min_size).", when: health.fields.cause=osds_down}
+      - {text: "Ceph blocks reads and writes of data that has fewer copies than min_size.", when: health.fields.cause=osds_down}
+      - {text: "To protect its data, Ceph blocks writes to every pool that uses a full OSD.", when: health.fields.cause=osds_filled|osd_is_full}
       - "Without a quorum of monitors, Ceph commands hang and no guest can open its disks."
   - text: "Ceph is only {low_usage}% used, so the full ratio was likely lowered from its default of 95%."
-    when: [problem=osds_filled|osd_is_full, is_ongoing]
+    when: [health.fields.cause=osds_filled|osd_is_full, is_ongoing]
     link: used
   - role: effect
     text: "{guests} {guests:has|have} disks on Ceph."
-    unless: problem=osds_filled|osd_is_full
+    unless: health.fields.cause=osds_filled|osd_is_full
 examples:
   - name: a full OSD
     files:

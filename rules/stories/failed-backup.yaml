@@ -6,19 +6,19 @@ when: [is_main, unsaved]
 sentences:
   - role: trigger
     text:
-      - "{failure.at}, the backup of {unsaved}[[ that {user} had started]] ran out of space on storage {full_storage}."
+      - "{failure.at}, the backup of {unsaved}[[ that {user} had started]] ran out of space on storage {task.fields.full_storage}."
       - "{failure.at}, {failure}[[{reason}]]."
       - "{failure}[[{reason}]]."
     link: [ran out of space, failed]
   - text: "The log states: {error}."
-    unless: full_storage
+    unless: task.fields.full_storage
     link: The log states
   - text: "When the bundle was collected, {free} of {size} was free there."
-    when: full_storage
+    when: task.fields.full_storage
     covers: [backup-storage-still-full, storage-nearly-full]
     link: was free
   - text: "Old backups are pruned only after a new one has succeeded, so the storage needs room for one more."
-    when: full_storage
+    when: task.fields.full_storage
   - role: effect
     text: "The newest successful backup in the logs dates from {last_good.time}."
     at: failure

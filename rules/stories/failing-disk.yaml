@@ -13,7 +13,7 @@ sentences:
       - {text: "A write failed first[[, at sector {sector}]], so that data did not reach the disk.", when: operation=WRITE}
       - "A read failed first[[, at sector {sector}]], so the disk could not return that data."
     link: failed first
-  - text: "ZFS can compensate for such errors only if pool {pool} has another copy of the data."
+  - text: "ZFS can compensate for such errors only if pool {disk.fields.pool} has another copy of the data."
 examples:
   - name: an unreadable sector
     lines:

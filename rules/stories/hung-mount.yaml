@@ -1,14 +1,13 @@
 id: hung-mount
 title: A storage hangs during the collection
 rules: storage-hangs
-facts: storage
 sentences:
   - role: trigger
     text:
-      - "When the bundle was collected, {failure}[[, and `{timed_out}` timed out]]."
+      - "When the bundle was collected, {failure}[[, and `{hang.fields.command}` timed out]]."
     at: failure
     link: did not respond
-  - text: "The process list shows {waiting} waiting for it."
+  - text: "The process list shows {hang.fields.waiting} waiting for it."
     link: process list
   - text: "A process that accesses a hung storage waits without an error, so the logs may not show when the hang began."
 examples:

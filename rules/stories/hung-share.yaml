@@ -18,7 +18,7 @@ sentences:
       - {text: "A process that accesses the share waits for a timeout and then gets an error.", when: type=cifs}
       - "Without its iSCSI session, the node holds back I/O until a timeout and then fails it."
     covers: iscsi-session-down
-  - text: "The outage also held up {waiting}."
+  - text: "The outage also held up {store.fields.blocked}."
   - text: "{silent_server.at}, the kernel reported that {silent_server} was not responding."
     when: server
     link: not responding

@@ -2,9 +2,9 @@ id: lock-left-behind
 title: A task left its lock on a guest
 rules: lock-without-task
 facts: stale_lock
-when: lock
+when: lock.fields.guest
 sentences:
-  - text: "The configuration of {guests} still has a {lock} lock, although no task holds it."
+  - text: "The configuration of {guests} still has a {lock.fields.lock} lock, although no task holds it."
     at: failure
     link: no task holds it
   - text: "A task removes its lock as its last step, so an interrupted task leaves the guest locked."

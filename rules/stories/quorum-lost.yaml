@@ -5,7 +5,7 @@ facts: quorum
 when: quorum_lost
 sentences:
   - text:
-      - "{quorum_lost.at}, {nodes} lost quorum with {votes} of {expected} votes ({needed} needed)[[{reason}]]."
+      - "{quorum_lost.at}, {nodes} lost quorum with {loss.fields.votes} of {loss.fields.expected} votes ({loss.fields.needed} needed)[[{reason}]]."
       - "{quorum_lost.at}, {nodes} lost quorum[[{reason}]]."
     link: lost quorum
   - text: "Without quorum, /etc/pve is read-only, so guests cannot be started, changed or migrated."

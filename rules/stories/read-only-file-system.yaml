@@ -6,7 +6,7 @@ when: read_only
 sentences:
   - role: trigger
     text:
-      - {text: "{read_only.at}, the kernel on {nodes} made {mount} read-only to prevent further damage.", unless: mount=/}
+      - {text: "{read_only.at}, the kernel on {nodes} made {fs.fields.mount} read-only to prevent further damage.", unless: fs.fields.mount=/}
       - "{read_only.at}, {failure}. The kernel does this to prevent further damage."
       - "{failure}."
     link: read-only

@@ -2,18 +2,18 @@ id: user-stopped-guest
 title: A user stopped a guest that normally runs
 rules: guest-stopped-on-request
 facts: guest_stop
-when: [stopped, actor]
+when: [stopped, stop.fields.actor]
 sentences:
   - role: trigger
     text:
-      - {text: "{stopped.at}, {actor} shut down {guests} on {nodes}.", when: request=shutdown}
-      - "{stopped.at}, {actor} stopped {guests} on {nodes}."
+      - {text: "{stopped.at}, {stop.fields.actor} shut down {guests} on {nodes}.", when: request=shutdown}
+      - "{stopped.at}, {stop.fields.actor} stopped {guests} on {nodes}."
     link: [shut down, stopped]
   - text: "Unlike Shutdown, the Stop action ends a guest at once, as a power cut would."
     when: request=stop
   - role: effect
     text:
-      - {text: "HA does not restart a guest that was stopped on request.", when: is_managed}
+      - {text: "HA does not restart a guest that was stopped on request.", when: stop.fields.managed=yes}
       - "The guest is set to start at boot, but nothing restarts it while {nodes} keeps running."
     when: stays_down
 examples:

@@ -13,12 +13,10 @@ from pveforensics.advice.states.nodes import find_lost_quorum, find_missing_node
 from pveforensics.advice.states.replicas import find_replica_needs
 from pveforensics.advice.states.services import find_failed_services, find_suspended_daemons
 from pveforensics.advice.states.shares import find_unavailable_shares
-from pveforensics.advice.states.volume_groups import find_duplicate_volume_groups
 
 FINDERS: tuple[Callable[[StateContext], Iterable[Need]], ...] = (
     # Within one stage and incident, repairs are carried out in this order.
     find_full_storages,
-    find_duplicate_volume_groups,
     find_ceph_faults,
     find_unavailable_shares,
     find_read_only_file_systems,

@@ -1,26 +1,9 @@
-"""Finds the tracked state and the events behind the findings of a story."""
+"""Finds the events behind the findings of a story."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable
 
-from pveforensics.common.grouping import group_by_key
-from pveforensics.model import Event, Evidence, Finding, Interval
+from pveforensics.model import Event, Finding
 from pveforensics.summary.stories.context import StoryContext, StoryFact
-
-
-def cited_fields(context: StoryContext, kind: str, state: str) -> Mapping[str, str]:
-    """Return the fields of a state such as `storage` `offline` on which all findings of the story agree."""
-    first, *others = (_fields_behind(context, finding, kind, state) for finding in context.group)
-    return {name: value for name, value in first.items() if all(other.get(name) == value for other in others)}
-
-
-def _fields_behind(context: StoryContext, finding: Finding, kind: str, state: str) -> Mapping[str, str]:
-    def index_by_line() -> Mapping[Evidence, Sequence[Interval]]:
-        periods = (period for period in context.index.case.history.intervals if period.state == state)
-        return group_by_key((line, period) for period in periods for line in period.evidence)
-
-    by_line = context.view.remember((cited_fields, state), index_by_line)
-    cited = (period for line in finding.evidence for period in by_line.get(line, ()))
-    return next((period.fields for period in cited if period.subject.startswith(f"{kind}:")), {})
 
 
 def cited_events(context: StoryContext, findings: Iterable[Finding], *kinds: str) -> list[Event]:

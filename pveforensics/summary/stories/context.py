@@ -5,17 +5,20 @@ from typing import TypeAlias
 
 from msgspec import Struct
 
+from pveforensics.findings.matched_facts import agreed_fields, matches_of, read_part
 from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen
-from pveforensics.model import Evidence, Finding
+from pveforensics.model import Evidence, Finding, StepMatch
 from pveforensics.model.wording import list_nodes
 from pveforensics.summary.stories.guests import label_guests
 from pveforensics.summary.stories.statements import lines_of
 from pveforensics.timebase import Instant
+
+_MOST_CITED_MATCHES = 5
 
 FactValue: TypeAlias = str | bool | Sequence[str]
 
@@ -60,6 +63,27 @@ class StoryContext(Struct, frozen=True):
     def configuration(self) -> Configuration:
         """The configuration as it was collected."""
         return read_configuration(self.view)
+
+    def matches(self, step: str) -> list[StepMatch]:
+        """Return what a step of the rule matched, for all findings of the story."""
+        return matches_of(self.group, step)
+
+    def fields_of(self, step: str) -> Mapping[str, str]:
+        """Return the fields on which all matches of a step agree."""
+        return agreed_fields(self.matches(step))
+
+    def matched_fact(self, name: str) -> StoryFact | None:
+        """Return a fact such as `lock.fields.vmid`, with the lines and the time of its step."""
+        step, _, part = name.partition(".")
+        matches = self.matches(step)
+        if not matches:
+            return None
+        if part == "end":
+            at = max(filter(None, (match.end for match in matches)), default=None)
+        else:
+            at = min(filter(None, (match.start for match in matches)), default=None)
+        lines = [line for match in matches[:_MOST_CITED_MATCHES] for line in match.evidence]
+        return StoryFact(read_part(matches, part), lines, at)
 
     def findings_of(self, *rules_or_classes: str) -> list[Finding]:
         """Return the findings of the incident that have one of these rules or classes."""

@@ -1,22 +1,22 @@
 """Fills the sentences of a story with facts."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from typing import NamedTuple
 
-from pveforensics.findings.sentences import OPTIONAL
-from pveforensics.model import Evidence, NarrativeRole, join_names
-from pveforensics.rulepack.procedures import ConditionalText
-from pveforensics.rulepack.stories import STORY_FACT, SentenceTemplate, StoryTemplate
+from pveforensics.findings.fact_templates import conditions_hold, fill_placeholders, resolve_optional, write_names
+from pveforensics.model import Evidence, NarrativeRole
+from pveforensics.rulepack.procedures import FACT, Conditional, ConditionalText
+from pveforensics.rulepack.stories import SentenceTemplate, StoryTemplate
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.stories.context import StoryFact
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import Instant
 
-_MOST_NAMES = 8
-
-KnownFacts = Mapping[str, StoryFact]
+KnownFacts = Callable[[str], StoryFact | None]
+"""Returns a fact by its name, if it is known."""
 
 
 class FilledSentence(NamedTuple):
@@ -32,23 +32,24 @@ def fill_story(story: StoryTemplate, facts: KnownFacts, lines: Sequence[Evidence
     if not _applies(story, facts):
         return
     for template in story.sentences:
-        if _applies(template, facts) and (alternative := _choose(template.alternatives, facts)):
-            yield _fill_sentence(template, alternative, facts, lines)
-
-
-def _choose(alternatives: Sequence[ConditionalText], facts: KnownFacts) -> ConditionalText | None:
-    for alternative in alternatives:
-        text = _resolve_optional(alternative.text, facts)
-        if text and _applies(alternative, facts) and _is_known(text, facts):
-            return alternative
-    return None
+        if not _applies(template, facts):
+            continue
+        sentences = (_fill_sentence(template, alternative, facts, lines) for alternative in template.alternatives)
+        if sentence := next(filter(None, sentences), None):
+            yield sentence
 
 
 def _fill_sentence(
     template: SentenceTemplate, alternative: ConditionalText, facts: KnownFacts, lines: Sequence[Evidence]
-) -> FilledSentence:
-    pattern = _resolve_optional(alternative.text, facts).strip()
-    placeholders = list(STORY_FACT.finditer(pattern))
+) -> FilledSentence | None:
+    if not _applies(alternative, facts):
+        return None
+    fill = partial(fill_placeholders, write=partial(_write, facts))
+    pattern = resolve_optional(alternative.text, fill).strip()
+    filled = fill(pattern)
+    if not filled:
+        return None
+    placeholders = [placeholder for placeholder in FACT.finditer(pattern) if placeholder["name"]]
     dated = [placeholder["name"] for placeholder in placeholders if placeholder["form"]]
     named = [placeholder["name"] for placeholder in placeholders]
     used = _look_up((*template.cite, *dated, *named, *alternative.when, *template.when), facts)
@@ -56,52 +57,32 @@ def _fill_sentence(
     if not evidence and template.role is not NarrativeRole.UNKNOWN:
         evidence = list(lines)
     at = next(filter(None, (fact.at for fact in _look_up((template.at, *dated), facts))), None)
-    text = as_sentence(STORY_FACT.sub(lambda placeholder: _write(placeholder, facts), pattern))
+    text = as_sentence(filled)
     link = next((phrase for phrase in template.link if phrase in text), "")
     return FilledSentence(Statement(template.role, text, evidence, link, at, template.paragraph), template, used)
 
 
 def _look_up(names_or_conditions: Sequence[str], facts: KnownFacts) -> list[StoryFact]:
     names = (condition.partition("=")[0] for condition in names_or_conditions)
-    return [facts[name] for name in dict.fromkeys(names) if name in facts]
+    return list(filter(None, map(facts, dict.fromkeys(names))))
 
 
-def _applies(part: StoryTemplate | SentenceTemplate | ConditionalText, facts: KnownFacts) -> bool:
-    is_excluded = any(_holds(condition, facts) for condition in part.unless)
-    return not is_excluded and all(_holds(condition, facts) for condition in part.when)
+def _applies(part: Conditional, facts: KnownFacts) -> bool:
+    return conditions_hold(part, lambda name: fact.value if (fact := facts(name)) else None)
 
 
-def _holds(condition: str, facts: KnownFacts) -> bool:
-    name, equals, values = condition.partition("=")
-    return name in facts and (not equals or facts[name].value in values.split("|"))
-
-
-def _resolve_optional(text: str, facts: KnownFacts) -> str:
-    return OPTIONAL.sub(lambda part: part[1] if _is_known(part[1], facts) else "", text)
-
-
-def _is_known(text: str, facts: KnownFacts) -> bool:
-    """Return whether every fact in a text is known, with its time if the text needs that."""
-    for placeholder in STORY_FACT.finditer(text):
-        fact = facts.get(placeholder["name"])
-        if fact is None or (placeholder["form"] and fact.at is None):
-            return False
-    return True
-
-
-def _write(placeholder: re.Match[str], facts: KnownFacts) -> str:
-    """Return the text of a known fact. A flag has none, and only decides whether its optional part appears."""
-    fact = facts[placeholder["name"]]
-    if placeholder["form"] and fact.at is not None:
-        phrase = _write_time(fact.at, placeholder["form"])
-        before = placeholder.string[: placeholder.start()]
-        opens_sentence = not before or before.endswith(". ")
-        return phrase[0].upper() + phrase[1:] if opens_sentence else phrase
-    names = _names_in(fact)
-    if placeholder["plural"] is not None:
-        count = len(names) if fact.count is None else fact.count
-        return placeholder["singular" if count == 1 else "plural"]
-    return join_names(names, _MOST_NAMES)
+def _write(facts: KnownFacts, placeholder: re.Match[str], before: str) -> str | None:
+    """Return the text of a fact. A flag has an empty one, and only decides whether its optional part appears."""
+    fact = facts(placeholder["name"])
+    if fact is None:
+        return None
+    if not placeholder["form"]:
+        return write_names(placeholder, _names_in(fact), fact.count)
+    if fact.at is None:
+        return None
+    phrase = _write_time(fact.at, placeholder["form"])
+    opens_sentence = not before or before.endswith(". ")
+    return phrase[0].upper() + phrase[1:] if opens_sentence else phrase
 
 
 def _names_in(fact: StoryFact) -> Sequence[str]:

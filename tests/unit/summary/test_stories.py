@@ -66,12 +66,12 @@ def texts_of(case):
     ],
 )
 def test_a_sentence_has_only_known_facts(story, text, expected):
-    assert [filled.statement.text for filled in fill_story(story({"text": text}), FACTS, ())] == expected
+    assert [filled.statement.text for filled in fill_story(story({"text": text}), FACTS.get, ())] == expected
 
 
 def test_a_sentence_cites_the_line_of_its_time_first_and_else_the_failure(story):
     template = story({"text": "{pool} was full {full.at}."}, {"text": "Writes need space."})
-    dated, general = fill_story(template, FACTS, [line("beta", 1)])
+    dated, general = fill_story(template, FACTS.get, [line("beta", 1)])
     assert dated.statement.evidence == [line("alpha", 60), line("alpha", 5)]
     assert general.statement.evidence == [line("beta", 1)]
 

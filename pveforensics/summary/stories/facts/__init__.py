@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from types import ModuleType
 
 from pveforensics.summary.stories.context import StoryContext, StoryFact
+from pveforensics.summary.stories.fill import KnownFacts
 
 
 def list_fact_modules() -> list[str]:
@@ -18,13 +19,18 @@ def describe_facts(modules: Sequence[str]) -> dict[str, str]:
     return {name: text for module in _load(modules) for name, text in module.FACTS.items()}
 
 
-def gather_facts(modules: Sequence[str], context: StoryContext) -> dict[str, StoryFact]:
-    """Return the facts that are known. A later module overrides an earlier one and the common facts."""
-    facts = {}
+def gather_facts(modules: Sequence[str], context: StoryContext) -> KnownFacts:
+    """Return the facts that are known. A later module overrides an earlier one, and all override the rule's steps."""
+    derived: dict[str, StoryFact | None] = dict.fromkeys(describe_facts(modules))
     for module in _load(modules):
         for name, fact in module.find_facts(context).items():
-            facts[name] = fact if isinstance(fact, StoryFact) else StoryFact(fact or False)
-    return {name: fact for name, fact in facts.items() if fact.value}
+            derived[name] = fact if isinstance(fact, StoryFact) else StoryFact(fact or False)
+
+    def look_up(name: str) -> StoryFact | None:
+        fact = derived[name] if name in derived else context.matched_fact(name)
+        return fact if fact and fact.value else None
+
+    return look_up
 
 
 def _load(modules: Sequence[str]) -> list[ModuleType]:

@@ -6,13 +6,11 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import GoodBackup
-from pveforensics.summary.stories.cited import cited_fields
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "unsaved": "The guests whose backup failed.",
     "user": "The user who started the backup, unless it is root@pam, who also runs scheduled jobs.",
-    "full_storage": "The storage on which the backup did not fit.",
     "last_good": "The time of the guest's last successful backup, if none has succeeded since the failure.",
     "next_good": "The time of its first successful backup after the failure.",
 }
@@ -20,13 +18,12 @@ FACTS = {
 
 def find_facts(context: StoryContext) -> StoryFacts:
     """Return the facts of the task, and of the other backups if it concerns a single guest."""
-    task = cited_fields(context, "task", "failed")
+    task = context.fields_of("task")
     guests = sorted({guest for finding in context.group for guest in finding.guests})
     only_unsaved = [row.guest for row in context.incident.impact if row.effect == context.finding.impact.effect]
     return {
         "unsaved": replace(context.name_guests(guests), guests=sorted(set(guests).intersection(only_unsaved))),
         "user": task.get("user") if task.get("user") != "root@pam" else None,
-        "full_storage": task.get("full_storage"),
         **(_find_other_backups(context, guests[0]) if len(guests) == 1 else {}),
     }
 

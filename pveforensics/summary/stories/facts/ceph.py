@@ -2,39 +2,27 @@
 
 from pveforensics.history.ceph_usage import find_low_full_ratio
 from pveforensics.history.evidence import line_of_field, lines_of_rows
-from pveforensics.summary.stories.cited import cited_events, cited_fields
+from pveforensics.summary.stories.cited import cited_events
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
-    "problem": "What blocks I/O, such as `osds_down`, `osds_filled` or `no_quorum`.",
     "stopped": "The daemons that were stopped on request, with the time of the last request.",
-    "lost_osds": "The OSDs that were down.",
-    "full_osds": "The OSDs that reached the full ratio.",
     "are_several_full": "Whether several OSDs are named. The start of the failure dates only the first.",
     "low_usage": "The usage in percent, if all OSDs are full far below the default full ratio.",
-    "absent_monitors": "The monitors that Ceph had reported as down.",
-    "monitor_count": "The number of monitors.",
     "replicas": "The `size` of the pools, if all have the same.",
     "min_size": "The `min_size` of the pools, if all have the same.",
 }
 
 
 def find_facts(context: StoryContext) -> StoryFacts:
-    """Return the facts, or none if Ceph kept serving I/O."""
-    health = cited_fields(context, "ceph", "unhealthy")
-    if health.get("io") != "blocked":
-        return {}
+    """Return what led to the state, and how the pools are configured."""
+    health = context.fields_of("health")
     stops = cited_events(context, context.group, "service.stopped")
     status = find_low_full_ratio(context.view)
     return {
-        "problem": health.get("cause"),
         "stopped": StoryFact(health.get("stopped", ""), stops[-1].evidence, stops[-1].at) if stops else None,
-        "lost_osds": health.get("lost_names"),
-        "full_osds": health.get("who"),
         "are_several_full": len(health.get("who", "").split()) > 1,
         "low_usage": StoryFact(status.fields["usage"], line_of_field(status, "usage")) if status else None,
-        "absent_monitors": health.get("absent_monitors"),
-        "monitor_count": health.get("mons"),
         **_describe_pools(context),
     }
 

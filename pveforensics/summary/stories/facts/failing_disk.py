@@ -1,13 +1,11 @@
 """The facts of a disk with I/O errors, and of the file system on it."""
 
-from pveforensics.summary.stories.cited import cited_events, cited_fields, first_event
+from pveforensics.summary.stories.cited import cited_events, first_event
 from pveforensics.summary.stories.context import StoryContext, StoryFacts
 
 FACTS = {
     "operation": "`READ` or `WRITE`, for the first request that failed.",
     "sector": "The sector of that request.",
-    "pool": "The ZFS pool of the disk.",
-    "mount": "The mount point of the file system.",
     "read_only": "The time at which the kernel made the file system read-only.",
 }
 
@@ -20,7 +18,5 @@ def find_facts(context: StoryContext) -> StoryFacts:
     return {
         "operation": first_event(errors, "op"),
         "sector": first_event(errors, "sector"),
-        "pool": cited_fields(context, "disk", "failing").get("pool"),
-        "mount": cited_fields(context, "filesystem", "damaged").get("mount"),
         "read_only": first_event(cited_events(context, context.group, "filesystem_readonly")),
     }

@@ -1,14 +1,11 @@
 """The facts about a guest that a user stopped, or whose process ended without a request."""
 
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
-from pveforensics.timebase import SECOND
 
 FACTS = {
     "stopped": "The stop, if there was one of a single guest.",
     "guest_type": "`vm` or `ct`.",
-    "actor": "The user who requested the stop.",
     "request": "`stop` or `shutdown`, if the task shows which of them was requested.",
-    "is_managed": "HA manages the guest.",
     "is_unmanaged": "The HA configuration is in the bundle and does not list the guest.",
     "stays_down": "No later start is logged.",
 }
@@ -22,18 +19,12 @@ def find_facts(context: StoryContext) -> StoryFacts:
     if len(context.group) > 1 or len(finding.guests) != 1 or not finding.nodes or finding.start is None:
         return {}
     guest = finding.guests[0]
-    state = "left_stopped" if finding.class_ == "guest_stopped" else "exited"
-    stops = context.index.series(f"guest:{guest}@{finding.nodes[0]}", state).starts.around(finding.start, SECOND)
-    if not stops:
-        return {}
-    stop = stops[0]
+    stop = finding.facts[0].first
     is_managed = stop.fields["managed"] == "yes"
     return {
         "stopped": context.fact_of([finding]),
         "guest_type": guest.partition(":")[0],
-        "actor": stop.fields.get("actor"),
         "request": _find_request(context),
-        "is_managed": is_managed,
         "is_unmanaged": not is_managed and context.configuration.resources is not None,
         "stays_down": StoryFact(stop.end is None, guests=(guest,)),
     }

@@ -1,7 +1,7 @@
 """The facts about a kernel panic or oops."""
 
 from pveforensics.incidents.failures import failure_time
-from pveforensics.model import Finding, Interval
+from pveforensics.model import Finding
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.timebase import MINUTE, Instant
 
@@ -25,7 +25,8 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "crash": context.fact_of([finding]),
         "node_end": context.fact_of(_at_same_time(context, "boot-without-shutdown", at)),
     }
-    fault = _find_fault(context)
+    # Later faults are usually consequences of the first.
+    fault = next(iter(context.matches("oops") or context.matches("place")), None)
     if fault is None:
         return facts
     oopses = [oops for oops in context.findings_of("kernel-oops") if fault.evidence[0] in oops.evidence]
@@ -37,13 +38,6 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "process": "" if process.startswith("swapper") else process,
         "kernel": fault.fields.get("kernel"),
     }
-
-
-def _find_fault(context: StoryContext) -> Interval | None:
-    """Return the first fault that the finding cites, because later ones are usually its consequences."""
-    lines = set(context.finding.evidence)
-    faults = context.index.intervals(f"node:{context.finding.nodes[0]}", "kernel_fault")
-    return next((fault for fault in faults if not lines.isdisjoint(fault.evidence)), None)
 
 
 def _at_same_time(context: StoryContext, rule: str, at: Instant | None) -> list[Finding]:

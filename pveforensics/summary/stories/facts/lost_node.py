@@ -1,7 +1,7 @@
 """The facts about a node whose loss only the other nodes logged."""
 
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import MINUTE, Instant
 
 FACTS = {
     "vanished": "The time at which corosync dropped the only node, which had sent no leave message.",
@@ -17,9 +17,8 @@ def find_facts(context: StoryContext) -> StoryFacts:
     is_single = len(context.group) == 1 and len(finding.nodes) == 1
     if not is_single or finding.start is None or finding.intermittent:
         return {}
-    absences = index.series(f"node:{finding.nodes[0]}", "unreachable").starts.around(finding.start, SECOND)
-    absence = next((absence for absence in absences if absence.fields.get("manner") == "vanished"), None)
-    if absence is None:
+    absence = next(iter(context.matches("gone")), None)
+    if absence is None or not _is_near(absence.start, finding.start):
         return {}
     # Corosync reports the lost links some seconds before it drops the node. Both are the same event.
     lost_links = [

@@ -2,7 +2,7 @@
 
 from pveforensics.bundle.limits import KIB, size_words
 from pveforensics.history.evidence import line_of_field, whole_number
-from pveforensics.summary.stories.cited import cited_events, cited_fields, only_node
+from pveforensics.summary.stories.cited import cited_events, only_node
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
@@ -35,7 +35,7 @@ def _describe_kill(context: StoryContext) -> StoryFacts:
     kills = cited_events(context, context.group, "oom_kill")
     if len({kill.fields.get("pid") for kill in kills}) != 1:
         return {}
-    shortage = cited_fields(context, "memory", "exhausted")
+    shortage = context.fields_of("kill")
     is_guest = shortage.get("victim") == "guest"
     held_kib = whole_number(kills[-1].fields.get("rss_kib"))
     return {

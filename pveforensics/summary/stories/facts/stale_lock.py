@@ -1,29 +1,20 @@
 """The facts about a guest lock that no task holds."""
 
-from pveforensics.model import Interval
+from pveforensics.model import StepMatch
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
-    "lock": "The kind of lock that the only guest has, such as `backup`.",
     "start_refused": "The time of the first start that failed because of the lock.",
 }
 
 
 def find_facts(context: StoryContext) -> StoryFacts:
-    """Return the lock and what it prevented."""
-    finding = context.finding
-    if len(context.group) > 1 or len(finding.guests) != 1 or not finding.nodes:
-        return {}
-    lock = next(iter(context.index.intervals(f"lock:{finding.guests[0]}@{finding.nodes[0]}", "set")), None)
-    if lock is None:
-        return {}
-    return {
-        "lock": StoryFact(lock.fields["lock"], lock.evidence),
-        "start_refused": _find_refused_start(context, lock),
-    }
+    """Return what the lock prevented, if the story is about a single one."""
+    locks = context.matches("lock")
+    return {"start_refused": _find_refused_start(context, locks[0])} if len(locks) == 1 else {}
 
 
-def _find_refused_start(context: StoryContext, lock: Interval) -> StoryFact | None:
+def _find_refused_start(context: StoryContext, lock: StepMatch) -> StoryFact | None:
     task = "vzstart" if lock.fields["tool"] == "pct" else "qmstart"
     message = f"is locked ({lock.fields['lock']})"
     reports = context.findings_of("guest-start-failed", "guest-locked")

@@ -2,15 +2,13 @@
 
 from pveforensics.bundle.limits import KIB, size_words
 from pveforensics.history.evidence import distinct_lines, lines_of_rows, whole_number
-from pveforensics.summary.stories.cited import cited_events, cited_fields, first_event
+from pveforensics.summary.stories.cited import cited_events, first_event
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "type": "The type of the storage, such as `nfs` or `zfspool`.",
     "server": "The configured server of the storage.",
     "silent_server": "The NFS server that the kernel reported as not responding, with that time.",
-    "waiting": "The services and tasks that waited for the storage.",
-    "timed_out": "The command that timed out during the collection.",
     "other_storages": "The other storages of the same server that failed too.",
     "size": "The size of the storage at the time of the collection.",
     "free": "Its free space at that time.",
@@ -24,14 +22,11 @@ def find_facts(context: StoryContext) -> StoryFacts:
         return {}
     name = next(iter(names), "")
     storage = context.configuration.storage(name)
-    outage = cited_fields(context, "storage", "offline")
-    hang = cited_fields(context, "mount", "hung")
+    outage = context.fields_of("store")
     return {
         "type": storage.type if storage else outage.get("kind"),
         "server": StoryFact(storage.servers, distinct_lines(storage.evidence)) if storage else None,
         "silent_server": first_event(cited_events(context, context.group, "storage.nfs_down"), "server"),
-        "waiting": hang.get("waiting") or outage.get("blocked"),
-        "timed_out": hang.get("command"),
         "other_storages": _find_other_storages(context, outage.get("other_storages", "")),
         **_measure(context, name),
     }

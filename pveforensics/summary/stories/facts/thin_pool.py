@@ -9,7 +9,7 @@ from pveforensics.history.configuration.thin_pools import name_thin_pool, parse_
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.model import Snapshot
 from pveforensics.model.wording import count_words
-from pveforensics.summary.stories.cited import cited_events, cited_fields, first_event, only_node
+from pveforensics.summary.stories.cited import cited_events, first_event, only_node
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
@@ -48,7 +48,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
     listings = context.view.snapshots_of(node, "lvs")
     if not listings or context.finding.id not in context.index.ongoing:
         return times
-    pool = name_thin_pool(cited_fields(context, "storage", "offline"), context.configuration, listings[-1].rows)
+    pool = name_thin_pool(context.fields_of("store"), context.configuration, listings[-1].rows)
     return {**times, **_measure_pool(context, listings[-1], pool), "group_free": _free_space(context, node, pool)}
 
 

@@ -1,0 +1,57 @@
+"""Finds the needs of the procedures that name their `rules`, and therefore take no code of their own."""
+
+from collections.abc import Iterable, Iterator
+
+from pveforensics.advice.placeholders import Fact, fill_text
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.findings.fact_templates import conditions_hold
+from pveforensics.findings.matched_facts import list_facts
+from pveforensics.model import Finding, RuleMatch
+from pveforensics.model.wording import sort_names
+from pveforensics.rulepack.procedures import GuestStarts, Procedure
+
+
+def find_matched_needs(context: StateContext, procedures: Iterable[Procedure]) -> Iterator[Need]:
+    """Yield a need for each match of a finding that may persist, if it meets the conditions of a procedure."""
+    for procedure in procedures:
+        findings = context.open_findings(*procedure.rules) if procedure.rules else []
+        # The first need of a subject supplies the facts, so the newest match comes first.
+        for finding in reversed(findings):
+            for match in reversed(_open_matches(finding)):
+                facts = _facts_of(context, finding, match)
+                if conditions_hold(procedure, facts.get):
+                    yield _need(procedure, finding, match, facts)
+
+
+def _open_matches(finding: Finding) -> list[RuleMatch]:
+    """Return the matches that keep a finding open. Other members of a merged finding may be over already."""
+    return [match for match in finding.facts if match.first.end is None] or list(finding.facts)
+
+
+def _facts_of(context: StateContext, finding: Finding, match: RuleMatch) -> dict[str, Fact]:
+    guests = sort_names(match.guests)
+    records = [context.guest_facts(guest) for guest in guests]
+    of_guest = records[0] if len(records) == 1 else {}
+    return {
+        **dict(list_facts(match)),
+        **of_guest,
+        "rule": finding.rule,
+        "node": match.first.node,
+        "guest_node": of_guest.get("node", ""),
+        "guests": guests,
+        "guest_records": records,
+    }
+
+
+def _need(procedure: Procedure, finding: Finding, match: RuleMatch, facts: dict[str, Fact]) -> Need:
+    node = match.first.node
+    usual_subject = match.guests[0] if len(match.guests) == 1 else node
+    return Need(
+        procedure.id,
+        subject=fill_text(procedure.subject, facts) or usual_subject,
+        facts=facts,
+        findings=(finding,),
+        guests=match.guests,
+        nodes=(node,) if procedure.starts is GuestStarts.NODE_WAITS else (),
+        settles=match.guests if procedure.starts is GuestStarts.INCLUDED else (),
+    )
