@@ -19,7 +19,8 @@ NODE, CLUSTER = "node", "cluster"
 ANY_NODE = "NODE"
 """The placeholder in a command for a node whose host name is unknown."""
 
-_SCRIPT_PARTS = ("node", "processes", "space", "cluster", "metrics", "main")
+_SCRIPT_PARTS = ("node", "processes", "space", "cluster", "metrics", "queries", "main")
+_QUERY_PARTS = ("common", "paths", "host", "software", "access", "changes")
 _HOST = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9-]{0,62})(?:\.[A-Za-z0-9-]{1,63}){0,10}", re.ASCII)
 
 
@@ -77,9 +78,10 @@ def _ssh_host(node: str) -> str:
 
 
 def collect_program() -> str:
-    """Return the shell code that runs on each node, with the version and the secret patterns filled in."""
+    """Return the shell code that runs on each node, with the version, the queries and the secret patterns filled in."""
     program = "\n".join(_shell_source(f"collect_parts/{name}.sh") for name in _SCRIPT_PARTS)
-    return program.replace("@SECRET_FORMS@", "\n".join(forms_for_grep()))
+    queries = "\n".join(_shell_source(f"collect_parts/queries/{name}.pl") for name in _QUERY_PARTS)
+    return program.replace("@QUERIES@", queries).replace("@SECRET_FORMS@", "\n".join(forms_for_grep()))
 
 
 def collect_script() -> bytes:

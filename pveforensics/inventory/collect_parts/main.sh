@@ -111,19 +111,20 @@ tidy() {
 # open_output NAME: Settle the path of the archive, by default after NAME, and create $part, which is renamed to it at the end.
 open_output() {
     if [ -z "$output" ]; then
-        directory=$(first_usable "$PWD" "${work%/*}") || fail 1 "$(why_unusable "$PWD") Use -o with another directory, or -o -."
-        [ "$directory" = "$PWD" ] ||
-            say "Warning: $(why_unusable "$PWD") The archive is written to $directory instead. Copy it before the node reboots."
+        directory=$(first_usable "$started_in" "${work%/*}") || fail 1 "$(why_unusable "$started_in") Use -o with another directory, or -o -."
+        [ "$directory" = "$started_in" ] ||
+            say "Warning: $(why_unusable "$started_in") The archive is written to $directory instead. Copy it before the node reboots."
         output=$directory/$1-evidence-$(date -u +%Y%m%dT%H%M%SZ).tgz
     fi
     case $output in
     -) return ;;
     /*) ;;
-    *) output=$PWD/$output ;;
+    *) output=$started_in/$output ;;
     esac
+    directory=$(dirname "$output")
+    briefly ls -d "$output" >/dev/null || fail 1 "The file system of $directory does not respond. Use -o with another directory, or -o -."
     [ ! -d "$output" ] || fail 2 "$output is a directory. Specify a file name."
     [ ! -s "$output" ] || fail 2 "$output already exists and may be evidence. Choose a different file name."
-    directory=$(dirname "$output")
     is_usable "$directory" "$LEAST_KIB" || fail 1 "$(why_unusable "$directory") Use -o with another directory, or -o -."
     part=$(mktemp "$directory/.pveforensics.XXXXXX") || fail 1 "Cannot create a file in the directory of $output."
 }
@@ -152,9 +153,13 @@ write_archive() {
 }
 
 main() {
-    work='' part='' child='' lane='' adopted=${!:-} probes=0 taken=0
+    work='' part='' child='' lane='' title='' adopted=${!:-} probes=0 taken=0
     options "$@"
     root=${PVEFORENSICS_ROOT:-/}
+    case $root in /*) ;; *) root=$PWD/$root ;; esac
+    # The current directory may be on a hung file system, where each new shell would hang too.
+    started_in=$PWD
+    cd / && unset OLDPWD
     [ "$root" = / ] && PATH=$PATH:/usr/sbin:/usr/bin:/sbin:/bin
     [ "$root" != / ] || [ "$(id -u)" = 0 ] || say 'Warning: The script is not running as root, so many files cannot be read. Log in as root.'
     node=$(uname -n)

@@ -78,25 +78,25 @@ bounded() {
 has_timed_out() { [ "$code" = 124 ] || [ "$code" = 137 ] || [ "$code" = none ]; }
 
 # run NAME SECONDS COMMAND...: Save the output, times and exit status of a command to commands/NAME.txt.
-# The output is cut off at $most_bytes, and the command is stopped before it can fill the disk.
+# The output is cut off at $most_bytes, and the command is stopped before it can fill the disk. A $title is shown in place of the command.
 run() {
     name=commands/$1.txt
     limit=$2
     [ "$limit" -le "$longest" ] || limit=$longest
     shift 2
-    code=''
+    code='' shown=${title:-$*}
     if ! command -v "$1" >/dev/null 2>&1; then
         note absent "$name" "$1 is not installed"
         return
     fi
     read_clock
     if [ "$clock" -ge "$deadline" ]; then
-        note skipped "$name" "$*: skipped because the total time limit was reached"
+        note skipped "$name" "$shown: skipped because the total time limit was reached"
         return
     fi
     file=$gathered/$name
     printf '%s\n' "$name" >>"$work/gathered.list"
-    printf '### [%s] %s ###\n# began %s, limit %s s\n' "$node" "$*" "$(stamp)" "$limit" >"$file"
+    printf '### [%s] %s ###\n# began %s, limit %s s\n' "$node" "$shown" "$(stamp)" "$limit" >"$file"
     began=$clock
     stop_at_bytes=$OUTPUT_BYTES
     bounded "$limit" "$work/output$lane" "$work/output$lane" "$@"
@@ -105,13 +105,13 @@ run() {
     read_clock
     took=$((clock - began))
     case $code in
-    0) outcome=ok why=$* ;;
-    124 | 137) outcome=limit why="$*: timed out after $took s" ;;
-    none) outcome=hangs why="$*: hung in the kernel and was left running after $took s" ;;
-    *) outcome=failed why="$*: failed with exit status $code" ;;
+    0) outcome=ok why=$shown ;;
+    124 | 137) outcome=limit why="$shown: timed out after $took s" ;;
+    none) outcome=hangs why="$shown: hung in the kernel and was left running after $took s" ;;
+    *) outcome=failed why="$shown: failed with exit status $code" ;;
     esac
     if ! has_timed_out && is_larger "$work/output$lane" "$most_bytes"; then
-        outcome='cut' why="$*: the output was cut off after $most_bytes bytes"
+        outcome='cut' why="$shown: the output was cut off after $most_bytes bytes"
     fi
     [ -n "$(tail -c 1 "$file")" ] && echo >>"$file"
     printf '# ended %s, %s, exit %s\n' "$(stamp)" "$outcome" "$code" >>"$file"
@@ -129,7 +129,7 @@ run_pve() {
     if is_known pve-hangs && command -v "$3" >/dev/null 2>&1; then
         name=commands/$1.txt
         shift 2
-        note skipped "$name" "$*: skipped because /etc/pve does not respond"
+        note skipped "$name" "${title:-$*}: skipped because /etc/pve does not respond"
         return
     fi
     run "$@"
@@ -164,18 +164,33 @@ find_secrets() (
     done
 )
 
-# Copy each gathered file to $work/masked without the secrets that were found in it. A secret that is not an ordinary word, number
-# or path is also removed from all other places, as it is and as URLs and the audit log encode it.
-replace_secrets() {
-    tr '\0' '\t' <"$work/secrets" | awk -F '\t' '
+# Print "FILE TAB OFFSET:SECRET" for each place to mask. A secret that is not an ordinary word, number or path is also
+# looked for in all other places, as it is and as URLs and the audit log encode it. grep finds them all in one pass.
+locate_secrets() {
+    true >"$work/known" && tr '\0' '\t' <"$work/secrets" | known=$work/known name=$node awk -F '\t' '
         function encoded(text, format, kept,    i, c, result) {
             for (i = 1; i <= length(text); i++) { c = substr(text, i, 1); result = result (c ~ kept ? c : sprintf(format, code[c])) }
             return result
         }
-        function without(text, secret,    at, result) {
-            while ((at = index(text, secret)) > 0) { result = result substr(text, 1, at - 1) "(masked)"; text = substr(text, at + length(secret)) }
-            return result text
-        }
+        BEGIN { for (i = 1; i < 256; i++) code[sprintf("%c", i)] = i }
+        {
+            secret = substr($0, length($1) + 2)
+            offset = secret + 0
+            sub(/^[0-9]+:/, "", secret)
+            if (match(secret, /^\\*["\047`]/)) { offset += RLENGTH; secret = substr(secret, RLENGTH + 1) }
+            if (secret == "") next
+            print $1 "\t" offset ":" secret
+            if (length(secret) < 6 || secret ~ /^([A-Z]?[a-z]+|[A-Z]+|[^A-Za-z]+|\/[a-z]+\/.*)$/ || secret == ENVIRON["name"]) next
+            if (seen[secret]++) next
+            print secret "\n" encoded(secret, "%%%02X", "[A-Za-z0-9._~-]") "\n" encoded(secret, "%02X", "^$") >ENVIRON["known"]
+        }' || return
+    grep -r -a -b -o -H -Z -F -f "$work/known" . >"$work/repeated"
+    [ $? -le 1 ] && tr '\0' '\t' <"$work/repeated"
+}
+
+# Copy each gathered file to $work/masked without the secrets that the input locates in it.
+replace_secrets() {
+    masked=$work/masked list=$work/gathered.list awk -F '\t' '
         function by_offset(file, line, offset,    i, last, result) {
             for (i = 1; i <= length(line); i++) {
                 if ((file, offset + i - 1) in size) {
@@ -186,14 +201,13 @@ replace_secrets() {
             }
             return result
         }
-        function copy(file,    target, line, offset, bytes, in_key, secret) {
+        function copy(file,    target, line, offset, bytes, in_key) {
             target = ENVIRON["masked"] "/" file
             printf "" >target
             while ((getline line <file) > 0) {
                 bytes = length(line) + 1
                 if (file in has_secret) line = by_offset(file, line, offset)
                 offset += bytes
-                for (secret in known) line = without(line, secret)
                 if (line ~ /-----END/) in_key = 0
                 print (in_key ? "(masked)" : line) >target
                 if (line ~ /-----BEGIN [A-Za-z0-9 ]*(PRIVATE|Static|CERTIFICATE)[A-Za-z0-9 ]*-----\r?$/) in_key = 1
@@ -201,17 +215,12 @@ replace_secrets() {
             close(file)
             close(target)
         }
-        BEGIN { for (i = 1; i < 256; i++) code[sprintf("%c", i)] = i }
         {
             secret = substr($0, length($1) + 2)
             offset = secret + 0
             sub(/^[0-9]+:/, "", secret)
-            if (match(secret, /^\\*["\047`]/)) { offset += RLENGTH; secret = substr(secret, RLENGTH + 1) }
-            if (secret == "") next
             has_secret[$1]
             if (length(secret) > size[$1, offset]) size[$1, offset] = length(secret)
-            if (length(secret) < 6 || secret ~ /^([A-Z]?[a-z]+|[A-Z]+|[^A-Za-z]+|\/[a-z]+\/.*)$/ || secret == ENVIRON["name"]) next
-            known[secret]; known[encoded(secret, "%%%02X", "[A-Za-z0-9._~-]")]; known[encoded(secret, "%02X", "^$")]
         }
         END { while ((getline file <ENVIRON["list"]) > 0) copy("./" file) }'
 }
@@ -309,7 +318,7 @@ make_masked_copies() (
     cd "$gathered" || exit
     find . -type d | (cd "$work/masked" && for_files mkdir -p) || exit
     remove_nul_bytes && find_secrets >"$work/secrets" || exit
-    masked=$work/masked list=$work/gathered.list name=$node replace_secrets || exit
+    locate_secrets >"$work/located" && replace_secrets <"$work/located" || exit
     cd "$work/masked" && apply_filters && compare_masked
 )
 
@@ -546,7 +555,9 @@ files() {
         etc/cron.d/pve-zsync etc/vzdump.conf etc/multipath.conf var/lib/pve-zsync/sync_state \
         var/lib/pve-manager/pve-replication-state.json proc/cmdline proc/loadavg proc/mdstat proc/meminfo proc/pressure/* \
         proc/self/mounts proc/net/bonding/* sys/class/watchdog/watchdog*/identity sys/class/watchdog/watchdog*/timeout \
-        etc/machine-id sys/class/dmi/id/bios_version etc/frr/frr.conf etc/frr/frr.conf.local etc/frr/daemons
+        etc/machine-id sys/class/dmi/id/bios_version etc/frr/frr.conf etc/frr/frr.conf.local etc/frr/daemons \
+        etc/default/pveproxy etc/default/grub etc/network/interfaces.new etc/network/interfaces.dpkg-old etc/modprobe.d/*.conf.dpkg-old \
+        etc/default/pve-ha-manager.dpkg-old etc/default/grub.dpkg-old etc/default/grub.ucf-old etc/systemd/journald.conf.dpkg-old
     note 'left out' 'etc/pve/priv, etc/corosync/authkey, *.key, user.cfg' 'these files contain secrets'
     note 'left out' 'var/lib/pve-cluster/config.db' 'the database contains the secrets of /etc/pve'
 }
@@ -611,13 +622,24 @@ detail_commands() {
     most_bytes=$OUTPUT_BYTES
 }
 
+# ha-manager only formats manager_status and lrm_status. It takes long to load, so that it often times out on a busy node.
+ha_commands() {
+    if [ -s "$gathered/etc/pve/ha/manager_status" ] && ! is_known command-stopped && ! has_spare_capacity; then
+        note 'left out' commands/ha-manager-status.txt 'the node is busy, and etc/pve/ha/manager_status has the same facts'
+    elif [ -s "$gathered/etc/pve/.members" ] && ! [ -d "$gathered/etc/pve/ha" ]; then
+        note absent commands/ha-manager-status.txt 'HA is not configured'
+    else
+        run_pve ha-manager-status 30 ha-manager status -v
+    fi
+}
+
 cluster_commands() {
     run_pve pvecm-status 10 pvecm status
     run corosync-quorumtool 10 corosync-quorumtool -siH
     run corosync-cfgtool-s 10 corosync-cfgtool -s
     run corosync-cfgtool-n 10 corosync-cfgtool -n
-    run_pve pvecm-nodes 10 pvecm nodes
-    run_pve ha-manager-status 15 ha-manager status -v
+    [ ! -f etc/corosync/corosync.conf ] || run_pve pvecm-nodes 10 pvecm nodes
+    ha_commands
 }
 
 system_commands() {
@@ -656,6 +678,8 @@ guest_and_storage_commands() {
 network_commands() {
     run ip-address 10 ip -details -statistics address
     run ip-route 10 ip route
+    run ip-route6 10 ip -6 route
+    run ip-neighbors 10 ip neigh
     run lspci 10 lspci -nn
     for card in sys/class/net/*/device; do
         [ -e "$card" ] || continue
@@ -685,6 +709,8 @@ commands() {
     run guest-locks 10 sh -c "find run/lock -maxdepth 2 \( -name 'lock-*' -o -name 'pve-config-*.lock' \) -printf '%D %i %p\n'; cat proc/locks"
     run_pve certificate 10 openssl x509 -noout -subject -enddate -in "etc/pve/nodes/$node/pve-ssl.pem"
     together network_commands bmc_commands disk_commands
+    write_queries
+    together guest_queries software_queries access_queries
     detail_commands
 }
 
@@ -734,6 +760,9 @@ collect_node() {
     commands
     together mask_gathered logs_and_metrics
     printf '# ended %s\n' "$(stamp)" >>"$base/collect/manifest.tsv"
+    if grep -q 'var/log/.*(--max-size)$' "$base/collect/manifest.tsv"; then
+        say "Warning: Some logs were left out, because --max-size or the free space limits them to $((most / 1024)) MiB."
+    fi
     require_space
     write_archive packed
     say "Items that could not be collected: $(grep -c -e '^failed' -e '^limit' -e '^hangs' -e '^skipped' "$base/collect/manifest.tsv"). See collect/manifest.tsv in the archive for details."

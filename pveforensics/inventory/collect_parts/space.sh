@@ -4,11 +4,22 @@
 AMPLE_KIB=65536
 LEAST_KIB=4096
 
-# free_kib PATH: Print the free space of a file system, or nothing if it reports no size.
+# briefly COMMAND...: Print the output and errors of a command, and fail only if it hangs. Unlike bounded, this needs no file.
+# A process that cannot be killed keeps only the pipe to cat open, so nothing waits for it.
+briefly() { timeout $((longest < 8 ? longest + 2 : 10)) sh -c '"$@" 2>&1 | cat' sh "$@" </dev/null 2>/dev/null 3>&-; }
+
+# try_writing DIRECTORY: Create and remove a file. Print the error, if any, and fail only if the directory hangs.
+try_writing() {
+    # shellcheck disable=SC2016  # the inner shell expands them
+    briefly sh -c 'trial=$(mktemp "$0/.pveforensics.XXXXXX") && rm -f "$trial"' "$1"
+}
+
+# free_kib PATH: Print the free space of a file system, or nothing if it reports no size. Fail if it hangs.
 # Files on a tmpfs take memory away from the guests, so at most half of the available memory counts.
 free_kib() {
     memory=$(awk '$1 == "MemAvailable:" { print $2 }' "${root%/}/proc/meminfo" 2>/dev/null)
-    df -PkT "$1" 2>/dev/null | awk -v memory="$memory" 'NR == 2 && $3 > 0 {
+    sizes=$(briefly df -PkT "$1") || return
+    printf '%s\n' "$sizes" | grep -v '^df: ' | awk -v memory="$memory" 'NR == 2 && $3 > 0 {
         is_short_of_memory = $2 == "tmpfs" && memory != "" && memory / 2 < $5
         printf "%.0f\n", (is_short_of_memory ? memory / 2 : $5)
     }'
@@ -16,9 +27,8 @@ free_kib() {
 
 # is_usable DIRECTORY KIB: Succeed if the directory has that much free space and accepts a new file.
 is_usable() {
-    free=$(free_kib "$1")
-    [ "${free:-$2}" -ge "$2" ] || return
-    trial=$(mktemp "$1/.pveforensics.XXXXXX" 2>/dev/null) && rm -f "$trial"
+    free=$(free_kib "$1") && [ "${free:-$2}" -ge "$2" ] || return
+    refusal=$(try_writing "$1") && [ -z "$refusal" ]
 }
 
 # first_usable DIRECTORY...: Print the first directory with ample free space, or else the first with any.
@@ -35,24 +45,24 @@ first_usable() {
 
 # why_unusable DIRECTORY: Print a sentence that says why the directory was not chosen.
 why_unusable() {
-    free=$(free_kib "$1")
-    if [ "${free:-$AMPLE_KIB}" -lt "$LEAST_KIB" ]; then
+    if ! free=$(free_kib "$1") || ! refusal=$(try_writing "$1"); then
+        printf '%s\n' "The file system of $1 does not respond."
+    elif [ "${free:-$AMPLE_KIB}" -lt "$LEAST_KIB" ]; then
         printf '%s\n' "The file system of $1 is full."
-    elif trial=$(mktemp "$1/.pveforensics.XXXXXX" 2>&1); then
-        rm -f "$trial"
+    elif [ -z "$refusal" ]; then
         printf '%s\n' "Only $((${free:-0} / 1024)) MiB is free in $1."
     else
-        printf '%s\n' "Cannot write to $1 (${trial##*: })."
+        printf '%s\n' "Cannot write to $1 (${refusal##*: })."
     fi
 }
 
 # Create the temporary directory $work. A full root file system is a common failure, and leaves the file systems in memory usable.
 open_work() {
     usual=${TMPDIR:-/tmp}
+    case $usual in /*) ;; *) usual=$started_in/$usual ;; esac
     directory=$(first_usable "$usual" "${root%/}/run" "${root%/}/dev/shm") ||
         fail 1 "$(why_unusable "$usual") /run and /dev/shm are not usable either. Set TMPDIR to a directory with free space."
     [ "$directory" = "$usual" ] || say "Warning: $(why_unusable "$usual") Temporary files are written to $directory instead."
-    case $directory in /*) ;; *) directory=$PWD/$directory ;; esac
     work=$(mktemp -d "$directory/pveforensics.XXXXXX") || fail 1 "Cannot create a temporary directory in $directory."
     TMPDIR=$work
     export TMPDIR
@@ -75,5 +85,4 @@ fit_logs() {
     free=$(free_kib "$1")
     if [ -z "$free" ] || [ $((free / 2 / $2)) -ge "$most" ]; then return; fi
     most=$((free / 2 / $2))
-    say "Warning: Only $((free / 1024)) MiB is free in ${1%/*}, so the logs of each node are limited to $((most / 1024)) MiB."
 }

@@ -12,10 +12,10 @@ from itertools import chain
 
 from msgspec.structs import asdict, replace
 
-from pveforensics.sources.documents import dumps, reference_files, settings
+from pveforensics.sources.documents import dumps, other_versions, reference_files, settings
 from pveforensics.sources.documents.cut_lists import mark_cut, read_noting_long_lines
 from pveforensics.sources.documents.derived_texts import mark_derived_texts
-from pveforensics.sources.documents.dumps import collect_manifest
+from pveforensics.sources.documents.dumps import collect_manifest, queries
 from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log
 from pveforensics.sources.documents.long_histories import shift_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader, make_page, within_page_limits
@@ -42,7 +42,7 @@ MAY_BE_EMPTY = frozenset({"resources.cfg", "groups.cfg", "rules.cfg", "replicati
 
 def score_document(path: str, head: bytes) -> float:
     """Return the confidence, from 0 to 1, that a file with this path and beginning is a supported document."""
-    heading, page, recognizing = _page_with_readers(path, head, "")
+    heading, page, recognizing = _page_with_readers(other_versions.path_in_use(path), head, "")
     scores = [score for score, _ in recognizing]
     # Output under a heading of `collect` is accepted even if no reader knows it, since the heading identifies it.
     return max(scores, default=SURE_ENOUGH if heading and collect_manifest.reading_of_heading(heading, page) else 0.0)
@@ -55,7 +55,9 @@ def read_document(path: str, data: bytes, mtime: float | None, link_target: str 
     the document's `problems` and never raises an exception.
     """
     beginning = within_page_limits(data)
-    document = _read_page(path, beginning, mtime, link_target)
+    document = _read_page(other_versions.path_in_use(path), beginning, mtime, link_target)
+    if document is not None and document.path != path:
+        document = other_versions.set_aside(document, path)
     if document is None or len(beginning) == len(data):
         return document
     return mark_cut(document, f"limit: the file is too long, so only its first {document.lines:,} lines were read")
@@ -160,6 +162,8 @@ def _page_with_readers(
 ) -> tuple[collect_manifest.Heading | None, DocumentPage, list[tuple[float, DocumentReader]]]:
     """Return the heading of `collect` (or None), the page without it, and the scored readers that recognize it."""
     heading, page = collect_manifest.split_heading(make_page(path, data, link_target))
+    if heading and (reader := queries.find_reader(heading)):
+        return heading, page, [(1.0, reader)]
     return heading, page, _recognizing_readers(page)
 
 

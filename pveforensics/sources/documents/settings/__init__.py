@@ -3,6 +3,7 @@
 from pveforensics.sources.documents.page import DocumentReader
 from pveforensics.sources.documents.settings import (
     corosync_conf,
+    firewall,
     guest_conf,
     host_files,
     module_options,
@@ -16,5 +17,6 @@ READERS: tuple[DocumentReader, ...] = (
     *module_options.READERS,
     *sections.READERS,
     *guest_conf.READERS,
+    *firewall.READERS,
     *user_cfg.READERS,
 )

@@ -180,6 +180,8 @@ def _networks(row: dict[str, str]) -> list[str]:
 _ASSIGNMENT = LazyPattern(r"^\s*(?P<key>[A-Za-z_][\w ]{0,60}?)\s*=\s*(?P<value>.*?)\s*$", re.ASCII)
 _ASSIGNMENT_FILES: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("ha_defaults", re.compile(r"(?:^|/)(?:etc/)?default/pve-ha-manager$")),
+    ("pveproxy_defaults", re.compile(r"(?:^|/)default/pveproxy$")),
+    ("grub_defaults", re.compile(r"(?:^|/)default/grub$")),
     ("ceph_conf", re.compile(r"(?:^|/)ceph\.conf$")),
     ("journald_conf", re.compile(r"(?:^|[/_-])journald\.conf(?:\.txt)?$|(?:^|/)journald\.conf\.d/[^/]+\.conf$")),
 )

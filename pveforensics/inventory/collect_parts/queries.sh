@@ -1,0 +1,58 @@
+# --- queries -------------------------------------------------------------------------------------
+
+# Proxmox VE is written in Perl, so every node has it. The queries load none of its modules, and so work after a broken upgrade.
+write_queries() {
+    cat >"$work/queries.pl" <<'END_OF_QUERIES'
+@QUERIES@
+run_query();
+END_OF_QUERIES
+}
+
+# query RUNNER NAME SECONDS [PROGRAM]: Save the rows of a query with `run` or `run_pve`, if the program that it asks is installed.
+query() {
+    if ! command -v "${4:-perl}" >/dev/null 2>&1; then
+        note absent "commands/$2.txt" "${4:-perl} is not installed"
+        return
+    fi
+    kind=$2
+    while [ "${kind#*-}" != "$kind" ]; do kind=${kind%%-*}_${kind#*-}; done
+    title="query $kind"
+    "$1" "$2" "$3" perl "$work/queries.pl" "$kind" "$gathered"
+    title=''
+}
+
+guest_queries() {
+    query run guest-processes 10
+    query run_pve guest-states 10
+    query run host-capacity 10
+    query run id-ranges 10
+    [ ! -d sys/bus/pci/devices ] || query run pci-devices 10
+    [ ! -d sys/bus/usb/devices ] || query run usb-devices 10
+    query run inodes 10
+    query run referenced-paths 20
+    # This waits for a transaction group, which a suspended pool never finishes.
+    if [ -d sys/module/zfs ] && grep -qs '^# ended .*, ok,' "$gathered/commands/zpool-status.txt" &&
+        ! grep -qs SUSPENDED "$gathered/commands/zpool-status.txt"; then
+        query run zpool-history 10 zpool
+    fi
+}
+
+software_queries() {
+    query run unit-properties 15 systemctl
+    query run custom-units 10
+    query run package-states 15 dpkg
+    query run package-files 20 dpkg
+    query run apt-hooks 10
+    query run boot-kernels 10
+    query run file-times 10
+}
+
+access_queries() {
+    query run bridge-vlans 10 bridge
+    query run listening-ports 10 ss
+    query run web-clients 10
+    query run_pve accounts 10
+    query run_pve certificate-files 10 openssl
+    query run_pve ssh-host-keys 10
+    if grep -Eqs '^enable: *[1-9]' "$gathered/etc/pve/firewall/cluster.fw"; then query run_pve firewall-status 15 pve-firewall; fi
+}

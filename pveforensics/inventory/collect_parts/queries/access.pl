@@ -1,0 +1,101 @@
+# --- logins, certificates and SSH ---
+
+my $ACCESS_LOG_BYTES = 2 << 20;
+
+# pam_faillock stores 64 bytes for each failed login. The lowest bit of the status marks the valid records.
+sub failed_logins_of_root {
+    my @modules = grep { /^\s*auth\b.*pam_faillock/ } map { lines_of("etc/pam.d/$_") } names_in('etc/pam.d') or return;
+    my @settings = grep { !/^\s*#/ } lines_of('etc/security/faillock.conf'), @modules;
+    my %options = (deny => 3, unlock_time => 600, dir => '/run/faillock', map { /\b(deny|dir|(?:root_)?unlock_time)\s*=\s*(\S+)/g } @settings);
+    my @times;
+    if (open(my $tally, '<:raw', ".$options{dir}/root")) {
+        while ((read($tally, my $record, 64) // 0) == 64) {
+            my ($status, $time) = unpack 'x54 S Q', $record;
+            push @times, $time if $status & 1;
+        }
+    }
+    my ($newest) = sort { $b <=> $a } @times;
+    my $applies_to_root = grep { /even_deny_root|root_unlock_time/ } @settings;
+    my @limits = $applies_to_root ? (deny => $options{deny}, unlock_s => $options{root_unlock_time} // $options{unlock_time}) : ();
+    return (failures => scalar @times, last_failure => $newest, @limits);
+}
+
+sub query_accounts {
+    my %root;
+    for my $line (lines_of('etc/pve/user.cfg')) {
+        my ($user, $enabled, $expires) = $line =~ /^user:([^:]+):([01]):(\d*):/ or next;
+        my @state = (enabled => $enabled ? 'yes' : 'no', expires => $expires || '');
+        if ($user eq 'root@pam') {
+            %root = @state;
+        } elsif (!$enabled || ($expires && $expires < time)) {
+            row(user => $user, @state);
+        }
+    }
+    my %logins = (P => 'usable', L => 'locked', NP => 'none');
+    my ($status) = map { /^root (\w+)/ } try_command(qw(passwd -S root));
+    row(user => 'root@pam', %root{'enabled', 'expires'}, login => $logins{ $status // '' }, failed_logins_of_root());
+}
+
+# Return the state of a certificate or key file, and the public facts that openssl prints about it.
+sub read_with_openssl {
+    my ($path, @arguments) = @_;
+    return ($!{ENOENT} ? 'missing' : '', '') if !-e $path;
+    return ('empty', '') if -z _;
+    my $output = join "\n", try_command('openssl', @arguments, '-in', $path);
+    return ($? ? 'invalid' : 'present', $output);
+}
+
+sub epoch_of { return (try_command('date', '-d', $_[0], '+%s'))[0] // '' }
+
+sub query_certificate_files {
+    -d 'etc/pve/local' or die "/etc/pve/local does not exist\n";
+    for my $stem ('etc/pve/local/pve-ssl', 'etc/pve/local/pveproxy-ssl') {
+        my ($state, $certificate) = read_with_openssl("$stem.pem", qw(x509 -noout -enddate -pubkey));
+        my ($private, $public_part) = read_with_openssl("$stem.key", qw(pkey -pubout -passin pass:));
+        next if $stem =~ /pveproxy/ && $state eq 'missing' && $private eq 'missing';
+        my @facts = (state => $state, private => $private);
+        push @facts, matches => index($certificate, $public_part) < 0 ? 'no' : 'yes' if $certificate && $public_part;
+        push @facts, not_after => epoch_of("$1") if $certificate =~ /notAfter=(.*)/;
+        row(path => "/$stem.pem", @facts, modified => modified("$stem.pem"));
+    }
+}
+
+sub print_fingerprints {
+    my ($path, @origin) = @_;
+    require Digest::SHA;
+    require MIME::Base64;
+    for my $line (lines_of($path)) {
+        my ($type, $public_key) = $line =~ /\b((?:ssh|ecdsa)-\S+) (AAAA\S+)/ or next;
+        my $digest = Digest::SHA::sha256_base64(MIME::Base64::decode_base64($public_key));
+        row(@origin, type => $type, fingerprint => "SHA256:$digest", modified => modified($path));
+    }
+}
+
+sub query_ssh_host_keys {
+    print_fingerprints("etc/ssh/$_", origin => 'own') for grep { /^ssh_host_.*\.pub$/ } names_in('etc/ssh');
+    print_fingerprints("etc/pve/nodes/$_/ssh_known_hosts", origin => 'cluster', node => $_) for names_in('etc/pve/nodes');
+}
+
+sub network_of {
+    my ($address) = @_;
+    return "$1.0/24" if $address =~ /(\d+\.\d+\.\d+)\.\d+$/;
+    require Socket;
+    my $packed = Socket::inet_pton(Socket::AF_INET6(), $address) // return '';
+    return Socket::inet_ntop(Socket::AF_INET6(), pack('a8 x8', $packed)) . '/64';
+}
+
+# Only the networks of logged-in users are printed. Addresses, names and URLs stay on the node without --access-logs.
+sub query_web_clients {
+    my (%requests, %newest);
+    for my $path ('var/log/pveproxy/access.log.1', 'var/log/pveproxy/access.log') {
+        open(my $log, '<', $path) or next;
+        readline $log if seek($log, -$ACCESS_LOG_BYTES, 2);
+        while (my $line = <$log>) {
+            my ($address, $day, $month, $year, $time) = $line =~ m{^(\S+) \S+ \S+@\S+ \[(\d+)/(\w+)/(\d+):([\d:]+ [+-]\d+)\]} or next;
+            my $network = network_of($address) or next;
+            $requests{$network}++;
+            $newest{$network} = $month =~ /\d/ ? "$year-$month-$day $time" : "$day $month $year $time";
+        }
+    }
+    row(network => $_, requests => $requests{$_}, last => epoch_of($newest{$_})) for sort keys %requests;
+}
