@@ -44,6 +44,7 @@ class ResourceKind(StrEnum):
     VNET = "vnet"
     ZONE = "zone"
     VLAN = "vlan"
+    VLAN_TAG = "tag"
     BOND = "bond"
     NIC = "nic"
     ROUTE = "route"
@@ -51,6 +52,7 @@ class ResourceKind(StrEnum):
     JOB = "job"
     BACKUP_JOB = "backup_job"
     HA_RESOURCE = "ha_resource"
+    HA_GROUP = "ha_group"
     HA_RULE = "ha_rule"
     NODE = "node"
     ADDRESS = "address"
@@ -98,9 +100,15 @@ class DefectKind(StrEnum):
     FULL = "full"
     NO_INODES = "no_inodes"
     READ_ONLY = "read_only"
+    NOT_EXECUTABLE = "not_executable"
+    NO_IOMMU = "no_iommu"
     INSUFFICIENT = "insufficient"
     MISMATCH = "mismatch"
     IN_USE = "in_use"
+
+
+_WRITE_DEFECTS = frozenset({DefectKind.FULL, DefectKind.NO_INODES, DefectKind.READ_ONLY})
+"""A resource with one of these defects is still there and can be read."""
 
 
 class Defect(Struct, frozen=True):
@@ -127,7 +135,7 @@ class Requirement(Struct, frozen=True):
     defect: Defect | None = None
     """Why the resource does not suit this user, although it may suit others."""
     needed: int = 1
-    """How many of the resources must work, which is more than one for RAIDZ."""
+    """How many of the resources must work, which is more than one for RAIDZ, and none if they are optional."""
 
 
 class ResourceState(Struct, frozen=True):
@@ -141,6 +149,8 @@ class ResourceState(Struct, frozen=True):
     """Whether `requirements` has everything that the resource needs."""
     since: Instant | None = None
     """The last change or boot before which the requirements may have been different."""
+    is_working: bool = False
+    """Whether the resource is shown to work, so that nothing below it can be missing or down."""
 
 
 class UnmetRequirement(Struct, frozen=True):
@@ -183,18 +193,22 @@ class UnmetRequirement(Struct, frozen=True):
 class Dependencies:
     """The requirements of `users` and of everything below them. Without arguments, everything is unknown.
 
-    `describe` looks up one resource.
+    `describe` looks up one resource. `others` are not expected to work, such as a spare bridge, but `users_of`
+    finds them too.
     """
 
     def __init__(
-        self, users: Iterable[Resource] = (), describe: Callable[[Resource], ResourceState] | None = None
+        self,
+        users: Iterable[Resource] = (),
+        describe: Callable[[Resource], ResourceState] | None = None,
+        others: Iterable[Resource] = (),
     ) -> None:
         self.users = tuple(dict.fromkeys(users))
         self._describe = describe
         self._states: dict[Resource, ResourceState] = {}
         self._unmet: dict[Resource, list[UnmetRequirement]] = {}
         self._guests = {user.name: user for user in self.users if user.kind is ResourceKind.GUEST}
-        self._in_use = {resource: self.state_of(resource) for resource in self._walk(self.users, None)}
+        self._in_use = {resource: self.state_of(resource) for resource in self._walk((*self.users, *others), None)}
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Dependencies) and self._in_use == other._in_use
@@ -228,7 +242,9 @@ class Dependencies:
         return [
             requirement
             for requirement in self.state_of(user).requirements
-            if requirement not in decided and not any(self.state_of(each).is_seen for each in requirement.any_of)
+            if requirement.needed
+            and requirement not in decided
+            and not any(self.state_of(each).is_seen for each in requirement.any_of)
         ]
 
     def needs_of(self, user: Resource, at: Instant | None = None) -> list[Resource]:
@@ -295,14 +311,26 @@ class Dependencies:
                 continue
             for unmet in (unmet for chains in by_resource for unmet in chains):
                 found.setdefault((unmet.key, unmet.resource), unmet)
-        self._unmet[user] = list(found.values())
+        is_working = self.state_of(user).is_working
+        self._unmet[user] = [unmet for unmet in found.values() if not is_working or unmet.defect.kind in _WRITE_DEFECTS]
         return self._unmet[user]
 
     def _follow(self, requirement: Requirement, resource: Resource, depth: int) -> list[UnmetRequirement]:
         """Return why one resource does not meet a requirement. A defect further down explains those above it."""
         if requirement.defect is not None:
             return [UnmetRequirement((requirement,), resource, requirement.defect)]
-        if below := self._find_unmet(resource, depth + 1):
-            return [replace(unmet, chain=(requirement, *unmet.chain)) for unmet in below]
+        below = self._find_unmet(resource, depth + 1)
+        found = [replace(unmet, chain=(requirement, *unmet.chain)) for unmet in below]
         defect = self.state_of(resource).defect
-        return [UnmetRequirement((requirement,), resource, defect)] if defect else []
+        if defect is not None and not any(_explains(unmet, defect) for unmet in below):
+            found.insert(0, UnmetRequirement((requirement,), resource, defect))
+        if requirement.purpose is RequirementPurpose.START:  # An ISO image or a script is only read.
+            return [unmet for unmet in found if unmet.defect.kind not in _WRITE_DEFECTS]
+        return found
+
+
+def _explains(unmet: UnmetRequirement, defect: Defect) -> bool:
+    """Return whether what a resource lacks accounts for its own defect. A full disk does not remove a volume."""
+    if unmet.defect.kind in _WRITE_DEFECTS:
+        return defect.kind in _WRITE_DEFECTS
+    return unmet.purpose is not RequirementPurpose.REACH

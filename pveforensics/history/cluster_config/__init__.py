@@ -68,9 +68,22 @@ class Disk(Struct, frozen=True):
         return self.options.get("shared") == "1"
 
     @property
+    def holds_data(self) -> bool:
+        """Whether it is a volume that the running guest depends on. A CD/DVD image is not."""
+        return bool(self.storage) and self.kind in ("disk", "efi", "tpm", "rootfs", "mount", "vmstate")
+
+    @property
     def replicated(self) -> bool:
         """Whether replication includes the disk."""
         return self.options.get("replicate", "1") != "0"
+
+
+class LxcEntry(Struct, frozen=True):
+    """A raw LXC option of a container, such as `lxc.idmap`. Unlike other options, it may be repeated."""
+
+    key: str
+    value: str
+    evidence: Evidence | None
 
 
 class Guest(Struct, frozen=True):
@@ -95,6 +108,12 @@ class Guest(Struct, frozen=True):
     came_from: str = ""
     incomplete_snapshots: Mapping[str, Evidence] = field(default_factory=dict)
     """The `snapstate` line of each snapshot whose creation or removal has not finished."""
+    lxc_entries: tuple[LxcEntry, ...] = ()
+
+    @property
+    def storages(self) -> tuple[str, ...]:
+        """The storages that the running guest depends on."""
+        return tuple(dict.fromkeys(disk.storage for disk in self.disks if disk.holds_data))
 
     @property
     def template(self) -> bool:
@@ -128,6 +147,25 @@ class Storage(Struct, frozen=True):
     def servers(self) -> tuple[str, ...]:
         """The addresses or names of the servers, portals or monitors, as storage.cfg writes them."""
         return split_words(" ".join(self.options.get(key, "") for key in SERVER_OPTIONS))
+
+    @property
+    def base(self) -> str:
+        """The iSCSI storage on which an LVM storage lies, or the empty text."""
+        return self.options.get("base", "").partition(":")[0]
+
+    @property
+    def thin_pool(self) -> str:
+        """The LVM thin pool, such as `pve/data`, or the empty text."""
+        is_thin = self.options.keys() >= {"vgname", "thinpool"}
+        return f"{self.options['vgname']}/{self.options['thinpool']}" if is_thin else ""
+
+    @property
+    def required_mount_point(self) -> str:
+        """The path that the `is_mountpoint` option requires to be mounted, or the empty text."""
+        if not is_set(self.options, "is_mountpoint"):
+            return ""
+        value = self.options["is_mountpoint"]
+        return (value if value.startswith("/") else self.options.get("path", "")).rstrip("/")
 
     @property
     def mounted_by_hand(self) -> str:

@@ -16,6 +16,7 @@ from pveforensics.history.cluster_config import (
     Disk,
     Guest,
     HaResource,
+    LxcEntry,
     NodeDatasets,
     ReplicationJob,
     Storage,
@@ -76,7 +77,7 @@ def configuration_of_view(view: TimelineIndex) -> Configuration:
         apart=guests_kept_apart(valid_rules),
         together=guests_kept_together(valid_rules),
         ignored=ignored,
-        mappings=_resource_mappings(copies),
+        mappings=_resource_mappings(view),
         listings=_read_by_node(copies, "zfs_list", _merge_zfs_lists),
         volumes=_read_by_node(copies, "lvs", _logical_volumes),
         status=_read_by_node(copies, "pvesm_status", _storage_status),
@@ -147,10 +148,15 @@ def _storages(copies: CopiesOfEtcPve) -> dict[str, Storage] | None:
     return {row["_id"]: _storage(row, line) for row, line in sections}
 
 
-def _resource_mappings(copies: CopiesOfEtcPve) -> set[tuple[str, str, str]] | None:
-    """Return the type, name and node of each mapping entry, or None if the bundle has no mapping file."""
+def mapping_files(view: TimelineIndex) -> dict[str, Snapshot]:
+    """Return the best copy of each file of resource mappings, by their type."""
     # The copies are sorted best first, so reversing them lets the best one overwrite the others.
-    best_of_type = {dump.fields.get("type", ""): dump for dump in reversed(copies.uncut("mapping"))}
+    return {dump.fields.get("type", ""): dump for dump in reversed(copies_of_view(view).uncut("mapping"))}
+
+
+def _resource_mappings(view: TimelineIndex) -> set[tuple[str, str, str]] | None:
+    """Return the type, name and node of each mapping entry, or None if the bundle has no mapping file."""
+    best_of_type = mapping_files(view)
     if not best_of_type:
         return None
     return {(kind, row["_id"], row.get("node", "")) for kind, dump in best_of_type.items() for row in dump.rows}
@@ -216,10 +222,17 @@ def _guest(dump: Snapshot, kind: str, vmid: str) -> Guest:
         disks=tuple(disk for disk in disks if disk),
         snapshots=tuple(dict.fromkeys(snapshots)),
         incomplete_snapshots=_incomplete_snapshots(dump),
+        lxc_entries=tuple(_lxc_entries(dump, current_rows)),
         options=options,
         lines=lines,
         evidence=dump.evidence[0] if dump.evidence else None,
     )
+
+
+def _lxc_entries(dump: Snapshot, rows: Iterable[Mapping[str, str]]) -> list[LxcEntry]:
+    return [
+        LxcEntry(row["key"], row["value"], evidence_of_row(dump, row)) for row in rows if row["key"].startswith("lxc.")
+    ]
 
 
 def _incomplete_snapshots(dump: Snapshot) -> dict[str, Evidence]:

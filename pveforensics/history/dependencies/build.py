@@ -7,18 +7,37 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
 from pveforensics.history.cluster_config.build import configuration_of_view
-from pveforensics.history.dependencies import guests
+from pveforensics.history.cluster_config.interfaces import network_of
+from pveforensics.history.dependencies import devices, disks, guests, jobs, mounts, network, storage
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import Dependencies, Requirement, Resource, ResourceKind, ResourceState
 
-BUILDERS: tuple[Callable[[TimelineIndex], Iterable[Requirement]], ...] = ()
+BUILDERS: tuple[Callable[[TimelineIndex], Iterable[Requirement]], ...] = (jobs.build,)
 """The functions that list requirements outright. Their users become users of the model."""
 
 DESCRIBERS: Mapping[ResourceKind, Callable[[TimelineIndex, Resource], ResourceState]] = {
     ResourceKind.GUEST: guests.describe_guest,
-    ResourceKind.VOLUME: guests.describe_volume,
-    ResourceKind.STORAGE: guests.describe_storage,
-    ResourceKind.BRIDGE: guests.describe_bridge,
+    ResourceKind.VOLUME: storage.describe_volume,
+    ResourceKind.STORAGE: storage.describe_storage,
+    ResourceKind.MOUNT: mounts.describe_mount,
+    ResourceKind.PATH: mounts.describe_path,
+    ResourceKind.DEVICE: mounts.describe_path,
+    ResourceKind.DATASET: disks.describe_dataset,
+    ResourceKind.POOL: disks.describe_pool,
+    ResourceKind.THIN_POOL: disks.describe_thin_pool,
+    ResourceKind.VOLUME_GROUP: disks.describe_volume_group,
+    ResourceKind.DISK: disks.describe_disk,
+    ResourceKind.MAPPING: devices.describe_mapping,
+    ResourceKind.PCI_DEVICE: devices.describe_pci_device,
+    ResourceKind.USB_DEVICE: devices.describe_usb_device,
+    ResourceKind.SERVER: network.describe_server,
+    ResourceKind.ROUTE: network.describe_route,
+    ResourceKind.VNET: network.describe_vnet,
+    ResourceKind.ZONE: network.describe_zone,
+    ResourceKind.BRIDGE: network.describe_interface,
+    ResourceKind.BOND: network.describe_interface,
+    ResourceKind.VLAN: network.describe_interface,
+    ResourceKind.NIC: network.describe_interface,
 }
 """The function that looks up a resource of each kind, on any node."""
 
@@ -35,7 +54,7 @@ def dependencies_of_view(view: TimelineIndex) -> Dependencies:
             return state
         return replace(state, requirements=(*state.requirements, *listed[resource]))
 
-    return Dependencies((*_configured_users(view), *listed), describe)
+    return Dependencies((*_configured_users(view), *listed), describe, _parts_of_nodes(view))
 
 
 def _configured_users(view: TimelineIndex) -> Iterator[Resource]:
@@ -43,7 +62,16 @@ def _configured_users(view: TimelineIndex) -> Iterator[Resource]:
     configuration = configuration_of_view(view)
     for guest in configuration.guests.values():
         yield Resource(ResourceKind.GUEST, guest.sid, guest.node)
-    for storage in (configuration.storages or {}).values():
-        for node in configuration.nodes:
-            if storage.is_usable_on(node) and not storage.disabled:
-                yield Resource(ResourceKind.STORAGE, storage.id, node)
+    for section in (configuration.storages or {}).values():
+        for node in dict.fromkeys((*configuration.nodes, *view.nodes)):
+            if section.is_usable_on(node) and not section.disabled:
+                yield Resource(ResourceKind.STORAGE, section.id, node)
+
+
+def _parts_of_nodes(view: TimelineIndex) -> Iterator[Resource]:
+    """Yield the interfaces, VNets and mount points of all nodes, whether or not anything uses them."""
+    for node in view.nodes:
+        interfaces = network_of(view, node)
+        yield from map(interfaces.resource, (*interfaces.stanzas, *interfaces.bridges))
+        yield from (Resource(ResourceKind.VNET, name, node) for name in sorted(configuration_of_view(view).vnets))
+        yield from (Resource(ResourceKind.MOUNT, path, node) for path in mounts.known_mounts(view, node))

@@ -109,6 +109,7 @@ _IFACE = LazyPattern(
     r"^iface\s+(?P<name>[\w.:-]{1,15})(?:\s+(?P<family>inet6?|can))?(?:\s+(?P<method>\w+))?\s*$", re.ASCII
 )
 _OPTION = LazyPattern(r"^\s+(?P<key>[a-z][\w-]*)\s+(?P<value>\S.*?)\s*$", re.ASCII)
+_CITED_OPTIONS = ("address", "gateway", "-ports", "slaves", "-bonds", "-vids", "-raw-device")
 _TOP = LazyPattern(r"^(?:auto|allow-\w+|source(?:-directory)?|mapping|iface)\b")
 
 
@@ -156,9 +157,9 @@ def read_interfaces(page: DocumentPage) -> DocumentReading:
 
 
 def _add_option(row: dict[str, str], key: str, value: str, number: int, text: str) -> None:
-    """Add an option to an interface. The line of its first address is kept as `_address_line` and `_address_text`."""
-    if key == "address" and key not in row:
-        row |= {"_address_line": str(number), "_address_text": text}
+    """Add an option to an interface. The first line of one that findings cite is kept as `_KEY_line` and `_KEY_text`."""
+    if key.endswith(_CITED_OPTIONS) and key not in row:
+        row |= {f"_{key}_line": str(number), f"_{key}_text": text}
     row[key] = f"{row[key]} {value}"[:1000] if key in row else value
 
 
