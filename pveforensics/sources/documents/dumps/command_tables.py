@@ -143,7 +143,7 @@ def _backup(found: re.Match[str]) -> dict[str, str]:
 
 
 def _node_metrics(found: re.Match[str]) -> dict[str, str]:
-    """Return the row of a node, with the `time` of its last metrics and, if sent, `uptime` and `booted`.
+    """Return the row of a node, with the `time` of its last metrics and, if sent, `uptime`, `booted` and `cpus`.
 
     The row of a guest has its `vmid` and `status`, and an empty `name`.
     """
@@ -152,7 +152,8 @@ def _node_metrics(found: re.Match[str]) -> dict[str, str]:
     since = (
         {"uptime": found["uptime"], "booted": str(int(found["time"]) - int(found["uptime"]))} if found["uptime"] else {}
     )
-    return {"name": found["name"], "time": found["time"], **since}
+    cpus = {"cpus": found["cpus"]} if found["cpus"] else {}
+    return {"name": found["name"], "time": found["time"], **since, **cpus}
 
 
 _RAID_STATES = (
