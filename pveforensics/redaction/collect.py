@@ -6,7 +6,8 @@ import urllib.parse
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 
-from pveforensics.common.masking import MASK, mask_secrets
+from pveforensics.common.marks import MASK, WITHHELD
+from pveforensics.common.masking import mask_secrets
 from pveforensics.metrics.columns import find_subject
 from pveforensics.redaction import addresses, words
 from pveforensics.resources import read_table
@@ -17,12 +18,15 @@ KIND_OF_FIELD = {field: kind for kind, fields in FORMS["fields"].items() for fie
 _ANYWHERE = [(hints.split() or [""], re.compile(form)) for hints, form in FORMS["anywhere"]]
 _QUOTED = [(hints.split() or [""], re.compile(form)) for hints, form in FORMS["quoted"]]
 _NAME = re.compile(r"\w[\w.+$-]*")
+_USER_NAME = re.compile(r"\w[\w.+$'|#=~-]*")
+_LONGEST_UID = 10
 _SHARE_NAME = re.compile(r"\w[\w.+$&'() -]*")
 _BEFORE_VERSION = re.compile(r"(?i)\b(?:version|ver|firmware|fw|bios|rev|revision|release|driver)\w*[\s:=.('\"]*\Z")
 _AFTER_VERSION = re.compile(r"[+~]|-(?:\d+(?![\d.])|pve|k\b)")
 _STANDARD_INTERFACE = re.compile(
     r"(?:(?:vmbr|bond|eth|vlan|nic|ib|wg|tun|tap|veth|fwbr|fwpr|fwln)\d\w*|(?:en|wl|ib)[opsxP]\w*\d\w*|lo)(?:[.:]\d+)*"
 )
+_NUMBERED_INTERFACE = re.compile(r"(?:vmbr|bond|eth|vlan|nic|tap|veth|fwbr|fwpr|fwln|en[ops])\d[\dfinpsv.]*|ovs-system")
 _DESCRIBED_UNIT = re.compile(r"(?P<name>[^\s@]+)(?:@\S*)?\.[a-z]+(?: - (?P<description>.+))?")
 _VOLUME = re.compile(r"(?:vm|base|subvol)-\d+-.*|__.*")
 _SYSTEM_FOLDERS = re.compile(r"(?:^|/)(?:etc|var|proc|sys|run|usr|lib)/.*|UPID.*")
@@ -133,7 +137,7 @@ class Collector:
         value = mask_secrets(value)
         # Numbered keys such as `net0` and `net1` hold the same kind of value.
         kind = KIND_OF_FIELD.get(key.rstrip("0123456789"))
-        if key in ACTOR_FIELDS and "@" in value:  # Other actors, such as HA, are not users.
+        if key in ACTOR_FIELDS and ("@" in value or "\\" in value):  # Other actors, such as HA, are not users.
             kind = "user"
         if kind in ("text", "share"):
             self.add(kind, value)
@@ -206,6 +210,8 @@ class Collector:
         """Remember a host name. `db.example.com` and `db.lan` are a host plus a domain, unlike `example.com`."""
         if not _NAME.fullmatch(value) or not re.search(r"[a-z]", value) or words.is_public_domain(value):
             return
+        if _NUMBERED_INTERFACE.fullmatch(value):
+            return  # The field `master` holds a node in the HA status, but a bridge or bond in a list of interfaces.
         short, _, domain = value.partition(".")
         if not domain:
             self.found["host"][short] = None
@@ -235,13 +241,19 @@ class Collector:
             self.add("name", labels[0])
 
     def _add_user(self, value: str) -> None:
-        """Remember the parts of a Proxmox VE user id, `user@realm!token`. Standard accounts are skipped."""
-        user, _, rest = value.partition("@")
-        realm, _, token = rest.partition("!")
-        if _NAME.fullmatch(user) and not user.isdecimal() and user not in words.EVERYBODY | {"backup"}:
+        r"""Remember the parts of a user id, `user@realm!token`. Standard accounts are skipped.
+
+        The user of a directory can be `DOMAIN\user`, and that of an OpenID realm a mail address or any other claim.
+        """
+        login, _, token = value.partition("!")
+        account, *realms = login.split("@")
+        *domains, user = account.split("\\")
+        is_uid = user.isdecimal() and len(user) <= _LONGEST_UID
+        if _USER_NAME.fullmatch(user) and not is_uid and user not in words.EVERYBODY | {"backup"}:
             self.found["user"][user] = None
-        if _NAME.fullmatch(realm):
+        for realm in filter(_NAME.fullmatch, (*domains, *realms)):
             self.add("domain" if "." in realm else "realm", realm)
+        if realms:
             self.add("token", token)
 
     def _add_person(self, value: str) -> None:
@@ -311,7 +323,7 @@ class Collector:
     def _add_text(self, value: str) -> None:
         """Remember a free text such as a comment, unless it has no word or is only a template like `{{guestname}}`."""
         is_template = re.fullmatch(r"(?:\{\{\w+\}\}\W*)+", value.strip("'\""))
-        if len(value) > 3 and value != MASK and re.search(r"[^\W\d]{3}", value) and not is_template:
+        if len(value) > 3 and value not in (MASK, WITHHELD) and re.search(r"[^\W\d]{3}", value) and not is_template:
             self.found["text"][value] = None
 
 
