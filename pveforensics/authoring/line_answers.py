@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.authoring.line_reasons import find_stated_reason, load_error_checks
 from pveforensics.authoring.single_lines import LineRecognizer, RecognizedLine
 from pveforensics.common.masking import mask_secrets
+from pveforensics.common.raw_lines import shown_line, withhold_from_message
 from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.error_parts import ErrorParts, split_error
 from pveforensics.rulepack import RulePack, load_pack, rule_folders
@@ -88,7 +89,8 @@ class LineExplainer:
         answer = LineAnswer(text, line.program, line.message, None, VerdictEntry(LineVerdict.UNKNOWN))
         if self._pack.alarms.weigh(line.program, line.message) < TROUBLE:
             return answer
-        parts = split_error(mask_secrets(line.program), mask_secrets(line.message), self._pack.error_structure)
+        message = withhold_from_message(line.program, mask_secrets(line.message))
+        parts = split_error(mask_secrets(line.program), message, self._pack.error_structure)
         return replace(answer, parts=parts) if parts.class_ or parts.subject.name or parts.module else answer
 
     def _answer_routine(self, text: str) -> LineAnswer | None:
@@ -191,9 +193,9 @@ def _summarize(answer: LineAnswer, verdicts: Counter[LineVerdict]) -> LineAnswer
     """Return an answer with its counts and with secrets masked."""
     return replace(
         answer,
-        text=mask_secrets(answer.text),
+        text=shown_line(answer.text),
         program=mask_secrets(answer.program),
-        message=mask_secrets(answer.message),
+        message=withhold_from_message(answer.program, mask_secrets(answer.message)),
         count=verdicts.total(),
         count_with_verdict=verdicts[answer.entry.verdict],
     )

@@ -6,7 +6,8 @@ from msgspec.structs import replace
 
 from pveforensics import model
 from pveforensics.case import schema
-from pveforensics.common.masking import mask_lines, mask_secrets
+from pveforensics.common.masking import mask_secrets
+from pveforensics.common.raw_lines import shown_line, shown_with_context
 from pveforensics.model import content_id
 
 EVIDENCE_PER_PART = 60  # A finding, cause, interval or event cites at most this many lines. A storm also has its count.
@@ -54,7 +55,7 @@ def sorted_evidence(cited: CitedLines, sources: Iterable[schema.Source]) -> dict
 def mask_evidence(line: model.Evidence) -> schema.Evidence:
     """Return a line and its context with the secrets masked, and with the position of its match adjusted."""
     before = len(line.before)
-    around = mask_lines([*line.before, line.text, *line.after])
+    around = shown_with_context(line.before, line.text, line.after)
     text = around[before]
     return schema.Evidence(
         path=mask_secrets(line.path),
@@ -75,6 +76,6 @@ def _moved_match(line: model.Evidence, masked: str) -> tuple[int, int] | None:
     if line.match is None:
         return None
     begin, end = line.match
-    first, last = len(mask_secrets(line.text[:begin])), len(masked) - (len(line.text) - end)
-    is_whole = masked.startswith(mask_secrets(line.text[:begin])) and masked.endswith(line.text[end:]) and first <= last
+    first, last = len(shown_line(line.text[:begin])), len(masked) - (len(line.text) - end)
+    is_whole = masked.startswith(shown_line(line.text[:begin])) and masked.endswith(line.text[end:]) and first <= last
     return (first, last) if is_whole else None

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Mapping
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.common.masking import change_texts, collect_secrets, mask_lines, mask_texts
-from pveforensics.common.typed_input import omit_from_fields
+from pveforensics.common.masking import change_texts, collect_secrets, mask_secrets, mask_texts
+from pveforensics.common.raw_lines import shown_fields, shown_with_context, withhold_from_message
 from pveforensics.model.known_secrets import KnownSecrets
 
 _QUOTED_COMMAND = 100  # A sentence quotes this many characters of a command.
@@ -18,23 +18,33 @@ def mask_document(document: schema.Document) -> schema.Document:
     with collect_secrets() as found:
         evidence = {key: _mask_line(line) for key, line in document.evidence.items()}
         masked = mask_texts(_omit_typed_fields(replace(document, evidence={}), document.evidence))
-    return remove_secrets(replace(masked, evidence=evidence), found)
+    excerpts = [_withhold_from_excerpt(excerpt) for excerpt in masked.log_excerpts]
+    return remove_secrets(replace(masked, evidence=evidence, log_excerpts=excerpts), found)
+
+
+def _withhold_from_excerpt(excerpt: schema.LogExcerpt) -> schema.LogExcerpt:
+    lines = [replace(line, text=withhold_from_message(line.program, line.text)) for line in excerpt.lines]
+    return replace(excerpt, lines=lines)
 
 
 def _omit_typed_fields(document: schema.Document, evidence: Mapping[str, schema.Evidence]) -> schema.Document:
     """Return a stored report without typed input in the fields of its events and in the sentences that quote them."""
     events = []
-    commands: dict[str, str] = {}
+    shortened: dict[str, str] = {}
     for event in document.events:
         line = next((evidence[key].text for key in event.evidence if key in evidence), "")
-        fields = omit_from_fields(event.fields, line)
+        fields = shown_fields(event.fields, line)
         events.append(replace(event, fields=dict(fields)))
-        command = event.fields.get("command", "")
-        if command != fields.get("command", ""):
-            commands[command] = commands[command[:_QUOTED_COMMAND]] = fields["command"]
-    if commands:
-        quoted = re.compile("|".join(map(re.escape, sorted(commands, key=len, reverse=True))))
-        document = change_texts(document, lambda text: quoted.sub(lambda found: commands[found[0]], text))
+        for name, text in event.fields.items():
+            if text != fields[name] and " " in text:
+                shortened[text] = shortened[text[:_QUOTED_COMMAND]] = fields[name]
+    for unexplained in document.unexplained:
+        shown = withhold_from_message(unexplained.program, mask_secrets(unexplained.text))
+        if shown != unexplained.text:
+            shortened[unexplained.text] = shown
+    if shortened:
+        quoted = re.compile("|".join(map(re.escape, sorted(shortened, key=len, reverse=True))))
+        document = change_texts(document, lambda text: quoted.sub(lambda found: shortened[found[0]], text))
     return replace(document, events=events)
 
 
@@ -56,7 +66,7 @@ def remove_from_lines(evidence: Mapping[str, schema.Evidence], known: KnownSecre
 def _mask_line(line: schema.Evidence) -> schema.Evidence:
     """Return a stored line with its secrets masked. It is masked with its context, as a secret can span lines."""
     before = len(line.before)
-    around = mask_lines([*line.before, line.text, *line.after])
+    around = shown_with_context(line.before, line.text, line.after)
     masked = replace(line, before=around[:before], text=around[before], after=around[before + 1 :])
     return _with_moved_match(line, mask_texts(masked))
 

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.common.marks import WITHHELD
+from pveforensics.common.marks import MASK, WITHHELD
 from pveforensics.resources import read_table
 
 _TABLE = read_table(__file__, "command_lines.toml")
@@ -28,7 +28,14 @@ _ARGUMENTS = {
     for programs, expression in _TABLE["arguments"].items()
     for program in programs.split()
 }
+_HOOK_ARGUMENTS = _ARGUMENTS.pop("*")
 KNOWN_PROGRAMS = frozenset(_ARGUMENTS)
+_COMPOSED = LazyPattern(_TABLE["composed"])
+
+
+def is_composed_command(command: str) -> bool:
+    """Return whether a command that Proxmox VE ran has only arguments that Proxmox VE chose."""
+    return _COMPOSED.match(command) is not None
 
 
 def shorten_command(command: str) -> str:
@@ -57,8 +64,8 @@ def _shown_parts(command: str, *, is_first: bool) -> Iterator[str]:
         return
     if assignments:
         yield WITHHELD
-    arguments = known_arguments.match(command, program.end()) if known_arguments else None
+    arguments = (known_arguments or _HOOK_ARGUMENTS).match(command, program.end())
     end = (arguments or program).end()
     yield command[program.start() : end]
-    if command[end:].strip():
-        yield WITHHELD
+    if rest := command[end:].strip():
+        yield rest if rest in (MASK, "…") else WITHHELD

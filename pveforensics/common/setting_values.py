@@ -3,6 +3,8 @@
 A value is withheld unless setting_values.toml lists its key, so a key that nobody has thought of reveals nothing.
 """
 
+from collections.abc import Iterator
+
 from pveforensics.common.command_lines import shorten_command
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.marks import WITHHELD
@@ -15,6 +17,7 @@ _FREE_TEXT_KEYS = frozenset(_TABLE["free_text"].split())
 _LISTED_KEYS = _SHOWN_KEYS | _COMMAND_KEYS | _FREE_TEXT_KEYS
 _HARMLESS_VALUE = LazyPattern(_TABLE["harmless_value"])
 _FREE_TEXT_PROPERTY = LazyPattern(_TABLE["free_text_property"])
+_BEFORE_OPTION = LazyPattern(r" (?=--?[a-z][\w.-]*(?: |$))")
 _NUMBER = LazyPattern(r"\d+")
 _MOST_KEY_PARTS = 4
 
@@ -35,9 +38,32 @@ def shown_value(key: str, value: str) -> str:
     return WITHHELD
 
 
-def is_listed_key(key: str) -> bool:
-    """Return whether a word is known as the key of a setting."""
-    return bool(_listed_key(key))
+def shown_options(options: str) -> str:
+    """Return a list such as `-description a note -memory 4096` with each value as outputs may show it."""
+    lead, *listed = _BEFORE_OPTION.split(f" {options}")
+    shown = [lead]
+    for position, option in enumerate(listed):
+        key, _, value = option.partition(" ")
+        visible = shown_value(key.lstrip("-"), value)
+        takes_text = visible == WITHHELD or holds_user_text(key.lstrip("-"))
+        if not takes_text:
+            shown.append(f"{key} {visible}".rstrip())
+            continue
+        # Values are logged without quotes, so that free text can look like further options.
+        later = listed[position + (1 if value else 2) :]
+        return " ".join([*shown, key, visible or WITHHELD, *_options_after_text(later)]).lstrip()
+    return " ".join(shown).lstrip()
+
+
+def _options_after_text(candidates: list[str]) -> Iterator[str]:
+    """Yield those of the possible options after a free text that have a known key and a value of one word."""
+    for option in candidates:
+        key, _, value = option.partition(" ")
+        name = key.lstrip("-")
+        if holds_user_text(name):
+            yield f"{key} {WITHHELD}"
+        elif _listed_key(name) and " " not in value:
+            yield f"{key} {shown_value(name, value)}".rstrip()
 
 
 def holds_user_text(key: str) -> bool:

@@ -1,21 +1,21 @@
-"""Leaves out what people have typed: the arguments of sudo and cron commands, and the names of failed logins.
+"""Leaves out what people have typed where a known message repeats it: commands, options and the names of failed logins.
 
-No pattern can tell a password from another argument, so only what typed_input.toml lists as harmless is shown.
+No pattern can tell a password from another argument, so only what is known to be harmless is shown.
 Outputs get this through `masking.mask_secrets`.
 """
 
+import functools
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
-from pveforensics.common.command_lines import shorten_command
+from pveforensics.common.command_lines import is_composed_command, shorten_command
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.common.marks import MASK
+from pveforensics.common.marks import MASK, WITHHELD
+from pveforensics.common.setting_values import shown_options
 from pveforensics.resources import read_table
 
 _TABLE = read_table(__file__, "typed_input.toml")
 TYPED_INPUT_HINTS: tuple[str, ...] = tuple(_TABLE["hints"])
-_COMMANDS = tuple(LazyPattern(expression, re.MULTILINE) for expression in _TABLE["commands"])
-_OMITTED = tuple(LazyPattern(expression, re.MULTILINE) for expression in _TABLE["omitted"])
 
 
 def may_hold_typed_input(lowercase: str) -> bool:
@@ -27,36 +27,33 @@ def omit_typed_input(text: str) -> str:
     """Return a log line or its message with a mask in place of typed input. Doing this twice changes nothing more."""
     if not may_hold_typed_input(text.lower()):
         return text
-    for pattern in _COMMANDS:
-        text = pattern.sub(lambda found: _with_value(found, shorten_command(found["value"])), text)
-    for pattern in _OMITTED:
-        text = pattern.sub(_omit_value, text)
+    for pattern, show in _FORMS:
+        text = pattern.sub(functools.partial(_with_shown_value, show), text)
     return text
 
 
-def omit_from_fields(fields: Mapping[str, str], line: str) -> Mapping[str, str]:
-    """Return the fields of an event without the command arguments or the user that are left out of its line.
-
-    Sentences are written from fields, and nothing marks typed input there.
-    """
-    if "command" not in fields and "user" not in fields:
-        return fields
-    shown = omit_typed_input(line)
-    if shown == line:
-        return fields
-    changed = dict(fields)
-    if fields.get("command", "") not in shown:
-        changed["command"] = shorten_command(fields["command"])
-    if fields.get("user", "") not in shown:
-        changed["user"] = MASK
-    return changed
-
-
-def _omit_value(found: re.Match[str]) -> str:
-    is_public = found["value"].strip('"] ') in _TABLE["public_logins"]
-    return found[0] if is_public else _with_value(found, MASK)
-
-
-def _with_value(found: re.Match[str], value: str) -> str:
+def _with_shown_value(show: Callable[[str], str], found: re.Match[str]) -> str:
+    if found["value"] == MASK:
+        return found[0]
     start, end = found.span("value")
-    return found.string[found.start() : start] + value + found.string[end : found.end()]
+    return found.string[found.start() : start] + show(found["value"]) + found.string[end : found.end()]
+
+
+def _shown_failed_command(command: str) -> str:
+    return command if is_composed_command(command) else shorten_command(command)
+
+
+def _shown_login(name: str) -> str:
+    return name if name.strip('"] ') in _TABLE["public_logins"] else MASK
+
+
+_SHOW_BY_LIST: Mapping[str, Callable[[str], str]] = {
+    "commands": shorten_command,
+    "failed_commands": _shown_failed_command,
+    "options": shown_options,
+    "withheld": lambda _: WITHHELD,
+    "failed_logins": _shown_login,
+}
+_FORMS = tuple(
+    (LazyPattern(expression, re.MULTILINE), show) for name, show in _SHOW_BY_LIST.items() for expression in _TABLE[name]
+)

@@ -13,7 +13,9 @@ from msgspec import Struct, msgpack
 
 from pveforensics.clocks import DatedEvents
 from pveforensics.clocks.line_clock import LineClock
+from pveforensics.common.marks import WITHHELD
 from pveforensics.common.masking import KEY_EDGE, mask_lines, mask_secrets
+from pveforensics.common.raw_lines import withhold_from_message
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.model import Evidence
 from pveforensics.sources.logs.formats.line import ParsedLine
@@ -214,7 +216,8 @@ class LogLines:
                     above = DatedLine(at, node, self.log.path, line, number, program, message)
                     yield above
             elif above is not None and self._continues(text, number - above.order):
-                yield DatedLine(above.at, above.node, above.path, line, number, above.program, message)
+                shown = WITHHELD if above.message.endswith(WITHHELD) else withhold_from_message(above.program, message)
+                yield DatedLine(above.at, above.node, above.path, line, number, above.program, shown)
 
     def _continues(self, text: str, distance: int) -> bool:
         """Return whether a line without a timestamp belongs to the message that began `distance` lines above it.
@@ -232,9 +235,9 @@ class LogLines:
         text = mask_secrets(text[:LONGEST_HEAD])
         read = self._reader.read(text)
         if read is None:
-            return None, "", text.strip()
+            return None, "", withhold_from_message("", text.strip())
         _, head = read
-        return head, head.program, head.message.strip()
+        return head, head.program, withhold_from_message(head.program, head.message.strip())
 
 
 def _numbered_lines(blocks: Sequence[LineBlock]) -> Iterator[tuple[int, str]]:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from functools import cached_property
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.raw_lines import shown_line
 from pveforensics.model import Event, Evidence, Facts, Interval
 from pveforensics.rulepack.older_fields import Derivation, older_fields
 from pveforensics.timebase import SECOND, Instant
@@ -30,7 +31,7 @@ class OlderFields:
         if not derivations:
             return {}
         values = defaultdict(str, interval.fields)
-        values["line"] = interval.evidence[0].text.strip() if interval.evidence else ""
+        values["line"] = shown_line(interval.evidence[0].text).strip() if interval.evidence else ""
         return {
             name: self._computed[name](interval) if derivation is True else _fill(derivation, values)
             for name, derivation in derivations.items()

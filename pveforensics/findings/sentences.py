@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.raw_lines import shown_part
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Evidence
 from pveforensics.model.wording import name_guests
@@ -60,7 +61,7 @@ def quote_line(line: Evidence) -> str:
     start, end = line.match or (0, len(line.text))
     if line.text.startswith(": ", start):  # The word before the colon is what the message is about.
         start = line.text.rfind(" ", 0, start) + 1
-    quoted = " ".join(line.text[start:end].split())
+    quoted = " ".join(shown_part(line.text[start:end], line.text).split())
     return quoted if len(quoted) <= LONGEST_QUOTE else f"{quoted[:LONGEST_QUOTE]}…"
 
 

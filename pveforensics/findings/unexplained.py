@@ -14,6 +14,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.raw_lines import shown_part
 from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.findings.checks import overlapping_classes, withhold_contradicted_passes
 from pveforensics.findings.error_parts import split_error
@@ -113,9 +114,9 @@ class _Alarm(NamedTuple):
             _, _, after_program = line.text.partition(self.event.program)
             pid, colon, message = after_program.partition(": ")
             if colon and len(pid) < _PID_WIDTH:
-                return message.strip()
+                return shown_part(message.strip(), line.text)
         start = line.match[0] if line.match else 0
-        return line.text[start:].strip()
+        return shown_part(line.text[start:].strip(), line.text)
 
     @property
     def kind(self) -> tuple[str, str]:

@@ -5,7 +5,8 @@ from collections.abc import Iterable, Mapping
 
 from msgspec import Struct
 
-from pveforensics.common.masking import mask_fields, mask_secrets
+from pveforensics.common.masking import mask_fields
+from pveforensics.common.raw_lines import shown_line
 from pveforensics.metrics.samples import MetricSample, Quantity
 from pveforensics.model.basics import (
     NO_FIELDS,
@@ -87,7 +88,7 @@ class Evidence(Struct, frozen=True, eq=False, gc=False):
     @property
     def id(self) -> str:
         """A hash of the path, line number and masked text, so that no secret can be guessed from it."""
-        return content_id("e", self.path, self.line, mask_secrets(self.text))
+        return content_id("e", self.path, self.line, shown_line(self.text))
 
 
 def cite_sample(sample: MetricSample, *quantities: Quantity) -> Evidence:

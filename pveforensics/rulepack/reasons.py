@@ -6,6 +6,7 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.raw_lines import shown_part
 from pveforensics.model import Evidence
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error, what_error_means
@@ -40,7 +41,7 @@ _PEER = LazyPattern(r"(?:API connection with host '|migration of \w+ \d+ to node
 _SSH_TARGET = LazyPattern(r"HostKeyAlias=([\w.-]+)")
 _PROGRAM = LazyPattern(r"command '(?:/\S*/)?([\w.-]+) .*' failed: exit code")
 _LONG_COMMAND = LazyPattern(r"(command '.{40}).{40,}(?=' failed: )", re.DOTALL)
-_SHORTENED_COMMAND = LazyPattern(r"command '.*…' failed: exit code \d+", re.DOTALL)
+_SHORTENED_COMMAND = LazyPattern(r"command '.*(?:…|\[withheld\])' failed: exit code \d+", re.DOTALL)
 _TAG = LazyPattern(r"\d\d:\d\d:\d\d\S* (?:\d{4} )?\S+ (?P<tag>(?P<program>[\w.-]+)\[\d+\]|kernel|systemd): +")
 _ERROR_LEVEL = LazyPattern(r"^(?:\[\w+ *\] )?(?:crit|critical|fatal|error): ", re.IGNORECASE)
 _CLOCK = LazyPattern(r"\b(\d\d):(\d\d):(\d\d)\b")
@@ -189,7 +190,7 @@ def _is_by_systemd_or_kernel(line: str) -> bool:
 def _message(line: str) -> str:
     """Return a syslog line without its timestamp, host and program. Any other line is returned unchanged."""
     tag = _TAG.search(line)
-    return line[tag.end() :] if tag else line
+    return shown_part(line[tag.end() :], line) if tag else line
 
 
 def is_specific(line: str) -> bool:
@@ -283,7 +284,7 @@ def unwrap_reason(line: str) -> str:
     This removes the timestamp, the prefixes of the programs that passed it on, a Perl source location and a trailing
     explanation.
     """
-    text = _HEAD.sub("", shorten_command(line.strip()), count=1)
+    text = _HEAD.sub("", shorten_command(shown_part(line.strip(), line)), count=1)
     while (bare := _WRAPPED.sub("", text, count=1)) != text and len(bare.split()) > _SHORTEST:
         text = bare
     text = _PERL_LOCATION.sub("", text)

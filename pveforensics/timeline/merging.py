@@ -16,7 +16,15 @@ from pveforensics.timeline.line_times import BASES, DATING_COLUMNS, LineCalendar
 from pveforensics.timeline.rows import kinds_by_line
 from pveforensics.timeline.selection import NEVER, RowSelection
 from pveforensics.timeline.sink import BLOCK, BatchSpool, FileLines, LineCollector
-from pveforensics.timeline.tables import LINES, TIME, mask_messages, rows_matching, secrets_in_messages, text_array
+from pveforensics.timeline.tables import (
+    LINES,
+    TIME,
+    mask_messages,
+    rows_matching,
+    secrets_in_messages,
+    text_array,
+    withhold_user_text,
+)
 
 SORTED_KEYS = pa.schema([("key", pa.int64()), ("basis", pa.int8()), ("error_us", pa.int64()), ("row", pa.int64())])
 """The lines of a block in time order. `row` is the position of each line in the block."""
@@ -145,15 +153,16 @@ class LineMerger:
         rows = table.take(pa.array(order[wanted[order]]))
         key, basis, kind, program, pid = (rows[name].to_numpy() for name in ("key", "basis", "kind", "program", "pid"))
         undated = basis < 0
+        programs = self._named("program", program, program == 0)
         columns = {
             "time": pa.array(key, mask=undated).cast(TIME),
             "basis": self._named("basis", basis, undated),
             "error_s": pa.array(rows["error_us"].to_numpy() / SECOND, mask=undated),
             "node": self._named("node", rows["node"].to_numpy()),
             "kind": self._named("kind", kind, kind == len(self._names["kind"])),
-            "program": self._named("program", program, program == 0),
+            "program": programs,
             "pid": pa.array(pid, mask=pid == 0),
-            "message": mask_messages(rows["message"].combine_chunks(), self._known),
+            "message": withhold_user_text(programs, mask_messages(rows["message"].combine_chunks(), self._known)),
             "path": self._named("path", rows["path"].to_numpy()),
             "line": rows["line"].combine_chunks(),
         }

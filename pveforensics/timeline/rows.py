@@ -7,6 +7,7 @@ from typing import Any, TypeAlias
 import msgspec
 
 from pveforensics.common.masking import KEY_EDGE, MAY_HOLD_SECRET, mask_fields, mask_lines, mask_secrets
+from pveforensics.common.raw_lines import withhold_continuations, withhold_from_message
 from pveforensics.model import Event
 from pveforensics.model.known_secrets import KnownSecrets, secrets_near
 from pveforensics.timebase import SECOND
@@ -82,9 +83,17 @@ def kinds_by_line(events: Sequence[Event]) -> dict[str, dict[int, str]]:
 def mask_rows(rows: list[TimelineRow], known: KnownSecrets) -> list[TimelineRow]:
     """Mask the secrets in the messages of the rows: those recognizable by their format, and the `known` ones."""
     messages = _mask_forms([row["message"] for row in rows])
-    for row, message in zip(rows, messages, strict=True):
-        row["message"] = known.remove(message) if known else message
+    if known:
+        messages = [known.remove(message) for message in messages]
+    for row, message in zip(rows, shown_messages([row["program"] for row in rows], messages), strict=True):
+        row["message"] = message
     return rows
+
+
+def shown_messages(programs: Sequence[str | None], messages: Sequence[str]) -> Iterator[str]:
+    """Yield the masked messages of consecutive rows without their user text."""
+    rows = zip(programs, messages, strict=True)
+    return withhold_continuations(withhold_from_message(program or "", message) for program, message in rows)
 
 
 def _mask_forms(messages: list[str]) -> list[str]:

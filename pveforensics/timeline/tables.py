@@ -8,12 +8,13 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from pveforensics.common.masking import KEY_EDGE, MAY_HOLD_SECRET, mask_lines, secrets_in
+from pveforensics.common.raw_lines import CONTINUATION, MAY_HOLD_COMMAND, ProgramTrust, trust_in
 from pveforensics.errors import UsageError
 from pveforensics.model import Event
 from pveforensics.model.known_secrets import KnownSecrets, secrets_near
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_parts import message_of
-from pveforensics.timeline.rows import BATCH_ROWS, KEY_LINES, fields_as_json
+from pveforensics.timeline.rows import BATCH_ROWS, KEY_LINES, fields_as_json, shown_messages
 from pveforensics.timeline.selection import GuestRows
 
 TIME = pa.timestamp("us", "UTC")
@@ -140,8 +141,9 @@ def _time_columns(events: Sequence[Event]) -> dict[str, pa.Array]:
 def _evidence_columns(events: Sequence[Event], known: KnownSecrets) -> dict[str, pa.Array]:
     """Return the columns that quote and locate the first log line of each event."""
     lines = [event.evidence[0] if event.evidence else None for event in events]
+    messages = mask_messages(text_array(message_of(line.text) if line else "" for line in lines), known)
     return {
-        "message": mask_messages(text_array(message_of(line.text) if line else "" for line in lines), known),
+        "message": withhold_user_text(_coded_texts(event.program for event in events), messages),
         "path": _coded_texts(line.path if line else None for line in lines),
         "line": pa.array([line.line if line else None for line in lines], pa.int64()),
     }
@@ -189,6 +191,18 @@ def mask_messages(messages: pa.Array, known: KnownSecrets | None = None) -> pa.A
     pattern = "|".join(map(_for_re2, beginnings)) if len(beginnings) <= _MOST_BEGINNINGS else ""
     suspect = pc.fill_null(pc.match_substring_regex(messages, pattern, ignore_case=True), fill_value=False)
     return pc.replace_with_mask(messages, suspect, text_array(map(known.remove, messages.filter(suspect).to_pylist())))
+
+
+def withhold_user_text(programs: pa.DictionaryArray, messages: pa.Array) -> pa.Array:
+    """Return masked messages without their user text. Only the few rows that can have any are read in Python."""
+    is_unknown = [trust_in(program) is ProgramTrust.UNKNOWN for program in programs.dictionary.to_pylist()]
+    by_program = pc.fill_null(pa.array(is_unknown, pa.bool_()).take(programs.indices), fill_value=False)
+    suspect = pc.or_(by_program, pc.match_substring_regex(messages, MAY_HOLD_COMMAND)).to_numpy(zero_copy_only=False)
+    continues = pc.starts_with(messages, CONTINUATION).to_numpy(zero_copy_only=False)
+    is_continued = np.roll(continues, -1)
+    chosen = pa.array(suspect | continues | is_continued)
+    shown = shown_messages(programs.filter(chosen).to_pylist(), messages.filter(chosen).to_pylist())
+    return pc.replace_with_mask(messages, chosen, text_array(shown))
 
 
 def _for_re2(text: str) -> str:

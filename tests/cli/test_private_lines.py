@@ -11,6 +11,7 @@ from cluster_story import write_tree
 from command_line import run
 
 from pveforensics.case.document import load_document
+from pveforensics.redaction.collect import Collector
 from pveforensics.report.content import ReportContent
 from pveforensics.unattended.boot_text import mail_body
 
@@ -29,6 +30,33 @@ TYPED = [
     "login[54]: FAILED LOGIN (1) on '/dev/tty1' FOR '{}', Authentication failure",
     "pvedaemon[55]: authentication failure; rhost=::ffff:192.0.2.90 user={0}@pve msg=no such user ('{0}@pve')",
     "IPCC.xs[55]: pam_unix(proxmox-ve-auth:auth): authentication failure; logname= uid=0 ruser= rhost=::1  user={}",
+]
+FREE_TEXT_OPTIONS = (
+    "args",
+    "cipassword",
+    "ciuser",
+    "description",
+    "env",
+    "smbios1",
+    "sshkeys",
+    "tags",
+    "future-option",
+)
+OF_MADE_UP_PROGRAMS = [
+    "systemd[1]: Started run-u12.service - /usr/local/bin/PROGRAM pdu2 {} 7.",
+    "systemd[1]: Failed to start /root/PROGRAM {}.",
+    "python3[60]: ansible-ansible.legacy.command Invoked with _raw_params=PROGRAM {} _uses_shell=False",
+    'audit[61]: EXECVE argc=2 a0="PROGRAM" a1="{}"',
+    "pvescheduler[62]: command '/srv/PROGRAM writer {} job-end' failed: exit code 1",
+    "pvescheduler[62]: ERROR: Backup of VM 105 failed - /opt/PROGRAM.sh {} failed: No space left on device",
+    "pvedaemon[63]: <root@pam> end task UPID:alpha:00001301:00006001:69B4C3B6:qmstart:105:root@pam: command 'PROGRAM {}' failed: exit code 2",
+    "PROGRAM[64]: fatal error: PROGRAM --to {} failed: Connection refused",
+    "PROGRAM[64]: running PROGRAM {}",
+    "PROGRAM: + PROGRAM {}",
+    "PROGRAM[64]: panic: cannot use SITE={}",
+    "pvedaemon[63]: <root@pam> update CT 106: -entrypoint /PROGRAM {}",
+    "pvedaemon[63]: <root@pam> update VM 105: -description Logins\n" + " " * 40 + "admin {}",
+    *(f"pvedaemon[63]: <root@pam> update VM 105: -{option} a {{}} -vcpus 2" for option in FREE_TEXT_OPTIONS),
 ]
 CUSTOM = [
     "systemd[1]: export-{}.service: Failed with result 'exit-code'.",
@@ -75,15 +103,32 @@ def test_no_argument_or_failed_login_reaches_an_output(seed, tmp_path):
     document = load_document((tmp_path / "report/r.json").read_bytes())
     mail = mail_body(ReportContent(document), document.summary.incidents)
     assert "quorum" in mail
-    assert "qm guest exec 105 ********" in report
-    assert "qm guest exec 105 ********" in lines
+    assert "qm guest exec 105 [withheld]" in report
+    assert "qm guest exec 105 [withheld]" in lines
     assert leaks(planted, report + lines + mail) == []
+
+
+@pytest.mark.parametrize("seed", range(2))
+def test_no_argument_of_an_unknown_program_and_no_free_text_option_reaches_an_output(seed, tmp_path):
+    program = "".join(random.Random(seed + 100).choices(string.ascii_lowercase, k=7))
+    planted = plant(tmp_path, [line.replace("PROGRAM", program) for line in OF_MADE_UP_PROGRAMS], seed)
+    settings = "".join(f"{option}: {text}\n" for option, text in zip(FREE_TEXT_OPTIONS, planted, strict=False))
+    write_tree({"etc/pve/nodes/alpha/qemu-server/105.conf": f"{settings}cores: 2\n".encode()}, tmp_path / "bundle")
+    report = outputs_of(tmp_path / "report", *ANALYZE)
+    lines = outputs_of(tmp_path / "lines", "timeline", "--all", "../bundle")
+    document = load_document((tmp_path / "report/r.json").read_bytes())
+    mail = mail_body(ReportContent(document), document.summary.incidents)
+    assert leaks(planted, report + lines + mail) == []
+    for shown in (report, lines):
+        assert f"{program} [withheld] failed: Connection refused" in shown
+        assert "update VM 105: -description [withheld] -vcpus 2" in shown
 
 
 def test_a_report_of_an_older_release_is_rendered_without_them(tmp_path):
     planted = plant(tmp_path, TYPED)
     outputs_of(tmp_path / "new", *ANALYZE)
-    stored = (tmp_path / "new/r.json").read_text().replace("CMD (*", "CMD (PIN=*").replace("********", planted[0])
+    stored = (tmp_path / "new/r.json").read_text().replace("CMD ([", "CMD (PIN=[")
+    stored = stored.replace("********", planted[0]).replace("[withheld]", planted[0])
     assert f"ran `pvecm add {planted[0]}`" in stored
     (tmp_path / "old.json").write_text(stored)
     assert leaks(planted, outputs_of(tmp_path / "old", "render", "../old.json", *TEXTS)) == []
@@ -91,7 +136,7 @@ def test_a_report_of_an_older_release_is_rendered_without_them(tmp_path):
 
 @pytest.mark.parametrize("option", ["--redact", "--no-logs"])
 def test_the_options_cover_the_lines_around_the_evidence(option, tmp_path):
-    planted = plant(tmp_path, ["hook[57]: + echo {}"])
+    planted = plant(tmp_path, ["hook[57]: greetings to {}"], seed=1)
     assert leaks(planted, outputs_of(tmp_path / "plain", *ANALYZE))
     assert leaks(planted, outputs_of(tmp_path / "analyzed", *ANALYZE, option)) == []
     assert leaks(planted, outputs_of(tmp_path / "rendered", "render", "../plain/r.json", option)) == []
@@ -108,6 +153,24 @@ def test_custom_units_and_scripts_are_private_names(tmp_path):
         shown = outputs_of(tmp_path / command[0], *command, "--redact")
         assert leaks([*planted, "9E7B0C55"], shown) == []
         assert standard in shown
+
+
+def test_directory_and_openid_users_are_replaced_whole(tmp_path):
+    task = "pvedaemon[16]: <USER> end task UPID:alpha:00001301:00006001:69B4C3B6:qmstop:105:USER: OK"
+    users = ["{}@mail.example@sso", "ann@mail.example@{}", "ann@mail.example@sso!{}", "auth0|{}@sso", "o'{}@ad"]
+    lines = [task.replace("USER", user.replace("{}", "{0}")) for user in users]
+    lines += [SUDO.replace("ops", user) + "/usr/sbin/ifreload -a" for user in ("CORP\\{}", "{}\\ann", "ann@{}")]
+    lines += ["sshd[53]: Accepted password for CORP\\\\{} from 192.0.2.90 port 50190 ssh2"]
+    planted = plant(tmp_path, lines, seed=1)
+    for command in (ANALYZE, ("timeline", "--all", "../bundle")):
+        assert leaks(planted, outputs_of(tmp_path / command[0], *command, "--redact")) == []
+
+
+def test_the_master_of_a_bridge_port_is_not_a_host():
+    collector = Collector()
+    for master in ("vmbr1", "bond0", "fwbr105i0", "hv01"):
+        collector.read_field("master", master)
+    assert list(collector.found["host"]) == ["hv01"]
 
 
 def test_node_names_of_two_letters_are_replaced(tmp_path):

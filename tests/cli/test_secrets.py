@@ -57,4 +57,4 @@ def test_no_output_holds_a_secret(bundle):
     assert not [text for text in texts if SECRET in text]
     assert "-o username=backup,password=********" in lines.stdout
     assert "Accepted password for bob from 203.0.113.7" in lines.stdout
-    assert "COMMAND=/usr/bin/smbclient ********" in (bundle / "r.json").read_text()
+    assert "COMMAND=/usr/bin/smbclient [withheld]" in (bundle / "r.json").read_text()

@@ -15,7 +15,7 @@ from pveforensics.timeline.tables import event_table
 
 SECRET = "Moor!Huhn-7@x"
 LOG = f"""\
-2026-03-15T09:10:01+00:00 alpha hook[7]: trying {SECRET}
+2026-03-15T09:10:01+00:00 alpha pvedaemon[7]: trying {SECRET}
 2026-03-15T09:10:02+00:00 alpha corosync[5]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
 2026-03-15T09:10:03+00:00 alpha pmxcfs[6]: [status] notice: node lost quorum
 2026-03-15T09:10:04+00:00 alpha hook[7]: mount -o password={SECRET}

@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from pveforensics.common.marks import WITHHELD
 from pveforensics.common.masking import MASK, MAY_HOLD_SECRET, mask_secrets, secrets_in
 
 SUDO = "ops : TTY=pts/0 ; PWD=/root ; USER=root ; "
@@ -25,6 +26,20 @@ LINES = [
     "(root) CMD (notify «'one; tulip | rose (red)'»)",
     "(root) CMD (test «-f /run/x» && /sbin/reboot)",
     "(root) CMD (notify «a line that was cut»",
+    "<root@pam> update VM 105: -cores 2 -description «Login -u admin -name is tulip» -memory 4096",
+    "<root@pam> update VM 105: -args «-cpu host -fw tulip» -net0 virtio,bridge=vmbr7",
+    "INFO: starting new backup job: vzdump 105 --notes-template «'a tulip'» --storage nas",
+    "command '/opt/hook.sh «'a b' tulip»' failed: open3: exec of 'x' failed",
+    "command '/opt/hook.sh 105 pre-start' failed: exit code 1",
+    "command 'zfs snapshot tank/vm-105-disk-0@a' failed: got timeout",
+    "start failed: command '/usr/bin/kvm -id 105 «-smbios tulip»' failed: got timeout",
+    "The task failed with “command '/opt/hook.sh «tul…»”, and 'nas' is full.",
+    "kvm: -smbios «tulip»: Invalid parameter",
+    "Started run-u12.service - /opt/cycle «pdu2 tulip».",
+    "ansible-command Invoked with «_raw_params=mc tulip»",
+    'EXECVE argc=2 a0="mc" «a1="tulip"»',
+]
+FAILED_LOGINS = [
     "Invalid user «far from home» from 192.0.2.9 port 5",
     "Connection closed by invalid user «tulip» 192.0.2.9 port 5 [preauth]",
     "Failed password for «ann» from 192.0.2.9 port 5 ssh2",
@@ -35,10 +50,10 @@ LINES = [
 
 
 @pytest.mark.parametrize("header", ["", "Mar 14 02:12:11 alpha app[7]: "])
-@pytest.mark.parametrize("marked", LINES)
+@pytest.mark.parametrize("marked", LINES + FAILED_LOGINS)
 def test_only_known_parts_are_shown(marked, header):
     line = header + re.sub("[«»]", "", marked)
-    shown = header + re.sub("«.*?»", MASK, marked)
+    shown = header + re.sub("«.*?»", MASK if marked in FAILED_LOGINS else WITHHELD, marked)
     assert mask_secrets(line) == shown
     assert mask_secrets(shown) == shown
     assert re.search(MAY_HOLD_SECRET, line)

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.raw_lines import shown_part
 from pveforensics.sources.logs.bursts import Repeats, Stretch
 from pveforensics.sources.logs.formats.line_reader import LineReader
 from pveforensics.sources.readings import MatchedLine
@@ -126,5 +127,5 @@ class AlarmingLines:
             return None
         _, parsed = read
         writer = parsed.host, parsed.program, parsed.pid
-        fields = {"message": parsed.message}
+        fields = {"message": shown_part(parsed.message, text)}
         return MatchedLine(KIND, KIND, number, parsed.stamp, *writer, text, fields, uptime_us=parsed.uptime_us)

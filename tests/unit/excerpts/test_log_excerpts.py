@@ -166,7 +166,7 @@ def test_secrets_are_masked(tmp_path):
     key = ["-----BEGIN RSA PRIVATE KEY-----", *["Qk9keU9mS2V5" * 5] * 4, "VGFpbA==", "-----END RSA PRIVATE KEY-----"]
     secrets = [
         (-800, "gardener[31]: mounting with password=Tr0wel-9xQ"),
-        (3, "gardener[31]: retrying with Tr0wel-9xQ"),
+        (3, "pvedaemon[31]: retrying with Tr0wel-9xQ"),
         (3, "gardener[31]: mounting with password=Sp4de-77zK"),
         *((4, f"deploy[40]: {line}") for line in key),
     ]

@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.raw_lines import shown_part
 from pveforensics.rulepack.reasons import ends_unexpectedly, innermost_parameter_error, is_refusal, shorten_command
 from pveforensics.sources.documents.dumps.command_output import (
     CommandOutput,
@@ -174,7 +175,7 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
         "tid": text.guests[0][3:] if len(text.guests) == 1 else "",
         **upid,
         "result": result,
-        "error": shorten_command(error)[:500],
+        "error": shorten_command(shown_part(error, error))[:500],
     }
     fields.update(reason=text.reason, guests=" ".join(text.guests), target=text.target, unfinished=unfinished)
     proof_line, proof_text = text.proof

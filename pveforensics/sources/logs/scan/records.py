@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.common.typed_input import omit_from_fields
+from pveforensics.common.raw_lines import shown_fields
 from pveforensics.model import NO_FIELDS
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.logs.coverage import comparable_time
@@ -62,7 +62,7 @@ def record_of_match(
         once(line.program),
         once(line.pid),
         text[:LONGEST_TEXT],
-        omit_from_fields(fields, text[:LONGEST_TEXT]),
+        shown_fields(fields, text[:LONGEST_TEXT]),
         span if span[1] <= LONGEST_TEXT else None,
         uptime_us=line.uptime_us,
         **more,
