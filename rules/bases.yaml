@@ -81,6 +81,31 @@
       local: 100-0
         target beta
         source alpha
+- name: failed-on-replica
+  base: recovered-onto-replica
+  files:
+    beta/var/log/syslog: |
+      Mar 14 01:10:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'online' => 'unknown'
+      Mar 14 01:10:50 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'fence'
+      Mar 14 01:10:50 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'fence'
+      Mar 14 01:12:00 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+      Mar 14 01:12:00 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'recovery' to 'started'  (node = beta)
+      Mar 14 01:12:09 beta pve-ha-lrm[2300]: unable to start service vm:100
+      Mar 14 01:12:40 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'error'
+- name: lost-node
+  base: three-nodes
+  files:
+    beta/var/log/syslog: |
+      Mar 14 02:00:00 beta corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+      Mar 14 02:00:00 beta corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+      Mar 14 02:10:00 beta corosync[1532]:   [TOTEM ] A new membership (2.30) was formed. Members left: 1
+      Mar 14 02:10:00 beta corosync[1532]:   [TOTEM ] Failed to receive the leave message. failed: 1
+      Mar 14 02:10:00 beta corosync[1532]:   [QUORUM] Members[2]: 2 3
+      Mar 14 03:17:01 beta CRON[2201]: (root) CMD (true)
+    alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+      memory: 2048
+      onboot: 1
+      scsi0: nas:100/vm-100-disk-0.qcow2,size=32G
 - name: guest-on-nas
   base: three-nodes
   files:

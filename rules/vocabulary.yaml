@@ -190,6 +190,7 @@ states:
     unplaced: {fields: sid node source, seen_by: any}
     incomplete_snapshot: {fields: guest snapshot lock, shown_by: guest_config}
     restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten saved saved_in job_basis closed_by, seen_by: any}
+    on_unused_replica: {fields: guest node_before node_after jobid, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
     failback: {fields: guest to by id, shown_by: ha_resources}
     doubled: {fields: guest vmid other by kept surplus rejoined forced basis wait, seen_by: any}

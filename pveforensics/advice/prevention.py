@@ -5,9 +5,7 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.certainty import claimed_causes
-from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.root_cause import find_ancestors
 from pveforensics.model import LIKELY, AdvisedStep, Finding, Purpose, Remedy
 from pveforensics.model.wording import list_nodes
 
@@ -25,7 +23,7 @@ def choose_prevention(steps: Sequence[AdvisedStep], lead: AssessedIncident | Non
     if lead.lost_uplinks:
         bond, steps = _bond_uplink(steps, lead)
         return _show_only(steps, [bond])
-    contributors = _find_contributors(lead)
+    contributors = {finding.id for finding in (*lead.faults, *filter(lead.has_contributed, lead.risks))}
     has_failed_path = _has_failed_path(lead)
 
     def would_have_helped(step: AdvisedStep) -> bool:
@@ -37,14 +35,6 @@ def choose_prevention(steps: Sequence[AdvisedStep], lead: AssessedIncident | Non
     chosen = [step for step in measures if step.immediate]
     standalone = [step for step in measures if step.remedy.step == "later" and not step.remedy.follows_check]
     return _show_only(steps, chosen or standalone[:1])
-
-
-def _find_contributors(lead: AssessedIncident) -> set[str]:
-    """Return the ids of the main failure, its causes, other independent faults, and the risks that came true."""
-    view = lead.view
-    independent = (problem for problem in view.problems if not is_risk(problem) and not view.causes_of.get(problem.id))
-    risks = filter(lead.has_contributed, lead.risks)
-    return {finding.id for finding in (*view.group, *find_ancestors(view), *independent, *risks)}
 
 
 def _has_failed_path(lead: AssessedIncident) -> bool:

@@ -4,9 +4,9 @@ from collections.abc import Callable, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.advice.open_problems import DATA_AT_RISK
 from pveforensics.model import AdvisedStep, AtEnd, Course, Finding, GuestState, Purpose
 
-_DATA_AT_RISK = frozenset({"overwritten", "doubtful"})
 _IMPAIRED = frozenset({"off", "unprotected"})
 _COLLECTS_LOGS = "pveforensics collect"
 
@@ -23,7 +23,7 @@ def assign_purposes(
     def is_needed_now(step: AdvisedStep) -> bool:
         if step.remedy.step == "later":
             return False
-        if step.haste in _DATA_AT_RISK:
+        if step.haste in DATA_AT_RISK:
             return True
         is_about_down_guest = any(
             not down.isdisjoint(findings[name].guests) for name in step.findings if name in findings

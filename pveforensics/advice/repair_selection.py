@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Collection, Iterator, Sequence
+from itertools import filterfalse
 
 from msgspec.structs import replace
 
@@ -11,25 +12,32 @@ from pveforensics.model import AdvisedStep, Purpose, Remedy, Repair, RepairStage
 _KINDS = {StepRole.CHECK: "look", StepRole.PROTECT: "hold", StepRole.CHANGE: "press", StepRole.VERIFY: "look"}
 _HASTES = {RepairStage.DATA: "overwritten", RepairStage.REDUNDANCY: "unprotected"}
 _NODE_PROCEDURES = frozenset({"node-down", "corosync-down"})
-_GUEST_START = re.compile(r"(?:qm|pct) start |ha-manager set \S+ --state started")
+_GUEST_START = re.compile(r"(?:qm|pct) start |pvenode startall |ha-manager set \S+ --state started")
 
 
 def select_repairs(repairs: Sequence[Repair], leading: Collection[str]) -> tuple[Repair, ...]:
-    """Mark all repairs that protect data, and those that end the outage of the `leading` findings or else the first.
+    """Mark the repairs that protect data, those for the `leading` findings and their guests, and all that they require."""
+    planned = [repair for repair in repairs if repair.alternative_to is None]
+    own = [repair for repair in planned if any(key in leading for key in repair.findings)]
+    chosen = list(filter(_ends_an_outage, own)) or own
+    chosen += [repair for repair in planned if repair.stage is RepairStage.DATA]
+    shown = _with_related(chosen, planned)
+    goals = {repair.goal for repair in planned if repair.id in shown}
+    return tuple(replace(repair, immediate=repair.id in shown or repair.alternative_to in goals) for repair in repairs)
 
-    Repairs are carried out in order, so those that precede a marked one are marked too.
-    """
-    own = [repair for repair in repairs if any(key in leading for key in repair.findings)]
-    shown = [repair for repair in own if repair.stage is not RepairStage.REDUNDANCY] or own[:1] or repairs[:1]
-    ids = {repair.id for repair in shown}
-    guests = {guest for repair in shown for guest in repair.guests}
 
-    def is_shown(repair: Repair) -> bool:
-        is_for_same_guest = repair.stage is not RepairStage.REDUNDANCY and not guests.isdisjoint(repair.guests)
-        return repair.id in ids or repair.stage is RepairStage.DATA or is_for_same_guest
+def _with_related(chosen: Sequence[Repair], planned: Sequence[Repair]) -> set[str]:
+    guests = {guest for repair in chosen for guest in repair.guests}
+    for_guests = (repair for repair in planned if _ends_an_outage(repair) and not guests.isdisjoint(repair.guests))
+    ids = {repair.id for repair in (*chosen, *for_guests)}
+    for repair in reversed(planned):
+        if repair.id in ids:
+            ids.update(repair.requires)
+    return ids
 
-    last = max((position for position, repair in enumerate(repairs) if is_shown(repair)), default=0)
-    return tuple(replace(repair, immediate=position <= last) for position, repair in enumerate(repairs))
+
+def _ends_an_outage(repair: Repair) -> bool:
+    return repair.stage is not RepairStage.REDUNDANCY and repair.procedure != GUEST_STOPPED
 
 
 def find_answered(repairs: Sequence[Repair]) -> set[str]:
@@ -43,10 +51,40 @@ def is_outage_addressed(repairs: Sequence[Repair], leading: Collection[str]) -> 
     return any(key in leading for repair in decided for key in repair.findings)
 
 
+def merge_with_repairs(
+    actions: Sequence[AdvisedStep], repairs: Sequence[Repair], faults: Collection[str]
+) -> tuple[AdvisedStep, ...]:
+    """Return the steps of the repairs and the actions of the rules as one list, which begins with the first screen.
+
+    The actions for a fault that has no repair precede the repairs of its effects. They follow those for data and
+    quorum, because they might reconnect a node.
+    """
+    steps = list_repair_steps(repairs)
+    first = {repair.id for repair in repairs if repair.stage in (RepairStage.DATA, RepairStage.QUORUM)}
+    cut = max((number for number, step in enumerate(steps, 1) if step.immediate and step.repair in first), default=0)
+    if not any(step.immediate for step in steps[cut:]):
+        return tuple(sorted((*steps, *actions), key=lambda step: not step.immediate))
+    unrepaired = set(faults) - find_answered(repairs)
+
+    def comes_first(step: AdvisedStep) -> bool:
+        if not step.immediate or step.purpose != Purpose.NOW or step.is_caution:
+            return False
+        return step.haste == "overwritten" or not unrepaired.isdisjoint(step.findings)
+
+    merged = (*steps[:cut], *filter(comes_first, actions), *steps[cut:], *filterfalse(comes_first, actions))
+    return tuple(sorted(merged, key=lambda step: not step.immediate))
+
+
+def starts_guest(command: str) -> bool:
+    """Return whether a command starts a guest."""
+    return _GUEST_START.match(command) is not None
+
+
 def list_repair_steps(repairs: Sequence[Repair]) -> list[AdvisedStep]:
     """Return the steps of the repairs in the form of `steps`, which has each action once for a node."""
     distinct: dict[tuple[str, str], AdvisedStep] = {}
-    for repair in sorted(repairs, key=lambda repair: not repair.immediate):
+    planned = (repair for repair in repairs if repair.alternative_to is None)
+    for repair in sorted(planned, key=lambda repair: not repair.immediate):
         for step in _as_advised_steps(repair):
             distinct.setdefault((step.remedy.node, step.remedy.command or step.remedy.text), step)
     return list(distinct.values())
@@ -72,6 +110,6 @@ def _as_advised_steps(repair: Repair) -> Iterator[AdvisedStep]:
 
 def _what_is_restored(repair: Repair, step: RepairStep) -> str:
     """Return the value of `Remedy.restores`, which is part of the released Python API."""
-    if _GUEST_START.match(step.command or ""):
+    if starts_guest(step.command or ""):
         return "guest"
     return "node" if step.role is StepRole.CHANGE and repair.procedure in _NODE_PROCEDURES else ""

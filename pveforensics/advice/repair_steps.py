@@ -6,14 +6,18 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.advice.placeholders import RepairFacts, fill_shell, fill_text, names_in, select_facts
+from pveforensics.advice.plan.effects import PlannedStep, with_command_effects
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.states.context import Need
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.fact_templates import MOST_NAMED
 from pveforensics.model import RepairStep, StepRole
+from pveforensics.model.plan_conditions import PlanCondition
 from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.rulepack.procedures import FACT, ConditionalText, Procedure, StepTemplate
 
+_START = "start-guest"
+_FEWEST_IN_BULK = 4
 _EVERY = "every_"
 _UNNAMED_NODE = "the affected node"
 _LACKS_A_NAME = (
@@ -37,7 +41,7 @@ class StepWriter:
         self._prohibitions = prohibitions or Prohibitions()
         self._since_last_change: set[tuple[str, str, str]] = set()
         self._has_several_subjects = False
-        self.steps: list[RepairStep] = []
+        self.steps: list[PlannedStep] = []
         self.cautions: dict[str, None] = {}
         self.afterward: dict[str, None] = {}
         self.unfinished: set[Need] = set()
@@ -51,6 +55,8 @@ class StepWriter:
         self._write_procedure(self._procedures[needs[0].procedure], [_Use(need, need.facts) for need in needs])
 
     def _write_procedure(self, procedure: Procedure, uses: Sequence[_Use]) -> None:
+        if procedure.id == _START:
+            uses = self._with_batches(uses)
         self.cautions |= dict.fromkeys(_write_texts(procedure.cautions, uses))
         for template in procedure.steps:
             selected = _select(template, self._continuing(uses))
@@ -60,6 +66,22 @@ class StepWriter:
                 self._write_step(template, selected)
         self.afterward |= dict.fromkeys(_write_texts(procedure.afterward, self._continuing(uses)))
 
+    def _with_batches(self, uses: Sequence[_Use]) -> Sequence[_Use]:
+        """Return the starts of many guests with the fact `batch`, which lists all that their node starts at once."""
+        direct = [use for use in uses if self._can_start_in_bulk(use.facts)]
+        if len(direct) < _FEWEST_IN_BULK:
+            return uses
+        vmids = group_by_key((use.facts["node"], str(use.facts["vmid"])) for use in direct)
+        batches = {node: ",".join(sort_names(of_node)) for node, of_node in vmids.items()}
+        batched = [_Use(use.need, {**use.facts, "batch": batches[use.facts["node"]]}) for use in direct]
+        return [*batched, *(use for use in uses if not self._can_start_in_bulk(use.facts))]
+
+    def _can_start_in_bulk(self, facts: RepairFacts) -> bool:
+        start = fill_shell("{tool} start {vmid}", facts)
+        if start is None or facts.get("is_ha") or not names_in(facts, "node"):
+            return False
+        return not self._prohibitions.reason_against([start])
+
     def _continuing(self, uses: Iterable[_Use]) -> list[_Use]:
         return [use for use in uses if use.need not in self.unfinished]
 
@@ -68,13 +90,14 @@ class StepWriter:
         self.unfinished.update(obstacles)
         possible = _with_lists(template.text, self._continuing(uses))
         self.template_ids += [id(template)] * len(possible)
-        steps = list(dict.fromkeys(step for use in possible for step in _fill_step(template, use.facts)))
-        if len(steps) > MOST_NAMED and len(template.commands) == 1:
-            steps = _join_commands(steps)
-        self._append(steps)
+        filled: Mapping[RepairStep, Sequence[_Use]]
+        filled = group_by_key((step, use) for use in possible for step in _fill_step(template, use.facts))
+        if len(filled) > MOST_NAMED and len(template.commands) == 1:
+            filled = _join_commands(filled)
+        self._append(_with_conditions(step, template, of_step) for step, of_step in filled.items())
         for need, obstacle in obstacles.items():
             subject = f" for {name_guests(need.subject)}" if self._has_several_subjects else ""
-            self._append([RepairStep(StepRole.PROTECT, f"Stop here{subject}. {obstacle}")])
+            self._append([PlannedStep(RepairStep(StepRole.PROTECT, f"Stop here{subject}. {obstacle}"))])
         if template.last:
             self.unfinished.update(use.need for use in uses)
 
@@ -87,10 +110,11 @@ class StepWriter:
         acts = (fill_shell(act, use.facts) or "" for act in (*template.commands, *template.acts))
         return self._prohibitions.reason_against(acts, {use.need, *(finding.id for finding in use.need.findings)})
 
-    def _append(self, steps: Iterable[RepairStep]) -> None:
+    def _append(self, steps: Iterable[PlannedStep]) -> None:
         """Append the steps of one template, without those that were already taken since the last change."""
         previous_text = ""
-        for step in steps:
+        for planned in steps:
+            step = planned.step
             action = (step.node, step.command or step.text, step.expect)
             if action in self._since_last_change:
                 continue
@@ -98,7 +122,7 @@ class StepWriter:
                 self._since_last_change.clear()
             self._since_last_change.add(action)
             if not self._extend_check(step):
-                self.steps.append(replace(step, continues=step.text == previous_text))
+                self.steps.append(planned._replace(step=replace(step, continues=step.text == previous_text)))
             previous_text = step.text
 
     def _extend_check(self, step: RepairStep) -> bool:
@@ -106,16 +130,17 @@ class StepWriter:
         if step.command is None or step.role in (StepRole.PROTECT, StepRole.CHANGE):
             return False
         for position in reversed(range(len(self.steps))):
-            earlier = self.steps[position]
+            earlier = self.steps[position].step
             if earlier.role in (StepRole.PROTECT, StepRole.CHANGE):
                 break
             if (earlier.node, earlier.command) == (step.node, step.command):
-                self.steps[position] = replace(
+                extended = replace(
                     earlier,
                     text=_add_sentence(earlier.text, step.text),
                     expect=_add_sentence(earlier.expect, step.expect),
                     otherwise=_add_sentence(earlier.otherwise, step.otherwise),
                 )
+                self.steps[position] = self.steps[position]._replace(step=extended)
                 return True
         return False
 
@@ -155,7 +180,23 @@ def _fill_step(template: StepTemplate, facts: RepairFacts) -> list[RepairStep]:
     return [replace(step, command=command) for command in commands] or [step]
 
 
-def _join_commands(steps: Iterable[RepairStep]) -> list[RepairStep]:
+def _with_conditions(step: RepairStep, template: StepTemplate, uses: Sequence[_Use]) -> PlannedStep:
+    """Return a step with what it needs and changes for all of its subjects."""
+    needs = tuple(_fill_conditions(template.needs, uses))
+    changes = tuple(_fill_conditions(template.changes, uses))
+    return with_command_effects(PlannedStep(step, needs, changes, template.hands_over))
+
+
+def _fill_conditions(conditions: Iterable[PlanCondition], uses: Sequence[_Use]) -> Iterator[PlanCondition]:
+    for condition in conditions:
+        subjects = dict.fromkeys(fill_text(condition.subject, use.facts) for use in uses)
+        yield from (condition._replace(subject=subject) for subject in subjects if subject is not None)
+
+
+def _join_commands(filled: Mapping[RepairStep, Sequence[_Use]]) -> dict[RepairStep, list[_Use]]:
     """Return one command line for the steps that differ only in their commands."""
-    commands = group_by_key((replace(step, command=None), step.command or "") for step in steps)
-    return [replace(step, command="; ".join(lines)) for step, lines in commands.items()]
+    joined = {}
+    for bare, steps in group_by_key((replace(step, command=None), step) for step in filled).items():
+        line = "; ".join(step.command or "" for step in steps)
+        joined[replace(bare, command=line)] = [use for step in steps for use in filled[step]]
+    return joined

@@ -298,6 +298,8 @@ class Repair(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     findings: list[str] = []
     guests: list[str] = []
     immediate: bool = False
+    requires: list[str] | None = None  # It is None in the report of an earlier release.
+    alternative_to: str | None = None
 
 
 class Measure(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -34,13 +34,15 @@ class _Withdrawal(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         return any(re.search(self.pattern, text) for text in (remedy.text, remedy.command, remedy.expect))
 
     def correct(self, remedy: schema.Remedy) -> schema.Remedy:
-        note = (
-            f"Analyze the bundle again before you {self.before}. "
-            f"An earlier version of pveforensics gave advice here that {self.flaw}."
-        )
+        note = write_note(self.before, self.flaw)
         if self.keeps_step:
             return replace(remedy, caution=f"{note} {remedy.caution.removeprefix(note).strip()}".strip())
         return schema.Remedy(step="later" if remedy.step == "later" else "press", text=note)
+
+
+def write_note(before: str, flaw: str) -> str:
+    """Return the sentences that replace withdrawn advice."""
+    return f"Analyze the bundle again before you {before}. An earlier version of pveforensics gave advice here that {flaw}."
 
 
 def withdraw_unsafe_advice(document: schema.Document, *, has_repairs: bool) -> schema.Document:

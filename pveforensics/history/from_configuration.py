@@ -21,6 +21,7 @@ from pveforensics.history.configuration import (
     renamed_hosts,
     replication_runs,
     unmounted_storages,
+    unused_replicas,
     working_things,
 )
 from pveforensics.history.configuration.changes import changes, newest_changes
@@ -61,6 +62,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     diverged_replicas.track,
     replication_runs.track,
     recovered_guests.track,
+    unused_replicas.track,
     failback.track,
     full_backup_storages.track,
     bridge_ports.track,

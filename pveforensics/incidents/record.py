@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from pveforensics.findings.subjects import aspects_of
 from pveforensics.incidents.candidate_changes import CandidateChange
-from pveforensics.incidents.causal_chain import CausalChain, trace_chain
+from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.fences import FenceFacts
 from pveforensics.incidents.impact_level import ImpactRating
 from pveforensics.incidents.incident_view import IncidentView
@@ -102,9 +102,14 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return self.view.incident.id
 
     @property
-    def chain(self) -> CausalChain:
-        """Its findings by their part in it: causes, the main failure and side effects."""
-        return trace_chain(self.view.findings, self.view.incident.links, self.view.group, self.cause.finding)
+    def faults(self) -> list[Finding]:
+        """What has to be corrected, causes first. Its other problems merely result from these, or are risks."""
+        view = self.view
+        independent = (
+            problem for problem in view.problems if not is_risk(problem) and not view.causes_of.get(problem.id)
+        )
+        faults = (self.cause.finding, *find_ancestors(view), *view.group, *independent)
+        return list({fault.id: fault for fault in faults}.values())
 
     @property
     def aftermath(self) -> Sequence[Finding]:

@@ -86,9 +86,19 @@ class AdvisedStep(Struct, frozen=True, gc=False):
     repair: str = ""
     """The id of the repair from which this step was copied, if any."""
 
+    @property
+    def is_caution(self) -> bool:
+        """Whether it only states what not to do. A `hold` step with a command is an action."""
+        return self.remedy.step == "hold" and not self.remedy.command
+
+    @property
+    def main_finding(self) -> str:
+        """The id of the finding that decides its rank, or an empty string if it has none."""
+        return self.findings[0] if self.findings else ""
+
 
 class RepairStage(enum.StrEnum):
-    """What a repair restores. Repairs are carried out in this order."""
+    """What a repair restores. Related repairs are carried out in this order, unless a step needs another."""
 
     DATA = "data"
     QUORUM = "quorum"
@@ -141,3 +151,7 @@ class Repair(Struct, frozen=True, kw_only=True):
     findings: tuple[str, ...] = ()
     guests: tuple[str, ...] = ()
     immediate: bool = False
+    requires: tuple[str, ...] = ()
+    """The ids of the earlier repairs that must be completed first."""
+    alternative_to: str | None = None
+    """The goal of the repair that this one replaces if its condition holds."""

@@ -348,6 +348,8 @@ class GoodBackup(Struct, frozen=True):
     vmid: str
     at: Instant
     evidence: tuple[Evidence, ...] = ()
+    volume: str = ""
+    """The ID under which it can be restored, if its task log names that."""
 
 
 class History(Struct, frozen=True):

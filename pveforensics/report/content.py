@@ -16,7 +16,13 @@ from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import times_in
-from pveforensics.report.repairs import DisplayedRepair, display_repairs, select_repairs
+from pveforensics.report.repairs import (
+    DisplayedRepair,
+    RepairSelection,
+    display_repairs,
+    find_preceding_steps,
+    select_repairs,
+)
 from pveforensics.report.what_to_do import Action, ActionGroup, action_of, describe_relevant_scenario, group_actions
 from pveforensics.summary.migration import complete_document
 from pveforensics.timebase import SECOND, Instant
@@ -83,9 +89,12 @@ class ReportContent:
         self.lead = self.summaries.get(doc.summary.incident) if doc.summary.incident else None
         self.stories = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
-        self.repairs = display_repairs(doc.repairs or ())
+        preceding = find_preceding_steps(doc.steps)
+        first_actions = {repair: list(map(self._action, steps)) for repair, steps in preceding.items()}
+        in_repairs = [step for steps in preceding.values() for step in steps]
+        self.repairs = display_repairs(doc.repairs or (), first_actions)
         self.first_repairs = select_repairs(self.repairs)
-        self.actions = [self._action(step) for step in doc.steps if not step.repair]
+        self.actions = [self._action(step) for step in doc.steps if not step.repair and step not in in_repairs]
 
     @property
     def immediate(self) -> list[Action]:
@@ -339,13 +348,17 @@ class ReportContent:
     @property
     def what_to_do(self) -> list[ActionGroup]:
         """Return the steps of the first screen by purpose."""
+        return self.actions_after(self.first_repairs)
+
+    def actions_after(self, repairs: RepairSelection) -> list[ActionGroup]:
+        """Return the steps of the first screen, numbered to follow those of these repairs."""
         immediate = (action for action in self.actions if action.is_immediate)
-        return group_actions(immediate, self.without_actions, follows_repairs=bool(self.repairs))
+        return group_actions(immediate, self.without_actions, first_number=repairs.next_number)
 
     @property
     def all_actions(self) -> list[ActionGroup]:
         """Return all steps by purpose."""
-        return group_actions(self.actions, self.without_actions, follows_repairs=bool(self.repairs))
+        return group_actions(self.actions, self.without_actions)
 
     @property
     def urgent_work(self) -> list[str]:

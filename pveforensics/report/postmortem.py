@@ -289,7 +289,7 @@ class _Postmortem:
         yield _todo("Add your own actions, and give each item an owner and a due date.")
         yield from self._repairs()
         for group in self.outline.action_groups:
-            yield f"### {group.title or 'Cautions'}"
+            yield f"### {group.title}" if group.title else ""
             yield self._prose(group.note, report.end_of_logs)
             items = plan_action_items(group)
             yield _bullets(map(self._action_item, items))

@@ -99,7 +99,7 @@ class Outline:
         """The steps for this incident, and what is urgent or forbidden now, whichever incident it belongs to."""
         report = self._report
         actions = filter(self._includes, report.actions)
-        return group_actions(actions, report.without_actions, follows_repairs=bool(report.repairs))
+        return group_actions(actions, report.without_actions, first_number=1 + len(report.repairs))
 
     def _includes(self, action: Action) -> bool:
         is_urgent = action.purpose == Purpose.NOW or (action.is_caution and action.is_immediate)

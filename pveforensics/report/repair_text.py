@@ -29,10 +29,17 @@ class PlainRepairs:
         self.clock = clock
         self.width = width
 
-    def lines(self, selection: RepairSelection, where: str = "in the full report") -> Iterator[str]:
-        """Yield the whole repairs, then the goals of the others and `where` their steps are."""
-        for repair in selection.whole:
-            yield from self._repair(repair)
+    def plan(self, selection: RepairSelection) -> Iterator[str]:
+        """Yield the numbered list."""
+        for first_number, repair in selection.plan:
+            yield from self._repair(repair, first_number)
+
+    def others(self, selection: RepairSelection, where: str = "in the full report") -> Iterator[str]:
+        """Yield what follows that list: its alternatives, the goals of other repairs and `where` their steps are."""
+        yield from self._wrap(selection.afterward)
+        for repair in selection.alternatives:
+            yield ""
+            yield from self._repair(repair, 1)
         if selection.by_goal:
             yield from self._wrap(selection.introduce_goals(where))
         for goal in selection.goals:
@@ -40,18 +47,17 @@ class PlainRepairs:
         for caution in selection.other_cautions:
             yield from self._wrap(f"Caution: {caution}")
 
-    def _repair(self, repair: DisplayedRepair) -> Iterator[str]:
+    def _repair(self, repair: DisplayedRepair, first_number: int) -> Iterator[str]:
         yield from self._wrap(repair.title)
         for caution in repair.cautions:
             yield from self._wrap(f"Caution: {caution}")
         yield from self._table(repair.table)
-        for number, step in enumerate(repair.steps, 1):
+        for number, step in enumerate(repair.steps, first_number):
             yield from self._wrap(step.text, f"{number:<2} ")
             for part in step.parts:
                 if part.command:
                     yield from whole_command(part.node, part.command, self.width)
                 yield from self._wrap(part.outcomes, _INDENT)
-        yield from self._wrap(repair.afterward)
 
     def _table(self, table: Sequence[Sequence[str]]) -> Iterator[str]:
         rows = [[as_one_line(plain_prose(cell, self.clock)) for cell in row] for row in table]
@@ -70,9 +76,17 @@ class MarkupRepairs:
         self.clock = clock
         self.markup = markup
 
-    def blocks(self, selection: RepairSelection) -> Iterator[str]:
-        """Yield the whole repairs, then the goals of the others."""
-        for repair in selection.whole:
+    def plan(self, selection: RepairSelection) -> Iterator[str]:
+        """Yield the numbered list."""
+        for first_number, repair in selection.plan:
+            yield self.markup.bold(self._prose(repair.title))
+            yield from self.body(repair._replace(afterward=""), first_number)
+
+    def others(self, selection: RepairSelection) -> Iterator[str]:
+        """Yield what follows that list: its alternatives and the goals of other repairs."""
+        if selection.afterward:
+            yield self._prose(selection.afterward)
+        for repair in selection.alternatives:
             yield self.markup.bold(self._prose(repair.title))
             yield from self.body(repair)
         if selection.by_goal:
@@ -80,13 +94,15 @@ class MarkupRepairs:
             yield "\n".join(f"{self.markup.bullet} {self._prose(goal)}" for goal in selection.goals)
         yield from map(self._caution, selection.other_cautions)
 
-    def body(self, repair: DisplayedRepair) -> Iterator[str]:
+    def body(self, repair: DisplayedRepair, first_number: int = 1) -> Iterator[str]:
         """Yield all blocks of a repair except its goal."""
         yield from map(self._caution, repair.cautions)
         if repair.table:
             header, *rows = ([self.markup.cell(cell, self.clock, None) for cell in row] for row in repair.table)
             yield self.markup.table(header, rows)
-        yield "\n".join(self.markup.numbered(number, self._step(step)) for number, step in enumerate(repair.steps, 1))
+        yield "\n".join(
+            self.markup.numbered(number, self._step(step)) for number, step in enumerate(repair.steps, first_number)
+        )
         if repair.afterward:
             yield self._prose(repair.afterward)
 

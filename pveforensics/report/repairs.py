@@ -1,15 +1,19 @@
 """The repairs as they are displayed. An output shows all steps of a repair, or only its goal and its cautions."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from itertools import accumulate, takewhile
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.model import RepairStage
+from pveforensics.common.grouping import group_by_key
+from pveforensics.model import RepairStage, join_names
 from pveforensics.model.wording import count_words, name_guests
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.safe_text import show_command
+from pveforensics.report.what_to_do import Action
 
 _MOST_GOALS = 6
+_AFTERWARD = "Afterward"
 
 
 class StepPart(NamedTuple):
@@ -39,6 +43,7 @@ class DisplayedRepair(NamedTuple):
     findings: Sequence[str]
     is_immediate: bool
     protects_data: bool
+    is_alternative: bool = False
 
 
 class RepairSelection(NamedTuple):
@@ -46,6 +51,29 @@ class RepairSelection(NamedTuple):
 
     whole: Sequence[DisplayedRepair]
     by_goal: Sequence[DisplayedRepair] = ()
+
+    @property
+    def plan(self) -> list[tuple[int, DisplayedRepair]]:
+        """The repairs that form the one numbered list, each with the number of its first step."""
+        planned = [repair for repair in self.whole if not repair.is_alternative]
+        first_numbers = accumulate((len(repair.steps) for repair in planned), initial=1)
+        return list(zip(first_numbers, planned, strict=False))
+
+    @property
+    def next_number(self) -> int:
+        """The number with which other steps continue that list."""
+        return 1 + sum(len(repair.steps) for _, repair in self.plan)
+
+    @property
+    def afterward(self) -> str:
+        """What can wait until that list is done."""
+        texts = (repair.afterward.removeprefix(f"{_AFTERWARD}: ") for _, repair in self.plan if repair.afterward)
+        return _labeled(_AFTERWARD, " ".join(dict.fromkeys(texts)))
+
+    @property
+    def alternatives(self) -> list[DisplayedRepair]:
+        """The whole repairs that replace that list if their condition holds."""
+        return [repair for repair in self.whole if repair.is_alternative]
 
     @property
     def listed(self) -> list[DisplayedRepair]:
@@ -70,16 +98,38 @@ class RepairSelection(NamedTuple):
         cautions = dict.fromkeys(caution for repair in self.by_goal for caution in repair.cautions)
         return [caution for caution in cautions if caution not in shown]
 
+    def without_alternatives(self) -> "RepairSelection":
+        """Return the selection with only the goals of the alternatives."""
+        return RepairSelection([repair for _, repair in self.plan], [*self.alternatives, *self.by_goal])
+
     def introduce_goals(self, where: str) -> str:
         """Return the sentence before the goals, which says where the steps are."""
         if any(repair.protects_data for repair in self.by_goal):
             return f"Data is at risk. Before you change anything else, follow the steps {where}:"
-        return f"{'Then follow' if self.whole else 'Follow'} the steps {where}:"
+        if any(repair.is_immediate and not repair.is_alternative for repair in self.by_goal):
+            return f"{'Then follow' if self.whole else 'Follow'} the steps {where}:"
+        return f"Other repairs, with the steps {where}:"
 
 
-def display_repairs(repairs: Sequence[schema.Repair]) -> list[DisplayedRepair]:
-    """Return the repairs in their order. Several are numbered, so that every output refers to them alike."""
-    return [_display(repair, number, is_only=len(repairs) == 1) for number, repair in enumerate(repairs, 1)]
+def find_preceding_steps(steps: Iterable[schema.AdvisedStep]) -> dict[str, list[schema.AdvisedStep]]:
+    """Return the immediate actions of rules that the plan puts before a repair, by the ID of that repair."""
+    preceding: dict[str, list[schema.AdvisedStep]] = {}
+    waiting = []
+    for step in takewhile(lambda step: step.immediate, steps):
+        if not step.repair:
+            waiting.append(step)
+        elif waiting:
+            preceding.setdefault(step.repair, []).extend(waiting)
+            waiting.clear()
+    return preceding
+
+
+def display_repairs(
+    repairs: Sequence[schema.Repair], preceding: Mapping[str, Sequence[Action]] | None = None
+) -> list[DisplayedRepair]:
+    """Return the repairs in their order, those of the first screen first. Each begins with its `preceding` actions."""
+    ordered = sorted(repairs, key=lambda repair: not repair.immediate)
+    return [_display(repair, number, (preceding or {}).get(repair.id, ())) for number, repair in enumerate(ordered, 1)]
 
 
 def select_repairs(
@@ -89,32 +139,47 @@ def select_repairs(
     return RepairSelection(list(filter(is_whole, repairs)), [repair for repair in repairs if not is_whole(repair)])
 
 
-def _display(repair: schema.Repair, number: int, *, is_only: bool) -> DisplayedRepair:
+def _display(repair: schema.Repair, number: int, preceding: Iterable[Action]) -> DisplayedRepair:
+    is_alternative = repair.alternative_to is not None
     return DisplayedRepair(
         anchor=f"repair-{number}",
-        title=_labeled("Repair" if is_only else f"Repair {number}", repair.goal),
+        title=_labeled("Alternative" if is_alternative else "Repair", repair.goal),
         cautions=[as_sentence(caution) for caution in repair.cautions],
         table=repair.table,
-        steps=_display_steps(repair.steps),
-        afterward=_labeled("Afterward", " ".join(repair.afterward)),
+        steps=[*map(_display_action, preceding), *_display_steps(repair.steps)],
+        afterward=_labeled(_AFTERWARD, " ".join(repair.afterward)),
         findings=repair.findings,
         is_immediate=repair.immediate,
         protects_data=repair.stage == RepairStage.DATA,
+        is_alternative=is_alternative,
     )
 
 
+def _display_action(action: Action) -> DisplayedStep:
+    part = StepPart(action.node, show_command(action.command), action.expected)
+    return DisplayedStep(f"{action.text} {action.caution}".strip(), [part])
+
+
 def _display_steps(steps: Iterable[schema.RepairStep]) -> list[DisplayedStep]:
-    """Return the numbered steps. Consecutive commands with the same outcomes state them once, after the last."""
     displayed: list[DisplayedStep] = []
     for step in steps:
         outcomes = f"{_labeled('Expected', step.expect)} {_labeled('Otherwise', step.otherwise)}".strip()
         if not (displayed and step.continues and step.command):
             displayed.append(DisplayedStep(_instruction(step), []))
-        parts = displayed[-1].parts
-        if parts and parts[-1].outcomes == outcomes:
-            parts[-1] = parts[-1]._replace(outcomes="")
-        parts.append(StepPart(name_guests(step.node), show_command(step.command or ""), outcomes))
-    return displayed
+        displayed[-1].parts.append(StepPart(name_guests(step.node), show_command(step.command or ""), outcomes))
+    return [step._replace(parts=_without_repeats(step.parts)) for step in displayed]
+
+
+def _without_repeats(parts: Iterable[StepPart]) -> list[StepPart]:
+    """Return each command once with all of its nodes. Equal outcomes follow only the last of their commands."""
+    merged: list[StepPart] = []
+    for (command, outcomes), nodes in group_by_key(
+        ((part.command, part.outcomes), part.node) for part in parts
+    ).items():
+        if merged and merged[-1].outcomes == outcomes:
+            merged[-1] = merged[-1]._replace(outcomes="")
+        merged.append(StepPart(join_names(nodes, None), command, outcomes))
+    return merged
 
 
 def _instruction(step: schema.RepairStep) -> str:

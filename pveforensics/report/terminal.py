@@ -27,19 +27,16 @@ BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
 
 
 class _AnswerExtent(NamedTuple):
-    """What the short form shows in addition to the headline, the status, the story and the first repair."""
+    """What the short form shows in addition to the headline, the status, the story and the plan."""
 
-    has_later_repairs: bool = False
     has_other_incidents: bool = False
     has_follow_up: bool = False
     has_background: bool = False
 
 
 _ANSWER_EXTENTS = (
-    _AnswerExtent(has_later_repairs=True, has_other_incidents=True, has_follow_up=True, has_background=True),
-    _AnswerExtent(has_later_repairs=True, has_other_incidents=True, has_follow_up=True),
-    _AnswerExtent(has_later_repairs=True, has_other_incidents=True),
-    _AnswerExtent(has_later_repairs=True),
+    _AnswerExtent(has_other_incidents=True, has_follow_up=True, has_background=True),
+    _AnswerExtent(has_other_incidents=True, has_follow_up=True),
     _AnswerExtent(has_other_incidents=True),
     _AnswerExtent(),
 )
@@ -95,7 +92,7 @@ def answer_sections(report: ReportContent, width: int) -> AnswerSections:
     return AnswerSections(
         list(screen.opening(has_status_label=True)),
         _section(report.story_title.upper(), screen.story(has_background=False)),
-        _section("WHAT TO DO", screen.urgent_actions(_AnswerExtent(has_later_repairs=True))),
+        _section("WHAT TO DO", screen.urgent_actions(_AnswerExtent())),
     )
 
 
@@ -106,13 +103,6 @@ def _join_blocks(*blocks: str) -> str:
 def _section(title: str, lines: Iterable[str]) -> str:
     body = "\n".join(lines)
     return f"{title}\n{body}" if body else ""
-
-
-def _without_later_repairs(selection: RepairSelection) -> RepairSelection:
-    """Return the repairs with only the goals of those after the first. The steps that protect data always stay."""
-    protective = (number for number, repair in enumerate(selection.whole, 1) if repair.protects_data)
-    count = max(protective, default=1)
-    return RepairSelection(selection.whole[:count], [*selection.whole[count:], *selection.by_goal])
 
 
 class _Screen:
@@ -194,21 +184,21 @@ class _Screen:
             yield self.wrap(f"Next time: {report.relevant_next_failure}")
 
     def urgent_actions(self, extent: _AnswerExtent) -> Iterator[str]:
-        repairs = self.report.first_repairs
-        if not extent.has_later_repairs:
-            repairs = _without_later_repairs(repairs)
-        return self._steps(repairs, self._urgent_groups(extent))
+        return self._steps(self.report.first_repairs.without_alternatives(), self._urgent_groups(extent))
 
     def _urgent_groups(self, extent: _AnswerExtent) -> list[ActionGroup]:
         """Return the steps for now and all cautions. If there is nothing to repair, the follow-up is the answer."""
         groups = self.report.what_to_do
-        has_urgent_work = self.report.repairs or any(group.steps for group in groups if group.purpose == Purpose.NOW)
+        has_urgent_work = self.report.first_repairs.whole or any(
+            group.steps for group in groups if group.purpose == Purpose.NOW
+        )
         if extent.has_follow_up or not has_urgent_work:
             return groups
         return [group if group.purpose == Purpose.NOW else group._replace(title="", steps=()) for group in groups]
 
     def _steps(self, repairs: RepairSelection, groups: Iterable[ActionGroup]) -> Iterator[str]:
-        yield from PlainRepairs(self.report.clock, self.width).lines(repairs)
+        writer = PlainRepairs(self.report.clock, self.width)
+        yield from writer.plan(repairs)
         for group in groups:
             if group.title:
                 yield self.wrap(f"{group.title}: {group.note}", near=self.report.end_of_logs)
@@ -216,9 +206,10 @@ class _Screen:
                 yield from self._action(number, action)
             for action in group.cautions:
                 yield self.wrap(f"Caution: {action.text} {action.caution}", near=action.near)
+        yield from writer.others(repairs)
 
     def _action(self, number: int, action: Action) -> Iterator[str]:
-        yield self.wrap(f"{action.text} {action.caution}", f"{number}  ", action.near)
+        yield self.wrap(f"{action.text} {action.caution}", f"{number:<2} ", action.near)
         if action.command:
             yield from whole_command(action.node, as_one_line(action.command), self.width)
         if action.expected:

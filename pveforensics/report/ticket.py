@@ -65,7 +65,7 @@ def write_ticket(report: ReportContent, markup: TextMarkup, footer: str = "") ->
 
 def _layouts(report: ReportContent) -> Iterator[tuple[RepairSelection, _Extent]]:
     """Yield what a ticket can show, the best first. Only the steps that protect data displace the story."""
-    repairs = report.first_repairs
+    repairs = report.first_repairs.without_alternatives()
     yield from ((repairs, extent) for extent in _EXTENTS)
     if not report.repairs:
         return
@@ -147,15 +147,16 @@ class _Ticket:
     def _actions(self, repairs: RepairSelection, extent: _Extent) -> list[str]:
         """Return the blocks of the section. The other steps are one block, so that none loses its caution."""
         report = self.report
-        groups = report.what_to_do
+        groups = report.actions_after(repairs)
         pointer = report.pointer_to_actions
         if not extent.has_other_steps:
             groups = [group._replace(steps=()) for group in groups if group.cautions]
             pointer = "The full report lists more steps." if report.actions else ""
         others = [block for group in groups for block in self._action_group(group)]
         others += [pointer] if pointer else []
-        first, *rest = (*MarkupRepairs(report.clock, self.markup).blocks(repairs), "\n\n".join(others))
-        return [self._section("What to do", [first]), *rest]
+        writer = MarkupRepairs(report.clock, self.markup)
+        blocks = list(filter(None, (*writer.plan(repairs), "\n\n".join(others), *writer.others(repairs))))
+        return [self._section("What to do", blocks[:1]), *blocks[1:]]
 
     def _action_group(self, group: ActionGroup) -> Iterator[str]:
         """Yield the blocks of one purpose."""

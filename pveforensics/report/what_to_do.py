@@ -55,7 +55,7 @@ def action_of(
 class ActionGroup(NamedTuple):
     """The steps with one purpose. `note` replaces the steps for now if there are none.
 
-    `first_number` continues the numbering of the groups before it. Cautions that directly follow the repairs have no
+    `first_number` continues the numbering of the groups before it. A group that continues the repairs has no
     `title`.
     """
 
@@ -92,26 +92,18 @@ def _without_repeated_conditions(steps: Sequence[Action]) -> list[Action]:
     return shortened
 
 
-def _title_of(purpose: Purpose, *, follows_repairs: bool, has_only_cautions: bool) -> str:
-    if purpose is not Purpose.NOW or not follows_repairs:
-        return _TITLES[purpose]
-    return "" if has_only_cautions else "In addition"
-
-
-def group_actions(
-    actions: Iterable[Action], if_nothing_now: str = "", *, follows_repairs: bool = False
-) -> list[ActionGroup]:
-    """Return the groups that have content, in the order in which they are worked through."""
+def group_actions(actions: Iterable[Action], if_nothing_now: str = "", *, first_number: int = 1) -> list[ActionGroup]:
+    """Return the groups that have content, in order. A `first_number` above 1 continues the steps of the repairs."""
     by_purpose = group_by_key((action.purpose, action) for action in actions)
     groups: list[ActionGroup] = []
-    number = 1
-    for purpose in _TITLES:
+    number = first_number
+    for purpose, usual_title in _TITLES.items():
         members = by_purpose.get(purpose, ())
         steps = _without_repeated_conditions([action for action in members if not action.is_caution])
         cautions = [action for action in members if action.is_caution]
         note = if_nothing_now if purpose is Purpose.NOW and not steps else ""
         if members or note:
-            title = _title_of(purpose, follows_repairs=follows_repairs, has_only_cautions=not (steps or note))
+            title = "" if purpose is Purpose.NOW and first_number > 1 else usual_title
             groups.append(ActionGroup(purpose, title, note, steps, cautions, number))
         number += len(steps)
     return groups

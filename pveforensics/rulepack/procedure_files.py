@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Any
 
 from pveforensics.model import RepairStage, StepRole
+from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.rulepack import fields
 from pveforensics.rulepack.fields import Required, Table, YamlPlace
 from pveforensics.rulepack.load import load_entries
@@ -55,6 +56,14 @@ def _parse_step(data: Any, origin: YamlPlace) -> StepTemplate:
     )
 
 
+def _parse_plan_condition(data: Any, origin: YamlPlace) -> PlanCondition:
+    text = fields.parse_text(data, origin)
+    try:
+        return PlanCondition.parse(text)
+    except ValueError:
+        raise origin.error(f"'{text}' must begin with one of {', '.join(ConditionKind)}") from None
+
+
 def _parse_conditional_text(data: Any, origin: YamlPlace) -> ConditionalText:
     if isinstance(data, str):
         return ConditionalText(text=fields.parse_text(data, origin))
@@ -79,7 +88,8 @@ _STEP: Table = {
     **dict.fromkeys(("on", "expect", "otherwise"), fields.parse_text),
     **dict.fromkeys(("command", "acts"), _TEXTS),
     "allow": fields.parse_named_texts,
-    "last": fields.parse_flag,
+    **dict.fromkeys(("needs", "changes"), fields.parse_one_or_more(_parse_plan_condition)),
+    **dict.fromkeys(("last", "hands_over"), fields.parse_flag),
 }
 _EXPECT: Table = {"repair": fields.parse_flag, **dict.fromkeys(("commands", "never", "says"), _TEXTS)}
 EXAMPLE_BUNDLE: Table = {

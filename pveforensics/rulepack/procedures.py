@@ -7,6 +7,7 @@ from msgspec import Struct
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import NO_FIELDS, RepairStage, StepRole
+from pveforensics.model.plan_conditions import PlanCondition
 from pveforensics.rulepack.clauses import Example
 
 FACT_NAME = r"[a-z][a-z0-9_]*(?:\.(?:node|end|(?:fields|words)\.\w+))?"
@@ -52,6 +53,9 @@ class StepTemplate(ConditionalText, frozen=True, kw_only=True):
     expect: str = ""
     otherwise: str = ""
     acts: tuple[str, ...] = ()
+    needs: tuple[PlanCondition, ...] = ()
+    changes: tuple[PlanCondition, ...] = ()
+    hands_over: bool = False
     allow: Mapping[str, str] = NO_FIELDS
     last: bool = False
     include: str = ""

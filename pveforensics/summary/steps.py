@@ -4,8 +4,7 @@ import math
 from collections.abc import Iterable, Sequence
 
 from pveforensics.advice.actions import order_actions
-from pveforensics.advice.repair_selection import list_repair_steps
-from pveforensics.incidents.causal_chain import NO_CHAIN
+from pveforensics.advice.repair_selection import merge_with_repairs
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Case, Finding, Status
@@ -19,10 +18,11 @@ def arrange_steps(
 ) -> tuple[AdvisedStep, ...]:
     """Return the steps with their purposes, given the findings and the status of what leads the report."""
     steps = [step for step in case.steps if not step.repair]
-    addressed = {finding.id for finding in (*leading, *_cited_failures(case, leading))}
-    chain = lead.chain if lead else NO_CHAIN
-    others = order_actions(steps, case.findings, addressed, case.at_end, status, chain=chain, repairs=case.repairs)
-    return tuple(sorted((*list_repair_steps(case.repairs), *others), key=lambda step: not step.immediate))
+    cited = _cited_failures(case, leading)
+    addressed = {finding.id for finding in (*leading, *cited)}
+    faults = [finding.id for finding in (*lead.faults, *cited)] if lead else []
+    others = order_actions(steps, case.findings, addressed, case.at_end, status, faults=faults, repairs=case.repairs)
+    return merge_with_repairs(others, case.repairs, faults)
 
 
 def _cited_failures(case: Case, leading: Sequence[Finding]) -> list[Finding]:

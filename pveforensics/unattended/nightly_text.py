@@ -191,16 +191,15 @@ class _NewsScreen(TextScreen):
         repairs = self._repairs()
         if steps or repairs.whole or repairs.by_goal:
             yield "WHAT TO DO"
-        yield from self.repair_writer.lines(repairs)
-        if steps and (repairs.whole or repairs.by_goal):
-            yield "In addition:"
-        for number, step in enumerate(actions[:_MOST_ACTIONS], 1):
+        yield from self.repair_writer.plan(repairs)
+        for number, step in enumerate(actions[:_MOST_ACTIONS], repairs.next_number):
             yield from self._wrap(f"{step.text} {step.caution}", f"{number:<2} ", step.near)
             yield from command_lines(step.node, step.command.splitlines())
             yield from self._wrap(step.expected, _INDENT, step.near)
         for step in steps:
             if step.is_caution:
                 yield from self._wrap(f"{step.text} {step.caution}", "Caution: ", step.near)
+        yield from self.repair_writer.others(repairs.without_alternatives())
         if omitted := actions[_MOST_ACTIONS:]:
             yield f"The report has {count_words(len(omitted), 'more action')}."
 

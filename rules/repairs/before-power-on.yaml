@@ -4,11 +4,18 @@ id: before-power-on
 steps:
   - role: check
     when: may_be_overwritten
+    unless: is_quorum_missing
     text: Before the node[[ {returning_node}]] rejoins, check that no replication job can overwrite newer data on it.
     on: "{any_node}"
     command: pvesr list
-    expect: "no guest that HA recovers from that node has an enabled job. A recovery reverses its direction."
+    expect: "no guest that HA recovers from that node has an enabled job."
+    otherwise: Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved the disks on that node.
+  - role: check
+    when: [may_be_overwritten, is_quorum_missing]
+    text: Before the node[[ {returning_node}]] rejoins, check that no replication job can overwrite newer data on it.
+    on: "{any_node}"
+    command: pvesr list
+    expect: "no guest that HA has recovered from that node has an enabled job."
     otherwise: >-
-      Disable each such job with `pvesr disable`, and turn off HA failback and rebalancing. Enable them again
-      only after you have saved the guest's disks on that node. Without quorum, stop pvescheduler on the other
-      nodes until you can disable the jobs.
+      Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved the disks on that
+      node. Without quorum, stop pvescheduler on the other nodes, and start it again once the jobs are disabled.

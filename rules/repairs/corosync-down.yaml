@@ -22,6 +22,7 @@ steps:
     command: corosync-quorumtool -s
     expect: "`Quorate: Yes` within 30 seconds."
     otherwise: Collect again. The journal then shows why the node has not joined.
+  - {include: after-power-on}
 examples:
   - name: corosync crashed
     lines:

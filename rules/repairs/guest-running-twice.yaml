@@ -31,7 +31,7 @@ steps:
     on: "{item}"
     each: hosts
     command: "ls /etc/pve/nodes/*/{config_dir}/{vmid}.conf"
-    expect: "both print the same path. Only in that case, end the process of the guest on the node that the path does not name."
+    expect: "both print the same path. Only in that case, kill the process of the guest with SIGKILL on the node that the path does not name."
     otherwise: "The cluster is split. Stop the instance that is not in use."
     unless: surplus
     last: true
@@ -55,10 +55,11 @@ steps:
     on: "{surplus}"
     command: "{tool} stop {vmid}"
     when: is_split
+  # After SIGTERM, QEMU writes its cached image metadata over that of the other instance.
   - role: change
-    text: "End the process of {guest} on {surplus}. Its unsaved data is lost, but a shutdown would write to the disks again."
+    text: "Kill the process of {guest} on {surplus}. Its unsaved data is lost, but a shutdown would write to the disks again."
     on: "{surplus}"
-    command: "pkill -F /run/qemu-server/{vmid}.pid"
+    command: "pkill --signal KILL -F /run/qemu-server/{vmid}.pid"
     when: is_vm
     unless: is_split
   - role: change
@@ -72,9 +73,13 @@ steps:
     each: hosts
     command: "ps -eo args | grep -owE '([k]vm -id|[l]xc-start.* -n) {vmid}'"
     expect: "only {kept} lists a process, within 30 seconds."
+  - role: change
+    text: "Check the file systems and databases of {every_guest} before you delete older backups."
+  - role: protect
+    text: "Save the disks of {every_guest} on both nodes, and only then enable replication again with `pvesr enable`."
+    when: jobs
+    hands_over: true
 afterward:
-  - "Check the file systems and databases of {guest} before you delete older backups."
-  - {text: "Save the disks of {guest} on both nodes before you enable its replication again.", when: jobs}
   - {text: "When the cluster is whole again, check that HA still requests `started` for {guest}.", when: is_split}
 examples:
   - name: HA recovered it from a node that kept running
@@ -101,7 +106,7 @@ examples:
         Mar 14 02:14:20 beta pve-ha-crm[1880]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
         Mar 14 02:14:25 beta pve-ha-lrm[1900]: service status vm:100 started
         Mar 14 02:20:01 beta CRON[2302]: (root) CMD (true)
-    expect: {commands: ["-n) 100'", ls /etc/pve, pkill -F, ps -eo], never: [qm stop], says: [only beta lists]}
+    expect: {commands: ["-n) 100'", ls /etc/pve, pkill --signal KILL -F, ps -eo], never: [qm stop], says: [only beta lists]}
   - name: the owner is unknown
     lines:
       alpha: |
@@ -161,7 +166,7 @@ examples:
         Mar 14 01:00:00 beta CRON[2101]: (root) CMD (true)
         Mar 14 01:15:00 beta pvedaemon[1600]: VM 100 started with PID 50211.
         Mar 14 01:30:00 beta CRON[2101]: (root) CMD (true)
-    expect: {commands: [ps -eo, pkill -F], says: [only beta lists]}
+    expect: {commands: [ps -eo, pkill --signal KILL -F], says: [only beta lists]}
   - name: another VM has reused the PID
     files:
       beta/etc/pve/nodes/beta/qemu-server/100.conf: |

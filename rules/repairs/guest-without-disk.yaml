@@ -52,8 +52,9 @@ steps:
     on: "{home}"
     each: jobs
     command: "pvesr enable {item}"
-afterward:
-  - {text: "HA no longer protects {guest}. Replicate its disks or move them to shared storage, then add it to HA again.", when: home}
+  - role: change
+    text: "Replicate the disks of {every_guest} or move them to shared storage, and only then enable HA again. Until then, there is no failover."
+    hands_over: true
 examples:
   - name: recovered away from a local disk
     lines:

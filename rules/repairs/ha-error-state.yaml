@@ -13,6 +13,11 @@ steps:
     expect: "the node of the guest[[, {host},]] lists all of its disks."
     otherwise: "Stop. If the node that last ran the guest lists them, take the guest out of HA, move {vmid}.conf to the directory of that node in /etc/pve/nodes, and start it there."
     when: lacks_disk
+  - role: protect
+    text: "Do not start {guest} or clear its error state before its disks on {target} are renamed, because HA could then migrate it there."
+    each: unsaved
+    unless: state=stopped
+    last: true
   - role: check
     text: "Check whether {guest} is running. A guest whose stop failed keeps running in the error state."
     on: "{any_node}"
@@ -21,35 +26,28 @@ steps:
     otherwise: "Do not disable it, because that shuts it down. Note its HA settings and rules, run `ha-manager remove {guest}`, and add it again. On Proxmox VE 9, `--purge 0` keeps its rules."
     when: state=unknown
     last: true
-  - role: check
-    text: "Check that {guest} is still stopped, because disabling it in HA shuts it down."
-    on: "{node}"
-    command: "pvesh get /cluster/resources --type vm | grep -w -e qemu/{vmid} -e lxc/{vmid}"
-    expect: "`stopped`."
-    otherwise: "Stop, and collect again."
-    when: state=stopped
   - role: change
     text: "Add {missing} to {host} (System > Network), and apply the configuration."
     when: [state=stopped, missing]
+    unless: is_corrected
   - role: change
     text: "Remove the cause of the failed start of {guest}: {failure}."
     when: [state=stopped, failure]
-  - role: change
-    text: "Disable {guest} in HA, which is the only request that the error state accepts."
-    on: "{node}"
-    command: "ha-manager set {guest} --state disabled"
-    when: state=stopped
-  - role: verify
-    text: "Wait until HA has cleared the error."
-    on: "{node}"
-    command: "ha-manager status | grep -w {guest}"
-    expect: "`disabled`, within about 20 seconds."
-    when: state=stopped
+    unless: is_corrected
+  - {include: clear-ha-error, when: state=stopped}
+  - {include: hold-migration, each: unsaved}
   - role: change
     text: "Set {guest} to `{request}` again."
     on: "{node}"
     command: "ha-manager set {guest} --state {request}"
     when: state=stopped
+    unless: stays_ignored
+    needs: ["unlocked {vmid}"]
+  - role: change
+    text: "Start {guest} without HA."
+    on: "{node}"
+    command: "{tool} start {vmid}"
+    when: [state=stopped, stays_ignored]
   - role: check
     text: "Check that {guest} is still running."
     on: "{node}"
@@ -74,6 +72,11 @@ steps:
     command: "ha-manager status | grep -w {guest}"
     expect: "`{request}`, within a minute."
     otherwise: "Read the log of the failed task, which `pvenode task list --errors 1 --vmid {vmid}` lists on the node of the guest."
+    unless: stays_ignored
+  - role: protect
+    text: "Undo these changes to HA only after the disks on {target} are renamed."
+    each: unsaved
+    hands_over: true
 examples:
   - name: every start failed
     base: ha-guest-on-nas

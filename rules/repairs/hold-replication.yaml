@@ -1,5 +1,3 @@
-# A migration runs even a disabled job (qemu-server:src/PVE/QemuMigrate.pm), so HA must not move the guest either.
-# Rebalancing and maintenance mode disregard `failback`, but skip ignored guests (pve-ha-manager:src/PVE/HA/Manager.pm).
 id: hold-replication
 cautions:
   - Do not start {every_guest} on {every_target} or migrate there until the disks are renamed. A migration runs even a disabled job.
@@ -8,10 +6,6 @@ cautions:
     text: >-
       The backup of {guest} that was made at {newer_backup} is also newer than the replica. Protect it from pruning,
       and restore it to a new VMID if the disks on {target} are lost.
-  - when: lacks_quorum
-    text: >-
-      A job cannot be disabled without quorum. Stop pvescheduler on {source} before you restore quorum, and start it
-      again once the job is disabled.
 steps:
   - role: protect
     each: enabled_jobs
@@ -30,25 +24,11 @@ steps:
     command: ha-manager status
     expect: each of them is `started` on another node.
     otherwise: Wait three minutes. If a guest is running on {target} again, rename nothing, and enable its job again.
-  - role: protect
-    when: fails_back_by_rule
-    text: Turn off failback, because a migration to {target} overwrites the disks there too.
-    on: "{any_node}"
-    command: ha-manager set {guest} --failback 0
-  - role: protect
-    when: failback_group
-    text: Turn off failback, because a migration to {target} overwrites the disks there too.
-    on: "{any_node}"
-    command: ha-manager groupset {failback_group} --nofailback 1
-  - role: protect
-    when: ha_may_migrate
-    text: >-
-      Suspend HA management, so that rebalancing, maintenance mode or failback cannot start a migration to {target}.
-      An ignored guest keeps running, but HA does not recover it.
-    on: "{any_node}"
-    command: ha-manager set {guest} --state ignored
+  # In the error state, HA moves nothing and refuses these changes. The repair of that state makes them.
+  - {include: hold-migration, unless: is_in_error}
   - role: check
     when: was_recovered
+    unless: source_is_down
     text: Check that no run has reached {target} since the recovery.
     on: "{source}"
     command: pvesr status --guest {vmid}

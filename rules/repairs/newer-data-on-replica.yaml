@@ -15,21 +15,24 @@ steps:
   - {include: verify-replication}
   - role: change
     when: ha_may_migrate
+    unless: is_in_error
     text: Resume HA management.
     on: "{source}"
     command: ha-manager set {guest} --state started
   - role: change
     when: fails_back_by_rule
+    unless: is_in_error
     text: Turn failback on again, which starts the migration to {target}.
     on: "{source}"
     command: ha-manager set {guest} --failback 1
   - role: change
     when: failback_group
+    unless: is_in_error
     text: Turn failback on again once the disks of all guests in the group are renamed. This starts the migration to {target}.
     on: "{source}"
     command: ha-manager groupset {failback_group} --nofailback 0
-afterward:
-  - Copy the data that you need from the `old-` volumes on {target} before you destroy them.
+  - role: change
+    text: Copy the data that you need from the `old-` volumes on {target} before you destroy them.
 examples:
   - name: the old node is still down, and the guest has several disks
     base: recovered-onto-replica

@@ -13,18 +13,19 @@ forbids:
 steps:
   - {include: hold-replication}
   - role: check
-    text: Once {target} is online, check which of its disks hold data that was never replicated.
+    unless: target_is_down
+    text: Check which disks on {target} hold data that was never replicated.
     on: "{target}"
     command: zfs list -t all -o name,written,creation | grep -e NAME -e -{vmid}-disk-
     expect: >-
       `WRITTEN` is above 0 for such a disk. Only if the guest is running on another node and not on {target},
       rename all of its disks on {target} with the prefix `old-`.
     otherwise: Keep the job disabled, and collect a complete bundle from all nodes.
-afterward:
-  - Enable replication again with `pvesr enable` only after the disks on {target} are renamed.
-  - {text: "Then resume HA management of {guest} by setting its state to `started`.", when: ha_may_migrate}
-  - {text: "Then turn on failback for {guest} again.", when: fails_back_by_rule}
-  - {text: "Then turn on failback in HA group {failback_group} again.", when: failback_group}
+  - role: protect
+    text: >-
+      Once {target} is online and the guest is running on another node, collect again from both for the steps that
+      rename the disks on {target}. Only after that, run `pvesr enable` and undo any changes to HA.
+    hands_over: true
 examples:
   - name: the pool of the storage is unknown
     base: recovered-onto-replica
@@ -33,7 +34,7 @@ examples:
         name: web
         scsi0: local-zfs:vm-100-disk-0,size=32G
         scsi1: other:vm-100-disk-0,size=32G
-    expect: {commands: [pvesr disable 100-0, zfs list], never: [zfs rename, pvesr enable]}
+    expect: {commands: [pvesr disable 100-0], never: [zfs rename, pvesr enable]}
   - name: all names are known
     base: recovered-onto-replica
     expect: {repair: false}

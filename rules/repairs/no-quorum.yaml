@@ -28,6 +28,7 @@ steps:
       Restore the corosync network connection[[ of {node}]][[ on {links}]]. Check the cable, the switch port and its VLAN,
       and that UDP ports 5405 to 5412 are open. Quorum returns automatically.
     acts: [reconnect nodes, restore the network]
+    changes: [quorum]
   - role: change
     when: has_qdevice
     text: Restore the connection to the QDevice (TCP port 5403) too, if its vote is missing.
@@ -36,6 +37,7 @@ steps:
     on: "{node}"
     command: corosync-quorumtool -s
     expect: "`Quorate: Yes`, and all nodes are listed, within 30 seconds."
+  - {include: after-power-on}
 examples:
   - name: an isolated node
     lines:

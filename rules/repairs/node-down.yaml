@@ -6,7 +6,7 @@ table: {Node: node}
 cautions:
   - text: Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
     when: lacks_quorum
-  - text: Do not start the guests of {every_node} manually on another node. A guest that runs twice can corrupt its disks.
+  - text: Do not start the guests of {every_node} manually on another node while they may still be running. A guest that runs twice can corrupt its disks.
     when: power=unknown|on
     unless: [is_brought_back, is_pacemaker, is_standalone]
 forbids:
@@ -31,16 +31,19 @@ steps:
     unless: is_brought_back
     text: Power on {node}, which was shut down, unless it is still under maintenance.
     acts: ["power on {node}"]
+    changes: ["online {node}", quorum]
   - role: change
     when: power=off
     unless: is_brought_back
     text: Check the power supply of {node}, and power it on.
     acts: ["power on {node}"]
+    changes: ["online {node}", quorum]
   - role: change
     when: power=on
     unless: is_brought_back
     text: Restore the corosync network connection of {node}, which is still running.
     acts: [reconnect nodes, restore the network]
+    changes: ["online {node}", quorum]
   - role: change
     when: power=unknown
     unless: is_brought_back
@@ -48,6 +51,7 @@ steps:
       Check the power state and console of {node}. Power it on if it is off, or photograph the screen and reset it if
       it has crashed. If it is running, restore its network connection.
     acts: ["power on {node}", reconnect nodes]
+    changes: ["online {node}", quorum]
   - role: verify
     when: peer
     text: Verify the cluster membership.
@@ -62,6 +66,7 @@ steps:
     command: systemctl is-active pve-cluster pvedaemon pvestatd
     expect: "`active` for each service. Guests with the onboot option now start automatically, so a manual start may report `already running`."
     otherwise: Stop, and collect again.
+  - {include: after-power-on}
 examples:
   - name: HA recovered a guest whose storage is unknown
     lines:

@@ -91,6 +91,7 @@ steps:
     on: "{node}"
     command: mv --backup=numbered /var/lib/pve-cluster/config.db* /root/
 
+  - {include: before-power-on}
   - role: change
     text: Start pve-cluster.
     on: "{node}"
@@ -162,3 +163,10 @@ examples:
           config_version: 4
         }
     expect: {commands: [cp -a, pvecm status, /etc/corosync/corosync.conf, mv --backup, start pve-cluster]}
+  - name: HA recovered a guest from the node, which then booted without pmxcfs
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pmxcfs[900]: [main] crit: Unable to get local IP address
+      beta: |
+        Mar 14 02:12:00 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+    expect: {commands: [pvesr list, start pve-cluster]}

@@ -6,6 +6,7 @@ cautions:
   - text: A node with an armed HA watchdog resets if pve-cluster is down for 60 seconds.
     unless: [is_suspended, has_no_ha]
 steps:
+  - {include: before-power-on, when: is_suspended}
   - role: change
     when: is_suspended
     text: Resume the stopped pmxcfs process, unless somebody is debugging it.
@@ -28,6 +29,7 @@ steps:
     command: timeout -k 5 10 corosync-quorumtool -s
     expect: "`Quorate: Yes`."
     otherwise: Stop, and restore the cluster network first.
+  - {include: before-power-on, unless: is_suspended}
   - role: change
     unless: is_suspended
     text: Restart pve-cluster, unless somebody is working on it.
@@ -52,3 +54,14 @@ examples:
       alpha: |
         Mar 14 02:13:07 alpha pmxcfs[900]: [database] crit: commit transaction failed: database or disk is full
     expect: {commands: [lrm_status, df -h, systemctl restart pve-cluster]}
+  - name: the root file system is read-only, and its repair reboots the node
+    lines:
+      alpha: |
+        Mar 14 02:13:01 alpha kernel: EXT4-fs (sdb1): Remounting filesystem read-only
+        Mar 14 02:13:07 alpha pmxcfs[900]: [database] crit: commit transaction failed: disk I/O error
+    files:
+      alpha/df.txt: |
+        root@alpha:~# df -hT
+        Filesystem Type  Size  Used Avail Use% Mounted on
+        /dev/sdb1  ext4  900G  100G  800G  12% /
+    expect: {repair: false, commands: [findmnt /], never: [pve-cluster]}

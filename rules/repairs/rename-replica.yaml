@@ -1,11 +1,12 @@
 # `pvesr status` lists only the jobs of local guests, so it also shows that the disks on the target are not in use.
 id: rename-replica
 steps:
-  - {include: before-power-on, when: target_is_down}
+  - {include: before-power-on, when: brings_target_back}
   - role: change
-    when: target_is_down
+    when: brings_target_back
     text: Bring {target} back online if it is still down. If it cannot be repaired, keep its disks and the job disabled, but undo any changes to HA.
     acts: ["power on {target}"]
+    changes: ["online {target}"]
   - role: check
     when: is_start_unproven
     text: Check that the guest has started from its replica.

@@ -15,8 +15,8 @@ steps:
   - role: check
     text: Find the largest files and directories, including those hidden below mount points.
     on: "{node}"
-    command: "mkdir -p /run/root && mount --bind / /run/root && du -axh --max-depth=4 /run/root | sort -h | tail -n 20; umount /run/root"
-    expect: The last lines show what uses the space. Read /run/root as /.
+    command: "mkdir -p /run/root && mount --bind / /run/root && du -axh --max-depth=4 /run/root | sort -h | tail -n 20"
+    expect: The last lines show what uses the space.
     otherwise: Look for deleted files that are still open, with `lsof +L1`.
   - role: check
     text: Check the other datasets, which share the free space of the pool.
@@ -30,7 +30,13 @@ steps:
     on: "{node}"
     command: "apt-get clean"
   - role: change
-    text: Move the large files, such as backups and ISO images, to another disk. Delete only what you know to be unneeded.
+    text: >-
+      Move the large files, such as backups and ISO images, to another disk. Delete only what you know to be unneeded.
+      Use the paths below /run/root, because a path without this prefix can lead to other files on a mounted disk.
+  - role: change
+    text: Remove the temporary mount.
+    on: "{node}"
+    command: umount /run/root
   - role: verify
     text: Verify the free space.
     on: "{node}"
@@ -44,4 +50,4 @@ examples:
         root@alpha:~# df -h
         Filesystem            Size  Used Avail Use% Mounted on
         /dev/mapper/pve-root   94G   94G     0 100% /
-    expect: {commands: [du -axh, apt-get clean, df -h /], never: [zfs list, /var/tmp]}
+    expect: {commands: [du -axh, apt-get clean, umount /run/root, df -h /], never: [zfs list, /var/tmp]}

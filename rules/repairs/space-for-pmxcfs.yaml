@@ -1,8 +1,8 @@
 id: space-for-pmxcfs
 steps:
   - role: check
-    text: Check that there is space for the database of pmxcfs.
+    text: Check that pmxcfs can write its database.
     on: "{node}"
-    command: df -h --output=avail,iavail /var/lib/pve-cluster
-    expect: both values are above 0.
-    otherwise: Free up space first, but do not delete anything in /var/lib/pve-cluster.
+    command: df -h --output=avail,iavail /var/lib/pve-cluster; findmnt -no OPTIONS -T /var/lib/pve-cluster
+    expect: both values are above 0, and the options include neither `ro` nor `emergency_ro`.
+    otherwise: Free up space first, but do not delete anything in /var/lib/pve-cluster. If the file system is read-only, stop, because pmxcfs cannot start on it.

@@ -20,6 +20,12 @@ steps:
     otherwise: "Stop, because this lock has been released."
     unless: is_stale
   - role: check
+    text: "Confirm that {guest} was not migrated to another cluster, which leaves the old copy locked on purpose."
+    expect: "no other cluster has this guest."
+    otherwise: "Stop, and keep the lock. Both copies would run with the same addresses."
+    when: lock=migrate
+    unless: was_interrupted
+  - role: check
     text: "Check that the migration left no second instance of {guest}."
     on: "{item}"
     each: task_nodes
@@ -111,12 +117,22 @@ steps:
     on: "{node}"
     command: "{tool} config {vmid} | grep ^lock"
     expect: "no output."
+  - {include: start-guest, when: repeats_start, unless: is_incomplete}
+  - role: change
+    text: "Once the rollback has succeeded, start {guest} if it should run."
+    when: lock=rollback
+    hands_over: true
+  - role: change
+    text: "Repeat the creation, restore or clone with a new VMID. Remove {guest} only after the new guest works."
+    when: lock=create|clone
+    hands_over: true
+  - role: change
+    text: "Resume {guest} if it is paused."
+    on: "{node}"
+    command: "qm resume {vmid}"
+    when: lock=suspending
 afterward:
-  - {text: "If {guest} is still stopped, repeat the refused start with `{tool} start {vmid}` on {node}.", when: [is_stale, was_start_refused, lock=backup]}
-  - {text: "Back up {guest} again.", when: [is_stale, lock=backup]}
-  - {text: "Once the rollback has succeeded, start {guest} if it should run.", when: lock=rollback}
-  - {text: "Repeat the creation, restore or clone with a new VMID. Remove {guest} only after the new guest works.", when: [is_stale, lock=create|clone]}
-  - {text: "If {guest} is paused, run `qm resume {vmid}` on {node}.", when: [is_stale, lock=suspending]}
+  - {text: "Back up {guest} again.", when: lock=backup}
 examples:
   - name: an interrupted backup
     base: ha-guest-on-nas
@@ -138,7 +154,7 @@ examples:
       alpha/var/log/pve/tasks/active: |
         UPID:alpha:00001100:00008000:69B3D010:qmstart:100:root@pam: 1 69B3D010 VM is locked (backup)
         UPID:alpha:00001000:00002000:69B3CF10:vzdump:100:root@pam: 1 69B3D000 interrupted by signal
-    expect: {commands: [qm unlock 100], says: [repeat the refused start]}
+    expect: {commands: [qm unlock 100, qm start 100]}
   - name: a job for all guests is running
     base: ha-guest-on-nas
     files:

@@ -16,14 +16,6 @@ steps:
     expect: The status is `running`.
     otherwise: Start the guest on the listed node, once that node and the guest's storage work.
     last: true
-  - role: check
-    text: Check that {node} is online and has quorum.
-    when: waits_for_node
-    unless: is_standalone
-    on: "{node}"
-    command: pvecm status
-    expect: "`Quorate: Yes`."
-    otherwise: Stop. Do not start its guests on another node while they may be running on {node}.
   - role: change
     text: "Resolve this failure first, with the steps of its finding: {obstacle}."
     when: obstacle

@@ -8,14 +8,14 @@ forbids:
 steps:
   - role: protect
     text: "Disable the replication of {every_guest} until the move back to {home}."
-    on: "{node}"
+    on: "{any_node}"
     each: jobs
     command: "pvesr disable {item}"
   - role: verify
     text: "Verify that the replication of {every_guest} is disabled."
-    on: "{node}"
-    command: "pvesr status --guest {vmid}"
-    expect: "`No` in the column `Enabled`."
+    on: "{any_node}"
+    command: "pvesr list"
+    expect: "`no` in the column `Enabled`."
 examples:
   - name: only one of two disks is replicated
     base: three-nodes

@@ -74,7 +74,7 @@ def test_two_replicas_of_one_guest_are_both_saved():
     jobs = "local: 100-0\n\ttarget beta\n\tsource alpha\n\nlocal: 100-1\n\ttarget gamma\n\tsource alpha\n"
     files = {**with_replica("8M"), "gamma/zfs-list.txt": listing("2M", SNAPSHOT.replace("100-0", "100-1"))}
     [repair] = analyzed({**files, "alpha/etc/pve/replication.cfg": jobs}, "replicated-ha-guest").repairs
-    assert [step.node for step in repair.steps if "zfs rename" in step.command] == ["beta", "gamma"]
+    assert [step.node for step in repair.steps if "zfs rename" in str(step.command)] == ["beta", "gamma"]
 
 
 def test_many_diverged_replicas_share_one_procedure_and_a_sorted_table():

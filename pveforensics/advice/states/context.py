@@ -1,21 +1,28 @@
 """What the finders of states can read, and what they yield."""
 
-from collections.abc import Sequence
+import math
+import re
+from collections.abc import Iterable, Sequence
 from functools import cached_property
 
 from msgspec import Struct
 
 from pveforensics.advice.placeholders import Fact, RepairFacts
+from pveforensics.advice.plan.checker import UnsavedData
 from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.same_steps import ANY_NODE
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.history.cluster_config import Configuration
+from pveforensics.history.cluster_config import Configuration, HaResource
 from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Ending, Finding, NodeState, RepairStage, Status
+from pveforensics.model.plan_conditions import PlanCondition
 from pveforensics.model.wording import guest_label, sort_names
+
+PMXCFS_DOWN = ("pmxcfs-stopped", "pmxcfs-not-running", "pmxcfs-database-not-loaded")
+PMXCFS_HUNG = ("pmxcfs-hangs", "pmxcfs-blocked", "pmxcfs-offline-by-status")
 
 
 class Need(Struct, frozen=True, eq=False):
@@ -33,6 +40,9 @@ class Need(Struct, frozen=True, eq=False):
     """The guests that the procedure itself starts, or of which it says why they must stay down."""
     stage: RepairStage | None = None
     """The stage, if it is not that of the procedure."""
+    conditions: Sequence[PlanCondition] = ()
+    """What the state means for the steps of a plan, such as `not unlocked 100`."""
+    unsaved: UnsavedData | None = None
 
 
 class StateContext:
@@ -58,7 +68,19 @@ class StateContext:
         online = {name for name, node in self.nodes.items() if node.state is NodeState.ONLINE and not node.absent}
         named = {node.name for node in self.case.nodes if node.name_basis not in ("id", "placeholder")}
         candidates = (online & named) - self.case.history.backup_servers - {UNKNOWN_NODE}
-        return next(iter(sort_names(candidates)), ANY_NODE)
+        return next(iter(sort_names(candidates - self.without_quorum or candidates)), ANY_NODE)
+
+    @cached_property
+    def without_quorum(self) -> set[str]:
+        """The running nodes on which /etc/pve cannot be written."""
+        failures = self.index.findings_of_rules((*PMXCFS_DOWN, *PMXCFS_HUNG))
+        without_pmxcfs = (node for failure in failures if failure.id in self.index.ongoing for node in failure.nodes)
+        nodes = {*self.nodes_in(NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED), *without_pmxcfs}
+        return {node for node in nodes if not self.is_off(node)}
+
+    def nodes_in(self, *states: NodeState) -> list[str]:
+        """Return the nodes that are in one of these states at the end of the logs."""
+        return [node.name for node in self.nodes.values() if node.state in states]
 
     def major_version(self, node: str = "") -> str:
         """Return the major version of Proxmox VE on a node, or else that of all nodes, or an empty string."""
@@ -68,6 +90,11 @@ class StateContext:
     def incident_of(self, finding: Finding) -> AssessedIncident | None:
         """Return the record of the incident that has a finding."""
         return self._incidents.get(finding.id)
+
+    def incidents_of(self, *needs: Need) -> list[AssessedIncident]:
+        """Return the incidents that have a finding of these needs, by rank."""
+        incidents = dict.fromkeys(self.incident_of(finding) for need in needs for finding in need.findings)
+        return sorted(filter(None, incidents), key=lambda incident: incident.rank)
 
     def may_persist(self, finding: Finding) -> bool:
         """Return whether a finding is ongoing, or nothing shows that it is over."""
@@ -81,6 +108,14 @@ class StateContext:
     def open_findings(self, *rules: str) -> list[Finding]:
         """Return the findings of these rules that may persist."""
         return list(filter(self.may_persist, self.index.findings_of_rules(rules)))
+
+    def is_off(self, node: str) -> bool:
+        """Return whether a node must first come back before a command can be typed on it."""
+        state = self.nodes.get(node)
+        if state is None:
+            return False
+        is_lost = state.absent and not self.index.has_current_log(node)
+        return is_lost or state.state in (NodeState.DOWN, NodeState.SHUT_DOWN)
 
     def node_of(self, guest: str) -> str:
         """Return the node that has a guest at the end of the logs, or an empty string."""
@@ -98,10 +133,23 @@ class StateContext:
             "tool": "qm" if is_vm else "pct",
             "config_dir": "qemu-server" if is_vm else "lxc",
             "node": self.node_of(guest),
-            "is_ha": guest in self._managed_by_ha,
+            "is_ha": guest in self.ha_resources,
             "is_vm": is_vm,
         }
 
+    def in_startup_order(self, guests: Iterable[str]) -> list[str]:
+        """Return the guests in the order of their `startup` options. Those without one come last."""
+
+        def position(sid: str) -> float:
+            guest = self.configuration.guests.get(sid)
+            order = re.search(r"(?:^|,)(?:order=)?([0-9]{1,9})", guest.options.get("startup", "")) if guest else None
+            return int(order[1]) if order else math.inf
+
+        return sorted(sort_names(guests), key=position)
+
     @cached_property
-    def _managed_by_ha(self) -> set[str]:
-        return {resource.sid for resource in self.configuration.resources or () if resource.state != "ignored"}
+    def ha_resources(self) -> dict[str, HaResource]:
+        """The settings of each guest that HA manages."""
+        return {
+            resource.sid: resource for resource in self.configuration.resources or () if resource.state != "ignored"
+        }

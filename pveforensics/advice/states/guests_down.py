@@ -7,7 +7,7 @@ from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.incidents.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.guests_at_end import is_failed_start
 from pveforensics.incidents.rank import first_ranked
-from pveforensics.model import Course, Finding, GuestState, NodeState, Status
+from pveforensics.model import Course, Finding, GuestState, Status
 
 GUEST_DOWN = "guest-down"
 GUEST_IN_DOUBT = "guest-state-unknown"
@@ -71,10 +71,6 @@ def _explain_downtime(context: StateContext, guest: str, heads: Mapping[str, Fin
 
 def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
     facts = context.guest_facts(guest)
-    if node := context.nodes.get(context.node_of(guest)):
-        is_outside_cluster = node.state in (NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED)
-        facts["is_standalone"] = context.case.history.is_standalone
-        facts["waits_for_node"] = node.is_unavailable or is_outside_cluster
     for outage in context.index.outages_of(guest)[-1:]:
         facts["ended_as"] = outage.state
         facts["stays_down"] = outage.stays_down

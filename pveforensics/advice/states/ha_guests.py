@@ -1,6 +1,8 @@
 """Finds the guests that HA left on a node without their disks, or in the error state."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+
+from msgspec.structs import replace
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
@@ -11,6 +13,7 @@ from pveforensics.history.cluster_state.ha_manager import find_ha_manager
 from pveforensics.history.placement.checks import PlacementRow, check_guest
 from pveforensics.history.trackers.guest.guest_changes import GuestChangeKind, guest_changes
 from pveforensics.model import Finding, GuestState
+from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 
 _RECOVERY_RULE = "started-without-its-disk"
 _DISK_RULES = (_RECOVERY_RULE, "ha-start-without-disk")
@@ -39,6 +42,8 @@ class _HaGuests:
         self._manager = find_ha_manager(context.view, context.configuration, context.case.history.intervals)
         self._changes = group_by_key((change.guest, change) for change in guest_changes(context.view))
         self._resources = {resource.sid: resource for resource in context.configuration.resources or ()}
+        unused = (interval for interval in context.case.history.intervals if interval.state == "on_unused_replica")
+        self._on_unused_replica = {interval.fields["guest"] for interval in unused}
 
     def needs_of(self, guest: str, findings: Sequence[Finding]) -> Iterator[Need]:
         """Yield the needs of one guest, given the findings about its failed starts and its error state."""
@@ -47,10 +52,34 @@ class _HaGuests:
         is_in_error = bool(errors) and self.is_in_error(guest, errors[-1])
         # Without a recovery, the disk may merely be unavailable. The repair of the error state checks that first.
         was_recovered = any(finding.rule == _RECOVERY_RULE for finding in current)
+        needs: Iterable[Need] = ()
         if self.lacks_disk(guest, current) and (was_recovered or not is_in_error):
-            yield from self.disk_needs(guest, current)
+            needs = self.disk_needs(guest, current)
+        elif guest in self._on_unused_replica and self._run_state(guest) == "stopped":
+            needs = self.return_needs(guest, current or findings[-1:])
         elif is_in_error:
-            yield self.error_need(guest, current or errors[-1:])
+            needs = [self.error_need(guest, current or errors[-1:])]
+        ha_state = PlanCondition(ConditionKind.HA_READY, guest.partition(":")[2], holds=not is_in_error)
+        for need in needs:
+            yield replace(need, facts={**need.facts, "is_in_error": is_in_error}, conditions=(ha_state,))
+
+    def return_needs(self, guest: str, findings: Sequence[Finding]) -> Iterator[Need]:
+        """Yield the needs of a guest that never started on its replica, so that moving it back loses nothing."""
+        home = self._home(guest)
+        jobs = self._configuration.jobs_of(guest.partition(":")[2])
+        facts: RepairFacts = {
+            **self._context.guest_facts(guest),
+            "is_ha": self._configuration.resources is None or guest in self._context.ha_resources,
+            "home": home,
+            "at_home": [{"node": home}],
+            "both_nodes": [home, self._context.node_of(guest)],
+            "jobs": [job.id for job in jobs if not job.disabled],
+            "all_jobs": [job.id for job in jobs],
+            "failure": _last_reason(findings),
+        }
+        if facts["jobs"]:
+            yield Need("stranded-guest-replication", guest, facts, findings, guests=(guest,))
+        yield Need("return-to-newer-data", guest, facts, findings, guests=(guest,), settles=(guest,))
 
     def lacks_disk(self, guest: str, findings: Sequence[Finding]) -> bool:
         """Return whether a start missed a disk that may be on another node, and the guest has not run since."""
@@ -80,7 +109,7 @@ class _HaGuests:
             "jobs": jobs,
         }
         if home and jobs:
-            yield Need("stranded-guest-replication", subject=guest, facts=facts, findings=tuple(findings))
+            yield Need("stranded-guest-replication", guest, facts, findings, guests=(guest,))
         yield Need(
             "guest-without-disk",
             subject=guest,
@@ -110,7 +139,6 @@ class _HaGuests:
         host = context.node_of(guest)
         is_host_usable = host in context.nodes and not context.nodes[host].is_unavailable
         missing = self._missing_bridges(guest, host)
-        reasons = [finding.headline.because for finding in findings if finding.headline.because]
         facts: RepairFacts = {
             **context.guest_facts(guest),
             **self._removal_facts(guest),
@@ -121,7 +149,7 @@ class _HaGuests:
             "request": "started" if resource.should_run or state == "running" else "stopped",
             "missing": missing,
             "lacks_disk": self.lacks_disk(guest, findings),
-            "failure": reasons[-1] if reasons and not missing else "",
+            "failure": "" if missing else _last_reason(findings),
         }
         return Need(
             "ha-error-state", subject=guest, facts=facts, findings=tuple(findings), guests=(guest,), settles=(guest,)
@@ -166,6 +194,10 @@ class _HaGuests:
         can_keep_rules = (self._manager.version or ()) >= _FIRST_VERSION_WITH_PURGE
         may_have_rules = self._context.major_version(self._context.node_of(guest)) not in VERSIONS_WITH_HA_GROUPS
         return {"purge": "0" if can_keep_rules else "", "may_lose_rules": may_have_rules and not can_keep_rules}
+
+
+def _last_reason(findings: Sequence[Finding]) -> str:
+    return next((finding.headline.because for finding in reversed(findings) if finding.headline.because), "")
 
 
 def _settings_of(resource: HaResource) -> dict[str, str]:

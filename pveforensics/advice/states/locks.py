@@ -5,7 +5,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_config import Guest
-from pveforensics.model import Finding, Interval
+from pveforensics.history.configuration.node_tasks import MIGRATED_AWAY
+from pveforensics.model import Finding, GuestState, Interval
+from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 
 _RULES = ("lock-without-task", "lock-blocks-recovery", "guest-locked")
 _LEAVES_INCOMPLETE_DISKS = frozenset({"rollback", "create", "clone", "destroyed"})
@@ -20,6 +22,10 @@ def find_stale_locks(context: StateContext) -> Iterator[Need]:
         lock = configured.get(guest) if guest in context.configuration.guests else refusing.get(guest)
         if lock is not None and lock.fields["held"] != "yes":
             yield _need(context, guest, lock, about_guest)
+    for guest, lock in configured.items():
+        failures = context.index.failures_naming(guest)
+        if lock.fields["reason"] == MIGRATED_AWAY and any(map(context.may_persist, failures)):
+            yield Need("migrated-copy", guest, context.guest_facts(guest), failures, settles=(guest,))
 
 
 def _locks_by_guest(context: StateContext, state: str) -> Mapping[str, Interval]:
@@ -34,6 +40,9 @@ def _need(context: StateContext, guest: str, lock: Interval, findings: Sequence[
     # A migration task runs on the source node, which may no longer have the guest.
     peers = [name for name, peer in context.nodes.items() if not peer.is_unavailable] if kind in ("migrate", "") else []
     refused_starts = list(_find_refused_starts(context, guest, findings))
+    # The planner starts a guest that is down, after all other repairs for it.
+    at_end = context.index.guests_at_end.get(guest)
+    may_be_stopped = at_end is None or at_end.state in (GuestState.STOPPED, GuestState.UNKNOWN)
     return Need(
         "stale-lock",
         subject=guest,
@@ -44,13 +53,15 @@ def _need(context: StateContext, guest: str, lock: Interval, findings: Sequence[
             "lock": kind,
             # A refused action shows only that the lock existed at that time.
             "is_stale": lock.state == "set" and lock.fields["held"] == "no",
+            "was_interrupted": lock.fields["held"] == "no" and bool(lock.fields.get("task")),
             "is_incomplete": is_incomplete,
-            "was_start_refused": bool(refused_starts),
+            "repeats_start": bool(refused_starts) and may_be_stopped,
             "task_nodes": sorted({node, *peers}),
         },
         findings=(*findings, *refused_starts),
         guests=(guest,),
-        settles=(guest,) if is_incomplete else (),
+        settles=(guest,) if is_incomplete or (refused_starts and may_be_stopped) else (),
+        conditions=(PlanCondition(ConditionKind.UNLOCKED, guest.partition(":")[2], holds=False),),
     )
 
 

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.advice.pacemaker import is_pacemaker_cluster
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.advice.states.replicas import find_replica_needs, power_on_facts
+from pveforensics.advice.states.rejoining import rejoin_facts
+from pveforensics.advice.states.replicas import find_replica_needs
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.failures import is_failure
@@ -28,13 +28,13 @@ def find_missing_nodes(context: StateContext) -> Iterator[Need]:
         loss = _findings_of_loss(context, node, by_node.get(node.name, ()))
         if not loss or _was_removed(node.name, loss, context.case.history.cluster):
             continue
-        is_needed = node.name in hosts or bool(_nodes_in(context, NodeState.NO_QUORUM))
+        is_needed = node.name in hosts or bool(context.nodes_in(NodeState.NO_QUORUM))
         if is_needed or any(map(is_failure, loss)):
             yield Need(
                 "node-down",
                 subject=node.name,
                 facts={
-                    **_rejoin_facts(context, node.name),
+                    **rejoin_facts(context, node.name),
                     **_node_facts(context, node, loss),
                     "is_brought_back": node.name in returned,
                 },
@@ -48,24 +48,12 @@ def _brought_back_for_data(context: StateContext) -> set[str]:
     if not any(node.is_unavailable for node in context.nodes.values()):
         return set()
     saves = (need.facts for need in find_replica_needs(context) if need.procedure == "newer-data-on-replica")
-    return {str(facts["target"]) for facts in saves if facts.get("target_is_down")}
-
-
-def _rejoin_facts(context: StateContext, node: str) -> RepairFacts:
-    """Return the facts for `before-power-on`. A Pacemaker cluster has corosync, but no replication jobs."""
-    if context.case.history.is_standalone:
-        return {"is_standalone": True}
-    is_pacemaker = context.view.remember("is pacemaker", lambda: is_pacemaker_cluster(context.case))
-    return {"is_pacemaker": True} if is_pacemaker else power_on_facts(context, node)
-
-
-def _nodes_in(context: StateContext, *states: NodeState) -> list[str]:
-    return [node.name for node in context.nodes.values() if node.state in states]
+    return {str(facts["target"]) for facts in saves if facts.get("brings_target_back")}
 
 
 def _is_quorum_lost_to_stops(context: StateContext) -> bool:
     """Return whether no node has quorum and some are off, so that there is no reason to suspect the network."""
-    return bool(_nodes_in(context, *_OFF)) and not _nodes_in(context, NodeState.ONLINE)
+    return bool(context.nodes_in(*_OFF)) and not context.nodes_in(NodeState.ONLINE)
 
 
 def _findings_of_loss(context: StateContext, node: NodeAtEnd, naming: Sequence[Finding]) -> Sequence[Finding]:
@@ -104,28 +92,28 @@ def _node_facts(context: StateContext, node: NodeAtEnd, loss: Sequence[Finding])
         power = "off"
     elif "cut-off-running" in rules:
         power = "on"
-    peers = _nodes_in(context, NodeState.ONLINE) or _nodes_in(context, NodeState.NO_QUORUM)
+    peers = context.nodes_in(NodeState.ONLINE) or context.nodes_in(NodeState.NO_QUORUM)
     return {
         "node": node.name,
         "power": power,
         "peer": context.any_node if context.any_node in peers else next(iter(peers), ""),
         "may_be_back": not node.is_unavailable,
-        "lacks_quorum": bool(_nodes_in(context, NodeState.NO_QUORUM)),
+        "lacks_quorum": bool(context.nodes_in(NodeState.NO_QUORUM)),
     }
 
 
 def find_stopped_corosync(context: StateContext) -> Iterator[Need]:
     """Yield a need for each running node whose corosync has crashed, or was stopped and is needed for quorum."""
     findings = list(context.open_findings("corosync-crashed"))
-    if _nodes_in(context, NodeState.NO_QUORUM):
+    if context.nodes_in(NodeState.NO_QUORUM):
         findings += context.open_findings("corosync-stopped")
     findings += [
         each for each in context.open_findings("daemon-crashed") if each.subject.startswith("service:corosync@")
     ]
-    off = _nodes_in(context, *_OFF)
+    off = context.nodes_in(*_OFF)
     for node, of_node in group_by_key((node, each) for each in findings for node in each.nodes).items():
         if node not in off:
-            facts = {**_rejoin_facts(context, node), "node": node}
+            facts = {**rejoin_facts(context, node), "node": node}
             yield Need("corosync-down", subject=node, facts=facts, findings=tuple(of_node), nodes=(node,))
 
 
@@ -133,7 +121,7 @@ def find_lost_quorum(context: StateContext) -> Iterator[Need]:
     """Yield one need for all running nodes that may still have no quorum."""
     if _is_quorum_lost_to_stops(context):
         return
-    candidates = set(_nodes_in(context, NodeState.NO_QUORUM, NodeState.UNKNOWN))
+    candidates = set(context.nodes_in(NodeState.NO_QUORUM, NodeState.UNKNOWN))
     findings = [each for each in context.open_findings(*_QUORUM_RULES) if not candidates.isdisjoint(each.nodes)]
     nodes = sort_names({node for finding in findings for node in finding.nodes} & candidates)
     if not nodes:
@@ -142,12 +130,12 @@ def find_lost_quorum(context: StateContext) -> Iterator[Need]:
     node = nodes[0]
     findings += [each for each in context.open_findings("node-cut-off") if node in each.nodes]
     facts: RepairFacts = {
-        **_rejoin_facts(context, node),
+        **rejoin_facts(context, node),
         "node": node,
         "nodes": nodes,
         "links": _corosync_interfaces(context, node),
         "may_be_back": context.nodes[node].state is NodeState.UNKNOWN,
-        "are_peers_running": len(context.nodes) > 1 and not _nodes_in(context, *_OFF, NodeState.UNKNOWN),
+        "are_peers_running": len(context.nodes) > 1 and not context.nodes_in(*_OFF, NodeState.UNKNOWN),
         "has_qdevice": cluster.qdevice,
     }
     yield Need("no-quorum", subject=node, facts=facts, findings=tuple(findings), nodes=tuple(nodes))

@@ -7,8 +7,11 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from pveforensics.advice.placeholders import Fact
+from pveforensics.advice.placeholders import Fact, RepairFacts
+from pveforensics.advice.plan.checker import UnsavedData
 from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.advice.states.ha_guests import find_failed_ha_guests
+from pveforensics.advice.states.rejoining import rejoin_facts
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.configuration.diverged_replicas import DATA_ONLY_ON_TARGET
 from pveforensics.history.configuration.replica_names import name_aside, replaceable_datasets
@@ -18,6 +21,7 @@ from pveforensics.rulepack.reasons import ssh_target
 _OWN_DATA_RULES = (
     "came-back-with-old-data",
     "newer-data-on-old-node",
+    "newer-data-after-failed-start",
     "replica-was-written-to",
     "replica-has-own-snapshot",
     "failback-overwrites-data",
@@ -59,17 +63,19 @@ def find_replica_needs(context: StateContext) -> Iterator[Need]:
     by_job = group_by_key((job, finding) for finding in findings for job in finding.jobs or ("",))
     for route in replicas.with_own_data():
         of_jobs = [finding for job in route.jobs for finding in by_job.pop(job, ())]
-        yield replicas.need_to_save(route, of_jobs)
+        save = replicas.need_to_save(route, of_jobs)
+        if save.facts["lacks_quorum"] and save.facts["enabled_jobs"]:
+            yield from _needs_of_scheduler(save)
+        yield save
     for job, of_job in by_job.items():
         yield from replicas.needs_to_sync(job, of_job)
 
 
-def power_on_facts(context: StateContext, node: str) -> dict[str, Fact]:
-    """Return the facts for `before-power-on`. Only the configuration can rule out that a job overwrites the node."""
-    jobs = context.configuration.jobs
-    may_have_job = jobs is None or any(not job.source or node in (job.source, job.target) for job in jobs)
-    may_have_ha = context.configuration.resources != ()
-    return {"returning_node": node, "may_be_overwritten": may_have_job and may_have_ha}
+def _needs_of_scheduler(save: Need) -> Iterator[Need]:
+    """Yield the needs that keep a job from running between the return of quorum and the step that disables it."""
+    node = str(save.facts["source"])
+    for procedure in ("pause-scheduler", "resume-scheduler"):
+        yield Need(procedure, node, {"node": node}, save.findings, guests=save.guests)
 
 
 class _ReplicaStates:
@@ -85,7 +91,7 @@ class _ReplicaStates:
         self._doubled = {twice.fields["guest"] for twice in self._states("guest", "doubled") if twice.end is None}
         self._guest_states = {guest.guest: guest.state for guest in context.case.at_end.guests}
         self._in_maintenance = {period.node for period in self._states("ha", "maintenance") if period.end is None}
-        self._power_on = {node: power_on_facts(context, node) for node in context.nodes}
+        self._power_on = {node: rejoin_facts(context, node) for node in context.nodes}
         job_states = self._states("job", "stale", "failing", "failed", "replica")
         self._by_job = group_by_key((state.fields["jobid"], state) for state in job_states)
         at_risk = context.open_findings(*_OWN_DATA_RULES)
@@ -97,7 +103,7 @@ class _ReplicaStates:
 
     def with_own_data(self) -> list[ReplicaRoute]:
         """Return the replicas with data that the next run destroys."""
-        routes = (*self._left_by_recovery(), *self._modified(), *self._awaiting_recovery())
+        routes = (*self._left_by_recovery(), *self._modified(), *self._awaiting_recovery(), *self._never_started())
         distinct = {(route.guest, route.target): route for route in routes if route.source != route.target}
         return list(distinct.values())
 
@@ -109,6 +115,11 @@ class _ReplicaStates:
                 source = self._context.node_of(fields["guest"]) or fields["node_after"]
                 jobs = (fields["jobid"],) if fields["jobid"] else ()
                 yield ReplicaRoute(fields["guest"], jobs, source, fields["node_before"])
+
+    def _never_started(self) -> Iterator[ReplicaRoute]:
+        for recovery in self._states("guest", "on_unused_replica"):
+            fields = recovery.fields
+            yield ReplicaRoute(fields["guest"], (fields["jobid"],), fields["node_after"], fields["node_before"])
 
     def _modified(self) -> Iterator[ReplicaRoute]:
         for volume in self._states("volume", "diverged"):
@@ -139,14 +150,30 @@ class _ReplicaStates:
         facts["was_recovered"] = was_recovered
         facts["newer_backup"] = self._newer_backups.get(route.guest, "") if was_recovered else ""
         facts["is_start_unproven"] = was_recovered and self._guest_states.get(route.guest) is not GuestState.RUNNING
-        source = self._context.nodes.get(route.source)
-        facts["lacks_quorum"] = source is not None and source.state is NodeState.NO_QUORUM
+        facts["is_in_error"] = route.guest in self._in_error
         if route.awaits_recovery:
             findings = (*self._losses.get(route.target, ())[-1:], *findings)
         procedure = "newer-data-on-replica" if facts["disks"] else "newer-data-undecided"
         started_by_ha = (route.guest,) if route.awaits_recovery else ()
         subject = f"{route.guest} on {route.target}"
-        return Need(procedure, subject, facts, findings, guests=(route.guest,), settles=started_by_ha)
+        unsaved = self._unsaved_data(route, facts)
+        return Need(procedure, subject, facts, findings, guests=(route.guest,), settles=started_by_ha, unsaved=unsaved)
+
+    def _unsaved_data(self, route: ReplicaRoute, facts: RepairFacts) -> UnsavedData:
+        return UnsavedData(
+            route.guest,
+            route.target,
+            route.source,
+            route.jobs,
+            tuple(self._datasets(route)),
+            failback=str(facts["vmid"] if facts["fails_back_by_rule"] else facts["failback_group"]),
+            may_rebalance=bool(facts["ha_may_migrate"]),
+        )
+
+    @cached_property
+    def _in_error(self) -> set[str]:
+        needs = find_failed_ha_guests(self._context)
+        return {need.subject for need in needs if need.facts["is_in_error"]}
 
     @cached_property
     def _newer_backups(self) -> dict[str, str]:
@@ -219,6 +246,7 @@ class _ReplicaStates:
         configured = self._configuration.jobs_by_id
         datasets = self._datasets(route)
         listing = self._configuration.listing(route.target)
+        lacks_quorum = route.source in self._context.without_quorum
         return {
             "vmid": route.job.partition("-")[0],
             **(self._context.guest_facts(route.guest) if route.guest else {}),
@@ -229,6 +257,10 @@ class _ReplicaStates:
             "source": route.source,
             "target": route.target,
             "target_is_down": self._is_down(route.target),
+            "source_is_down": self._is_down(route.source),
+            "lacks_quorum": lacks_quorum,
+            # Without quorum, the job can be disabled only after the repair of the cluster has brought the target back.
+            "brings_target_back": self._is_down(route.target) and not lacks_quorum,
             "awaits_recovery": route.awaits_recovery,
             "datasets": datasets,
             "disks": [{"dataset": dataset, "aside": name_aside(listing, dataset)} for dataset in datasets],

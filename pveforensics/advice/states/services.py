@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.placeholders import RepairFacts
-from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.advice.states.context import PMXCFS_DOWN, PMXCFS_HUNG, Need, StateContext
+from pveforensics.advice.states.file_systems import find_read_only_file_systems
 from pveforensics.advice.states.pmxcfs import pmxcfs_facts
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.dependencies.service_table import (
@@ -15,15 +16,13 @@ from pveforensics.history.dependencies.service_table import (
     unit_of,
     units_with,
 )
-from pveforensics.model import Finding, GuestState, NodeState, Remedy, RepairStage
+from pveforensics.model import Finding, GuestState, Remedy, RepairStage
 
 _LRM = "pve-ha-lrm"
 _HA_UNITS = frozenset(units_with(ServiceRole.HA))
 
 _RULES_OF_ANY_UNIT = ("daemon-crashed", "daemon-start-limit", "unit-in-bad-state")
-_PMXCFS_DOWN = ("pmxcfs-stopped", "pmxcfs-not-running", "pmxcfs-database-not-loaded")
-_PMXCFS_HUNG = ("pmxcfs-hangs", "pmxcfs-blocked", "pmxcfs-offline-by-status")
-_UNIT_OF_RULE = dict.fromkeys((*_PMXCFS_DOWN, *_PMXCFS_HUNG), PMXCFS) | {"lrm-dead": _LRM}
+_UNIT_OF_RULE = dict.fromkeys((*PMXCFS_DOWN, *PMXCFS_HUNG), PMXCFS) | {"lrm-dead": _LRM}
 _END_WITH_PMXCFS = ("proxy-without-certificate", "pvestatd-degraded", "scheduled-jobs-skipped")
 
 _FindingsByUnit = Mapping[str, Sequence[Finding]]
@@ -36,10 +35,12 @@ def find_failed_services(context: StateContext) -> Iterator[Need]:
         (node, each) for each in findings if _unit_of_finding(each) in PROXMOX_UNITS for node in each.nodes
     )
     without_watchdog = {node for each in context.open_findings("watchdog-not-available") for node in each.nodes}
+    # The repair of such a file system reboots the node. Until then, a pmxcfs that was stopped cannot start again.
+    read_only = {need.facts["node"] for need in find_read_only_file_systems(context) if need.facts["is_system"]}
     for node, of_node in by_node.items():
         # HA cannot start without the device. The remedies of that finding free it first, and then start these units.
         waits_for_watchdog = node in without_watchdog and _HA_UNITS.issuperset(map(_unit_of_finding, of_node))
-        if waits_for_watchdog or _is_off(context, node):
+        if waits_for_watchdog or node in read_only or context.is_off(node):
             continue
         failures = dict(group_by_key((_unit_of_finding(each), each) for each in of_node))
         facts = _unit_facts(context, node, failures)
@@ -61,15 +62,6 @@ def find_suspended_daemons(context: StateContext) -> Iterator[Need]:
         yield Need("resume-daemons", subject=node, facts={"node": node, "units": units}, findings=of_node)
 
 
-def _is_off(context: StateContext, node: str) -> bool:
-    """Return whether a node must first come back, which also starts its services."""
-    state = context.nodes.get(node)
-    if state is None:
-        return False
-    is_lost = state.absent and not context.index.has_current_log(node)
-    return is_lost or state.state in (NodeState.DOWN, NodeState.SHUT_DOWN)
-
-
 def _unit_of_finding(finding: Finding) -> str:
     return _UNIT_OF_RULE.get(finding.rule) or unit_of(finding.subject.removeprefix("service:").partition("@")[0])
 
@@ -88,7 +80,7 @@ def _pmxcfs_need(context: StateContext, node: str, findings: Sequence[Finding], 
     }
     symptoms = (finding for finding in context.open_findings(*_END_WITH_PMXCFS) if node in finding.nodes)
     return Need(
-        "pmxcfs-hung" if rules.issubset(_PMXCFS_HUNG) else "pmxcfs-down",
+        "pmxcfs-hung" if rules.issubset(PMXCFS_HUNG) else "pmxcfs-down",
         subject=node,
         facts=facts,
         findings=(*findings, *symptoms),

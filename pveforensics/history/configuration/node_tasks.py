@@ -10,9 +10,18 @@ from pveforensics.history.copies_of_etc_pve import written_files
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
 from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest.tasks import SETTERS, NodeTask, tasks_of_node, when_overtaken
+from pveforensics.history.trackers.guest.tasks import (
+    SETTERS,
+    NodeTask,
+    task_logs_by_upid,
+    tasks_of_node,
+    when_overtaken,
+)
 from pveforensics.model import GoodBackup, Interval, Snapshot
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
+
+MIGRATED_AWAY = "migrated_away"
+"""The reason for the lock on the copy that a migration to another cluster leaves behind."""
 
 _LOCKS_WITHOUT_TASK = frozenset({"fstrim", "mounted", "destroyed", "import", "restore"})
 """These locks are set without a task or by several kinds of tasks, so task lists do not show their holder."""
@@ -21,7 +30,7 @@ _LOCKS_WITHOUT_TASK = frozenset({"fstrim", "mounted", "destroyed", "import", "re
 class _LockHolder(NamedTuple):
     """Whether a process still holds a lock (`yes`, `no` or `unknown`), and the task that set the lock.
 
-    `why` is a reason code for `no` and a sentence for `unknown`.
+    `why` is a sentence for `unknown`, and otherwise a reason code.
     """
 
     is_held: str
@@ -131,7 +140,7 @@ def _backups_in_dumps(view: TimelineIndex) -> Iterator[GoodBackup]:
         for row in dump.rows:
             start = row_time(view, dump.node, row.get("at", "")) or task_start
             if start is not None:
-                yield GoodBackup(row.get("vmid", ""), start, lines_of_rows(dump, row))
+                yield GoodBackup(row.get("vmid", ""), start, lines_of_rows(dump, row), row.get("volume", ""))
 
 
 def locked_guests(view: TimelineIndex, configuration: Configuration, _: Sequence[Interval]) -> Iterator[Interval]:
@@ -181,7 +190,7 @@ def _lock_interval(view: TimelineIndex, configuration: Configuration, guest: Gue
         "lock": guest.lock,
         "action": guest.lock,
         "held": holder.is_held,
-        "reason": holder.why if holder.is_held == "no" else "",
+        "reason": holder.why if holder.is_held != "unknown" else "",
         "why": holder.why if holder.is_held == "unknown" else "",
         "task": task.type if task is not None else "",
         "task_node": task.node if task is not None else "",
@@ -233,7 +242,23 @@ def _holder(view: TimelineIndex, guest: Guest) -> _LockHolder:
     is_held = holder is not None and holder.is_held == "yes"
     if not is_held and _may_be_newer_than_tasks(view, guest, home):
         return _LockHolder("unknown", f"only another node shows the lock, and {home} was collected at a different time")
+    holder = holder or _after_remote_migration(view, guest, setters)
     return holder or _without_running_task(view, home, nodes, _last_task_of(guest, setters))
+
+
+def _after_remote_migration(view: TimelineIndex, guest: Guest, setters: Sequence[NodeTask]) -> _LockHolder | None:
+    """Return the holder if a successful migration left the guest on its source node.
+
+    A migration to another cluster keeps the source copy locked on purpose (qemu-server:src/PVE/QemuMigrate.pm).
+    """
+    if guest.lock != "migrate":
+        return None
+    last = _last_task_of(guest, [task for task in setters if not _is_refusal_by_lock(task.reason)])
+    if last is None or not last.has_succeeded or last.node != guest.node:
+        return None
+    if any(log.fields.get("to_other_cluster") for log in task_logs_by_upid(view, last.node).get(last.upid, ())):
+        return _LockHolder("yes", MIGRATED_AWAY, last)
+    return _LockHolder("unknown", "its last migration succeeded, and one to another cluster leaves this lock", last)
 
 
 def _without_running_task(view: TimelineIndex, home: str, nodes: Sequence[str], last: NodeTask | None) -> _LockHolder:

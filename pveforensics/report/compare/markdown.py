@@ -65,10 +65,10 @@ class _ComparisonWriter:
         if not (repairs or actions or cautions):
             return
         yield MARKDOWN.heading("What to do")
-        yield from MarkupRepairs(self.content.clock, MARKDOWN).blocks(RepairSelection(repairs))
-        if repairs and actions:
-            yield MARKDOWN.bold("In addition:")
-        for number, action in enumerate(actions[:_MOST_ACTIONS], 1):
+        writer = MarkupRepairs(self.content.clock, MARKDOWN)
+        selection = RepairSelection(repairs)
+        yield from writer.plan(selection)
+        for number, action in enumerate(actions[:_MOST_ACTIONS], selection.next_number):
             step = action.step
             lines = [MARKDOWN.bold(self._prose(step.text, step.near))]
             where = self._prose(f"On {step.node}:") + " " if step.node else ""
@@ -76,6 +76,7 @@ class _ComparisonWriter:
             lines += [f" - {self._prose(text, step.near)}" for text in (step.caution, step.expected) if text]
             yield MARKDOWN.numbered(number, lines)
         yield from describe_excess(actions, _MOST_ACTIONS, "action")
+        yield from writer.others(selection)
         for step in (caution.step for caution in cautions[:_MOST_ACTIONS]):
             yield f"{MARKDOWN.bold('Caution:')} {self._prose(f'{step.text} {step.caution}', step.near)}"
         yield from describe_excess(cautions, _MOST_ACTIONS, "caution")

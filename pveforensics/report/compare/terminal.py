@@ -92,16 +92,15 @@ class _ComparisonScreen(TextScreen):
             return
         yield "WHAT TO DO"
         selection = select_repairs(repairs, lambda repair: repair.is_immediate or self.verbose)
-        yield from self.repair_writer.lines(selection, "that -v shows")
-        if repairs and actions:
-            yield "In addition:"
+        yield from self.repair_writer.plan(selection)
         shown = actions[: self._limit(_MOST_ACTIONS)]
-        for number, action in enumerate(shown, 1):
+        for number, action in enumerate(shown, selection.next_number):
             step, label = action.step, f"{number:<2} "
             yield from self._wrap(f"{step.text} {step.caution}", label, step.near)
             yield from command_lines(step.node, step.command.splitlines())
             yield from self._wrap(step.expected, " " * len(label), step.near)
         yield from self._more(len(actions) - len(shown), "action")
+        yield from self.repair_writer.others(selection, "that -v shows")
         most_cautions = self._limit(_MOST_CAUTIONS)
         for step in (caution.step for caution in cautions[:most_cautions]):
             yield from self._wrap(f"{step.text} {step.caution}", "Caution: ", step.near)

@@ -5,7 +5,6 @@ from facts import at
 from pve import case, excerpt
 
 from pveforensics.advice.actions import order_actions
-from pveforensics.incidents.causal_chain import CausalChain, trace_chain
 from pveforensics.model import (
     AdvisedStep,
     AtEnd,
@@ -13,7 +12,6 @@ from pveforensics.model import (
     Criticality,
     Ending,
     Finding,
-    Link,
     Precondition,
     Remedy,
     Status,
@@ -30,8 +28,7 @@ def finding(rule, *remedies, node="alpha", start=0, end=5, **more):
 def order(*findings, leading=None, ongoing=(), status=Status.UNKNOWN):
     steps = [AdvisedStep(remedy, remedy.haste or "cause", (each.id,)) for each in findings for remedy in each.remedies]
     ids = [each.id for each in (findings if leading is None else leading)]
-    chain = CausalChain(roots=frozenset(ids[:1]))
-    return order_actions(steps, findings, ids, AtEnd(ongoing=tuple(each.id for each in ongoing)), status, chain=chain)
+    return order_actions(steps, findings, ids, AtEnd(ongoing=tuple(each.id for each in ongoing)), status, faults=ids)
 
 
 def texts(steps, *, immediate=None):
@@ -42,13 +39,13 @@ def purposes(steps):
     return {step.remedy.text: step.purpose for step in steps}
 
 
-def test_three_actions_and_one_caution_come_first_in_order_of_haste():
+def test_the_corrections_and_one_caution_come_first_in_order_of_haste():
     hastes = ("cause", "again", "unprotected", "doubtful", "off", "overwritten")
     remedies = (*(Remedy(each, haste=each) for each in hastes), Remedy("no", "hold"), Remedy("n", "hold"))
     failure = finding("a", *remedies, end=None)
     steps = order(failure, ongoing=[failure])
-    assert texts(steps[:4]) == texts(steps, immediate=True) == ["overwritten", "off", "doubtful", "no"]
-    assert texts(steps[4:]) == ["unprotected", "again", "n", "cause"]
+    assert texts(steps, immediate=True) == ["overwritten", "off", "doubtful", "unprotected", "again", "cause", "no"]
+    assert texts(steps, immediate=False) == ["n"]
 
 
 def test_the_purpose_of_a_step_follows_from_the_state_at_the_end():
@@ -130,19 +127,15 @@ def test_a_change_for_an_ended_incident_does_not_join_an_immediate_one():
     assert [(step.remedy.node, step.immediate) for step in steps] == [("beta", True), ("alpha", False)]
 
 
-@pytest.mark.parametrize("where", ["any node", "the node of vm:7"])
-def test_a_command_for_any_node_is_not_repeated(where):
-    steps = order(*(finding(on, Remedy(on, "look", "pvecm status", node=on)) for on in (where, "alpha")))
-    assert len(steps) == 1
+def test_the_correction_precedes_the_more_urgent_start():
+    failure = finding("a", Remedy("start", command="qm start 7", haste="off"), Remedy("correct"), end=None)
+    assert texts(order(failure, ongoing=[failure]), immediate=True) == ["correct", "start"]
 
 
-def test_starting_a_killed_guest_is_one_action():
-    def killed(start, vmid=""):
-        remedy = Remedy(f"Start {vmid}", command=vmid and f"qm start {vmid}")
-        return finding("oom", remedy, start=start, guests=(f"vm:{vmid}",) if vmid else ())
-
-    assert [step.remedy.command for step in order(killed(0, "150"), killed(1))] == ["qm start 150"]
-    assert len(order(killed(0, "150"), killed(1, "151"))) == 2
+def test_another_ongoing_failure_adds_only_what_protects_data():
+    other = finding("other", Remedy("restart", haste="off"), Remedy("save", haste="overwritten"), end=None)
+    lead = finding("lead", Remedy("fix"), end=None, start=1)
+    assert texts(order(lead, other, leading=[lead], ongoing=[lead, other]), immediate=True) == ["save", "fix"]
 
 
 def test_a_check_at_several_times_has_the_time_of_the_leading_incident():
@@ -176,7 +169,9 @@ def test_a_change_is_immediate_only_with_the_check_of_its_precondition():
     check = Remedy("tasks", "look", "pvenode task list --source active", haste="cause")
     unlock = Remedy("unlock", command="qm unlock 7", haste="off", follows_check=True, requires=Precondition(check))
     others = [Remedy(f"check {number}", "look", haste="off") for number in range(3)]
-    assert "unlock" not in texts(order(finding("a", check, unlock, *others)), immediate=True)
+    shown = texts(order(finding("a", check, unlock, *others)), immediate=True)
+    assert shown.index("tasks") < shown.index("unlock")
+    assert "unlock" not in texts(order(finding("a", unlock, *others)), immediate=True)
 
 
 def test_the_immediate_actions_protect_the_data_of_every_guest_before_anything_else():
@@ -188,10 +183,9 @@ def test_the_immediate_actions_protect_the_data_of_every_guest_before_anything_e
 
     guests = [at_risk(vmid) for vmid in range(101, 106)]
     failback = Remedy("failback", "hold", "ha-manager groupset front --nofailback 1", haste="overwritten")
-    first, second, *_ = order(*guests, finding("failback", failback, end=None), leading=guests)
-    assert sorted(first.remedy.command.split("; ")) == [f"pvesr disable {vmid}-0" for vmid in range(101, 106)]
-    assert first.remedy.text.count("VM 10") == 5
-    assert (second.remedy, second.immediate) == (failback, True)
+    steps = order(*guests, finding("failback", failback, end=None), leading=guests)
+    protective = {failback.command, *(f"pvesr disable {vmid}-0" for vmid in range(101, 106))}
+    assert {step.remedy.command for step in steps[:6] if step.immediate} == protective
 
 
 @pytest.mark.parametrize(("daemon", "is_proxmox"), [("crmd", False), ("pmxcfs", True)])
@@ -242,11 +236,10 @@ def test_the_repair_of_a_consequence_that_is_over_is_not_offered_as_prevention()
 def first_screen(root, main, side_effect, *, ongoing):
     findings = (root, main, side_effect)
     steps = [AdvisedStep(remedy, remedy.haste or "cause", (one.id,)) for one in findings for remedy in one.remedies]
-    chain = trace_chain(findings, [Link(root.id, main.id), Link(root.id, side_effect.id)], [main], root)
     ids = [one.id for one in findings]
     at_end = AtEnd(ongoing=tuple(ids) if ongoing else ())
     status = Status.ONGOING if ongoing else Status.RECOVERED
-    return texts(order_actions(steps, findings, ids, at_end, status, chain=chain), immediate=True)
+    return texts(order_actions(steps, findings, ids, at_end, status, faults=[root.id, main.id]), immediate=True)
 
 
 def test_a_side_effect_neither_explains_nor_prevents_the_incident():
@@ -270,7 +263,7 @@ def test_a_side_effect_yields_to_the_fix_unless_it_ends_a_downtime_or_saves_data
     root = finding("disk", Remedy("replace", haste="unprotected"), end=None)
     main = finding("pool", Remedy("status", "look", haste="off"), Remedy("clear", haste="off"), start=1, end=None)
     shown = first_screen(root, main, finding("slow", remedy, start=2, end=None), ongoing=True)
-    assert ("side" in shown, "replace" in shown) == (is_shown, not is_shown)
+    assert ("side" in shown, "replace" in shown) == (is_shown, True)
 
 
 def test_a_caution_does_not_repeat_the_check_of_a_precondition():

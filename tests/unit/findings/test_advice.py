@@ -192,7 +192,7 @@ def test_a_procedure_excludes_others_only_while_its_guest_is_down(state, expecte
     assert [command.split()[1] for command in commands(findings)] == [expected]
 
 
-def test_one_step_requests_the_logs_of_all_missing_nodes():
+def test_the_steps_request_the_logs_of_all_missing_nodes():
     nodes = "".join(
         f"  node {{\n    name: {name}\n    nodeid: {number}\n    ring0_addr: 192.0.2.{number}\n  }}\n"
         for number, name in enumerate(("alpha", "beta", "gamma"), start=1)
@@ -201,6 +201,5 @@ def test_one_step_requests_the_logs_of_all_missing_nodes():
         "alpha/etc/corosync/corosync.conf": f"totem {{\n  cluster_name: demo\n}}\nnodelist {{\n{nodes}}}\n",
         "alpha/var/log/syslog": "Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)\n",
     }
-    (request,) = [step.remedy for step in case(files).steps if "pveforensics collect" in step.remedy.command]
-    assert request.text.startswith("Collect the logs of beta and gamma and")
-    assert [command.rpartition(" ")[2] for command in request.command.split("; ")] == ["beta.tgz", "gamma.tgz"]
+    requests = [step.remedy.command for step in case(files).steps if "pveforensics collect" in step.remedy.command]
+    assert sorted(command.rpartition(" ")[2] for command in requests) == ["beta.tgz", "gamma.tgz"]

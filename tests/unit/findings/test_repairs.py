@@ -61,7 +61,7 @@ def test_an_option_or_control_character_gives_no_command(template, name):
 
 
 def test_an_unsafe_name_ends_the_repair_of_only_its_subject(plan):
-    repair, _ = plan([FIX], need("-r"), need("b"))
+    _, repair = plan([FIX], need("-r"), need("b"))
     assert commands(repair) == ["ls b", None, "touch b"]
     assert repair.steps[1].text.startswith("Stop here for -r.")
 
@@ -83,13 +83,13 @@ def test_a_guest_is_not_started_after_an_unfinished_repair_or_against_a_prohibit
 
 def test_a_prohibition_stops_other_repairs_but_not_its_own(plan):
     save = replace(FIX, id="save", stage=RepairStage.DATA, forbids=(ConditionalText(text="touch"),))
-    first, second, _ = plan([FIX, save], need("a"), replace(need("b"), procedure="save"))
+    first, _, second = plan([FIX, save], need("a"), replace(need("b"), procedure="save"))
     assert (commands(first), commands(second)) == (["ls b", "touch b"], ["ls a", None])
 
 
 def test_many_subjects_give_one_procedure_and_a_sorted_table(plan):
     names = [f"disk{number}" for number in range(200)]
-    repair, _ = plan([replace(FIX, table={"Disk": "name"})], *map(need, reversed(names)))
+    _, repair = plan([replace(FIX, table={"Disk": "name"})], *map(need, reversed(names)))
     assert commands(repair) == ["ls disk0", "touch disk0"]
     assert [name for (name,) in repair.table] == ["Disk", *names]
 
@@ -100,10 +100,11 @@ def test_a_repair_that_protects_data_has_the_commands_for_all_of_many_subjects(p
     assert commands(repair)[-1].split("; ") == [f"touch {name}" for name in names]
 
 
-def test_the_leading_incident_selects_its_repair_and_all_that_precede_it():
-    planned = [Repair(id=stage, goal="", stage=stage, findings=(stage,)) for stage in RepairStage]
-    shown = [repair.id for repair in select_repairs(planned, {"storage"}) if repair.immediate]
-    assert shown == ["data", "quorum", "storage"]
+@pytest.mark.parametrize(("leading", "expected"), [("guests", ["data", "quorum", "guests"]), ("other", ["data"])])
+def test_the_first_screen_has_the_leading_repair_what_it_requires_and_what_protects_data(leading, expected):
+    planned = {stage: Repair(id=stage, goal="", stage=stage, findings=(stage,)) for stage in RepairStage}
+    planned["guests"] = replace(planned["guests"], requires=("quorum",))
+    assert [repair.id for repair in select_repairs(list(planned.values()), {leading}) if repair.immediate] == expected
 
 
 def test_only_the_start_of_a_killed_guest_is_left_to_do_now():

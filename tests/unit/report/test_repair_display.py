@@ -1,6 +1,7 @@
 """Every output shows all steps of a repair, or its goal and its cautions."""
 
 import html
+import re
 from collections.abc import Callable
 
 import pytest
@@ -58,20 +59,44 @@ FIRST, SECOND = repair("mail", 12, immediate=True), repair("shop", 3, immediate=
 def test_a_summary_has_the_first_repair_whole_and_the_goal_of_the_next(write: Output) -> None:
     text = write(report(FIRST, SECOND))
     assert (counts(text, FIRST), counts(text, SECOND)) == ({1}, {0})
-    assert all(part in text for part in ("Repair 2: Save shop.", "Keep shop.", "in the full report"))
+    assert all(part in text for part in ("Repair: Save shop.", "Keep shop.", "in the full report"))
     assert "A copy" not in text
     assert "No immediate action" not in text
 
 
-@pytest.mark.parametrize(("stage", "count"), [("guests", 0), ("data", 1)])
-def test_a_full_terminal_omits_only_later_steps_that_protect_no_data(stage: str, count: int) -> None:
+def test_a_full_terminal_keeps_the_whole_plan_and_its_cautions() -> None:
     first = repair("mail", 30, immediate=True)
-    second = replace(SECOND, immediate=True, stage=stage)
+    second = replace(SECOND, immediate=True)
     hold = schema.Remedy(text="Do not clear the log", step="hold")
     caution = schema.AdvisedStep(haste="cause", remedy=hold, immediate=True, purpose="diagnose")
     text = terminal_answer(replace(report(first, second), steps=[caution]))
-    assert (counts(text, first), counts(text, second)) == ({1}, {count})
+    assert (counts(text, first), counts(text, second)) == ({1}, {1})
     assert all(part in text for part in ("Save shop.", "Keep shop.", hold.text))
+
+
+@pytest.mark.parametrize("write", [terminal_answer, markdown_summary])
+def test_repairs_and_actions_form_one_numbered_list(write: Output) -> None:
+    document = report(SECOND, repair("wiki", 1, immediate=True), repair("chat", 1, immediate=True))
+    before, after = (
+        schema.AdvisedStep(haste="off", remedy=schema.Remedy(text=text), immediate=True) for text in ("Fix", "Test")
+    )
+    text = write(replace(document, steps=[before, *document.steps[1:], after]))
+    numbered = re.findall(r"^(\d)\W+(\w+)", text, re.MULTILINE)
+    assert numbered == [("1", "Fix"), ("2", "Check"), ("3", "Check"), ("4", "Test")]
+    assert text.index("Test") < text.index("Save shop")
+
+
+def test_a_command_for_several_nodes_appears_once() -> None:
+    steps = [replace(FIRST.steps[0], node=node, continues=node != "alpha") for node in ("alpha", "beta", "gamma")]
+    text = terminal_answer(report(replace(FIRST, steps=steps)))
+    assert (text.count("zfs list"), "on alpha, beta and gamma:" in text) == (1, True)
+
+
+def test_an_alternative_has_its_steps_only_in_the_long_forms() -> None:
+    document = report(FIRST, replace(SECOND, immediate=True, alternative_to=FIRST.goal))
+    assert "Alternative: Save shop." in terminal_answer(document)
+    assert (counts(terminal_answer(document), SECOND), counts(terminal_summary(document), SECOND)) == ({0}, {1})
+    assert counts(visible(report_html(document)), SECOND) == {1}
 
 
 def test_a_document_has_each_step_once() -> None:

@@ -52,8 +52,6 @@ def test_the_next_failure_is_shown_only_if_it_bears_on_the_incident(fail, offlin
     assert line == ("Scenario." if is_shown else "")
 
 
-def test_a_caution_alone_has_no_heading_after_the_repairs():
-    caution = action()._replace(is_caution=True)
-    (alone,) = group_actions([caution], follows_repairs=True)
-    (with_step,) = group_actions([caution, action()], follows_repairs=True)
-    assert (alone.title, alone.cautions, with_step.title) == ("", [caution], "In addition")
+def test_the_steps_for_now_continue_the_repairs_without_a_heading():
+    (group,) = group_actions([action()], first_number=4)
+    assert (group.title, group.first_number) == ("", 4)

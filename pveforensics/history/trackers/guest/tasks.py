@@ -392,7 +392,7 @@ def _with_lines_of_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
 def _with_finished_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
     """Note that a failed task had backed up its only guest, as when a hook script fails afterward."""
     vmid = task.guest.partition(":")[2]
-    logs = _task_logs_by_upid(view, task.node).get(task.upid, ())
+    logs = task_logs_by_upid(view, task.node).get(task.upid, ())
     lines = [line for log in logs for row in log.rows if row.get("vmid") == vmid for line in lines_of_rows(log, row)]
     if task.end is not None and task.pid:
         ends = view.events_between(task.node, task.end.us - DAY, task.end.us + SECOND, "backup.guest_end")
@@ -405,7 +405,8 @@ def _with_finished_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
 
 
 @remembered
-def _task_logs_by_upid(view: TimelineIndex, node: str) -> Mapping[str, list[Snapshot]]:
+def task_logs_by_upid(view: TimelineIndex, node: str) -> Mapping[str, list[Snapshot]]:
+    """Return the logs of the tasks of a node."""
     return group_by_key((upid_of(log.fields), log) for log in view.snapshots_of(node, "task_log"))
 
 

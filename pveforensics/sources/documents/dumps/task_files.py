@@ -150,7 +150,7 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
 
     `result` is ok, error, warnings, or empty for a task that is still running or was killed. `error` is the closing
     error, and `reason` is the line that explains it. `guests` lists the affected guests, such as `vm:101 ct:102`.
-    `target` is the target node of a migration.
+    `target` is the target node of a migration, and `to_other_cluster` is yes for a remote one.
 
     `unfinished` is yes for a backup job that failed for some guests and had not ended. `breaks_off` is yes if the log
     has no result and its last lines do not suggest one.
@@ -187,6 +187,8 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
     fields |= _details_of_log(page.lines, fields, text.began)
     if any(line.startswith("task started by HA resource agent") for line in page.lines[:5]):
         fields["started_by"] = "ha"
+    if any("remote: started tunnel worker" in line for line in page.lines[:20]):
+        fields["to_other_cluster"] = "yes"
     fields |= _missing_end(page.lines, result) | _details_of_failure(page.lines, fields)
     return DocumentReading(
         snapshots=(UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows),)

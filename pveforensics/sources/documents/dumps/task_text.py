@@ -34,6 +34,8 @@ _FAILED_REPLY = LazyPattern(r'"ret_code": ?-\d+, ?"message": ?"(?P<message>[^"]+
 _BACKUP_STEP = LazyPattern(
     rf"^INFO: (?:(?P<starts>Starting Backup of VM )|Backup started at (?P<began>{_DATE})|Finished Backup of VM (?P<vmid>\d+) )"
 )
+_BACKUP_STORAGE = LazyPattern(r"^INFO: starting new backup job: .* --storage (?P<id>[\w.-]+)")
+_BACKUP_ARCHIVE = LazyPattern(r"^INFO: creating [\w ]*archive '(?:/\S*/dump/)?(?P<name>(?:vzdump-|vm/|ct/)[\w./:-]+)'")
 _GUEST_START = LazyPattern(r"^INFO: Starting Backup of VM (?P<vmid>\d+) ")
 _GUEST_NAME = LazyPattern(r"^INFO: (?P<kind>VM|CT) Name: (?P<name>[\w.-]{1,253})\s*$")
 _FAILED_AT = LazyPattern(rf"^INFO: Failed at ({_DATE})|^({_DATE}) ERROR: ")
@@ -85,15 +87,21 @@ def finished_backups(lines: Sequence[str]) -> Iterator[dict[str, str]]:
     """Yield a row for each guest that a backup job completed, with its `vmid` and the local start time `at`.
 
     For each guest, vzdump logs `Starting Backup of VM`, then `Backup started at` with the time and, on success,
-    `Finished Backup of VM`. `at` is empty if the line with the time is missing.
+    `Finished Backup of VM`. `at` is empty if the line with the time is missing. `volume` is the ID of the backup.
     """
     start_time = ""
+    volume = ""
+    storage = next(filter(None, map(_BACKUP_STORAGE.match, lines[:5])), None)
     for number, line in enumerate(lines, 1):
-        if found := _BACKUP_STEP.match(line):
+        if storage and (archive := _BACKUP_ARCHIVE.match(line)):
+            volume = f"{storage['id']}:backup/{archive['name']}"
+        elif found := _BACKUP_STEP.match(line):
             # The time is cleared at each `Starting Backup` line, so that no guest inherits that of the previous one.
             start_time = found["began"] or ("" if found["starts"] else start_time)
             if found["vmid"]:
-                yield {"vmid": found["vmid"], "at": start_time, "line": str(number), "text": line.strip()[:300]}
+                row = {"vmid": found["vmid"], "at": start_time, "line": str(number), "text": line.strip()[:300]}
+                yield {**row, "volume": volume} if volume else row
+            volume = ""
 
 
 def failure_times(lines: Sequence[str]) -> list[int]:

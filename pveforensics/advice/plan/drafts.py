@@ -1,0 +1,96 @@
+"""A repair while it is written, ordered and checked."""
+
+from collections.abc import Callable, Sequence
+
+from pveforensics.advice.placeholders import fill_text, names_in
+from pveforensics.advice.plan.effects import PlannedStep
+from pveforensics.advice.repair_steps import StepWriter
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.findings.fact_templates import MOST_NAMED
+from pveforensics.model import Repair, RepairStage, content_id
+from pveforensics.model.wording import name_guests, sort_names
+from pveforensics.rulepack.procedures import Procedure
+
+_FOR_EVERY_ROW = (
+    "The steps name only the first row of the table. Complete each step for every row before the next. "
+    "The cautions apply to every row."
+)
+_GOAL_WITHOUT_NAMES = "Repair the failure."
+
+
+class RepairDraft:
+    """A repair that the start of guests can still be appended to."""
+
+    def __init__(
+        self, procedure: Procedure, needs: Sequence[Need], new_writer: Callable[[], StepWriter], context: StateContext
+    ) -> None:
+        self.id = content_id("r", procedure.id, *(need.subject for need in needs))
+        self.goal = write_goal(procedure, needs)
+        self.procedure = procedure
+        self.needs = needs
+        self.starts: list[Need] = []
+        self.stage = needs[0].stage or procedure.stage
+        self.incidents = context.incidents_of(*needs)
+        self.requires: dict[RepairDraft, None] = {}
+        """The repairs that must be completed before this one."""
+        self.has_table = uses_table(procedure, needs)
+        self.writer = new_writer()
+        self.writer.write(needs)
+        self.shown = self.writer
+        """What the reader sees. With a table, these are the steps for its first row."""
+        if self.has_table:
+            self.shown = new_writer()
+            self.shown.write(needs[:1])
+            self.shown.cautions[_FOR_EVERY_ROW] = None
+
+    @property
+    def steps(self) -> list[PlannedStep]:
+        """The steps for all subjects."""
+        return self.writer.steps
+
+    @property
+    def guests(self) -> list[str]:
+        """The guests that it concerns or starts."""
+        return sort_names(guest for need in (*self.needs, *self.starts) for guest in (*need.guests, *need.settles))
+
+    @property
+    def is_shared(self) -> bool:
+        """Whether it restores something that the other repairs of its incident rely on."""
+        return self.stage in (RepairStage.QUORUM, RepairStage.STORAGE, RepairStage.SERVICES)
+
+    def append_starts(self, starts: Sequence[Need]) -> None:
+        """Append the steps for guests that share a procedure."""
+        self.writer.write(starts)
+        self.starts += starts
+
+    def finish(self) -> Repair:
+        """Return the repair."""
+        return Repair(
+            id=self.id,
+            incident=self.incidents[0].id if self.incidents else "",
+            procedure=self.procedure.id,
+            stage=self.stage,
+            goal=self.goal,
+            cautions=tuple(self.shown.cautions),
+            steps=tuple(planned.step for planned in self.shown.steps),
+            afterward=tuple(self.shown.afterward),
+            table=(tuple(self.procedure.table), *map(self._table_row, self.needs)) if self.has_table else (),
+            findings=tuple(dict.fromkeys(finding.id for need in self.needs for finding in need.findings)),
+            guests=tuple(self.guests),
+            requires=tuple(draft.id for draft in self.requires),
+        )
+
+    def _table_row(self, need: Need) -> tuple[str, ...]:
+        return tuple(name_guests(", ".join(names_in(need.facts, fact))) for fact in self.procedure.table.values())
+
+
+def uses_table(procedure: Procedure, needs: Sequence[Need]) -> bool:
+    """Return whether a table stands for all subjects but the first. A repair that protects data omits no command."""
+    protects_data = (needs[0].stage or procedure.stage) is RepairStage.DATA
+    return bool(procedure.table) and len(needs) > MOST_NAMED and not protects_data
+
+
+def write_goal(procedure: Procedure, needs: Sequence[Need]) -> str:
+    """Return the goal of the repair that these needs share."""
+    facts = {**needs[0].facts, "subjects": [need.subject for need in needs]}
+    return fill_text(procedure.goal_many if len(needs) > 1 else procedure.goal, facts) or _GOAL_WITHOUT_NAMES

@@ -1,0 +1,210 @@
+"""Finds how the cluster can do without the nodes that are down, in case they cannot come back."""
+
+import math
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from functools import cached_property
+from itertools import count
+
+from pveforensics.advice.placeholders import Fact, RepairFacts
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.history.cluster_config import Guest
+from pveforensics.history.cluster_config.affinity import affinity_of, node_priorities, nodes_taken_by_others
+from pveforensics.history.options import is_set
+from pveforensics.history.placement.checks import PlacementCheck, PlacementRow, check_guest
+from pveforensics.model import GoodBackup, GuestState, NodeState
+from pveforensics.model.wording import sort_names
+from pveforensics.timebase import MINUTE, Instant, upper_bound_words
+
+_WAITING_FOR_NODES = ("node-down", "no-quorum")
+_OFF = (NodeState.DOWN, NodeState.SHUT_DOWN)
+_STARTS = ("ok", "stale")
+
+
+def find_alternative(context: StateContext, needs: Sequence[Need]) -> list[tuple[Need, Need]]:
+    """Return the need to do without the lost nodes, if that would end an outage, with the need that it replaces."""
+    waiting = [need for need in needs if need.procedure in _WAITING_FOR_NODES]
+    if not waiting or any(need.facts.get("is_pacemaker") for need in waiting):
+        return []
+    running = {need.subject for need in waiting if need.facts.get("power") == "on"}
+    lost = [node for node in sort_names(context.nodes) if node not in running and _may_be_dead(context, node)]
+    online = context.nodes_in(NodeState.ONLINE)
+    survivors = [node for node in online if node not in context.without_quorum]
+    votes = 0
+    if not online:
+        survivors = context.nodes_in(NodeState.NO_QUORUM)
+        votes = _votes_to_expect(context, survivors, lost)
+    if not (lost and survivors and (online or votes)):
+        return []
+    evacuation = _Evacuation(context, lost, sort_names(survivors))
+    guests = evacuation.facts(needs)
+    if not votes and not any(guests[name] for name in ("moved", "restored", "relaxed", "on_replica")):
+        return []
+    facts: RepairFacts = {**guests, "lost": lost, "survivor": sort_names(survivors)[0], "votes": str(votes or "")}
+    replaced = next((need for need in waiting if need.subject in lost), waiting[0])
+    return [(Need("node-stays-down", lost[0], facts, replaced.findings), replaced)]
+
+
+def _may_be_dead(context: StateContext, name: str) -> bool:
+    """Return whether a node has left the cluster, and neither a log line nor command output of it is later."""
+    node = context.nodes[name]
+    if node.state is not NodeState.UNKNOWN:
+        return node.state in _OFF
+    if not (node.absent or _is_quorum_lost(context)) or context.index.has_current_log(name):
+        return False
+    left_at = _when_lost(context, name)
+    outputs = (dump.at for dump in context.view.snapshots_of(name, "collect_manifest", "quorum_status"))
+    signs = filter(None, (context.index.log_ends.get(name), *outputs))
+    # A node that is being fenced keeps logging until its watchdog expires.
+    return all(left_at is not None and sign.us <= left_at.us + MINUTE for sign in signs)
+
+
+def _is_quorum_lost(context: StateContext) -> bool:
+    return bool(context.nodes_in(NodeState.NO_QUORUM)) and not context.nodes_in(NodeState.ONLINE)
+
+
+def _when_lost(context: StateContext, name: str) -> Instant | None:
+    """Return when a node left the cluster, or else when the other nodes lost their quorum."""
+    nodes = (name, *context.nodes_in(NodeState.NO_QUORUM))
+    return next(filter(None, (context.nodes[node].since for node in nodes)), None)
+
+
+def _votes_to_expect(context: StateContext, survivors: Collection[str], lost: Collection[str]) -> int:
+    """Return the votes of the surviving nodes, or 0 if other nodes may have quorum without them."""
+    cluster = context.case.history.cluster
+    votes = dict.fromkeys(context.nodes, 1) | {member.name: member.votes for member in cluster.members}
+    total = sum(votes.values())
+    are_all_accounted_for = votes.keys() == {*survivors, *lost} and (cluster.expected_votes or total) <= total
+    if cluster.qdevice or not are_all_accounted_for:
+        return 0
+    merely_unreachable = sum(votes[node] for node in lost if context.nodes[node].state not in _OFF)
+    remaining = sum(votes[node] for node in survivors)
+    # A majority that has no quorum is split in itself.
+    return 0 if 2 * max(merely_unreachable, remaining) > total else remaining
+
+
+class _Evacuation:
+    """Decides where each guest of the lost nodes can start, and with which data."""
+
+    def __init__(self, context: StateContext, lost: Sequence[str], survivors: Sequence[str]) -> None:
+        self._context = context
+        self._configuration = context.configuration
+        self._lost = lost
+        self._survivors = survivors
+        self._received: Counter[str] = Counter()
+        vmids = (int(guest.vmid) for guest in self._configuration.guests.values() if guest.vmid.isdecimal())
+        self._free_vmids = count(max(vmids, default=99) + 1)
+
+    def facts(self, needs: Sequence[Need]) -> dict[str, list[RepairFacts]]:
+        """Return the lists for the procedure. `needs` shows the guests that HA has already taken from these nodes."""
+        names = ("moved", "restored", "recovered", "relaxed", "on_replica", "reversed")
+        lists: dict[str, list[RepairFacts]] = {name: [] for name in names}
+        for sid in self._context.in_startup_order(self._configuration.guests):
+            guest = self._configuration.guests[sid]
+            if guest.node in self._lost and self._should_run(guest):
+                for name, record in self._evacuate(guest):
+                    lists[name].append(record)
+        for need in needs:
+            for name, record in self._after_recovery(need):
+                lists[name].append(record)
+        return lists
+
+    def _should_run(self, guest: Guest) -> bool:
+        at_end = self._context.index.guests_at_end.get(guest.sid)
+        state = at_end.state if at_end else GuestState.UNKNOWN
+        was_shut_down = self._context.nodes[guest.node].state is NodeState.SHUT_DOWN
+        if guest.template or state is GuestState.RUNNING or (state is GuestState.STOPPED and not was_shut_down):
+            return False
+        is_wanted = is_set(guest.options, "onboot") or guest.sid in self._configuration.sids_to_keep_running
+        return is_wanted or any(outage.down_to is None for outage in self._context.index.outages_of(guest.sid))
+
+    def _after_recovery(self, need: Need) -> Iterator[tuple[str, RepairFacts]]:
+        if need.unsaved and need.unsaved.node in self._lost:
+            yield from (("reversed", {"job": job}) for job in need.unsaved.jobs)
+        if need.facts.get("home") not in self._lost:
+            return
+        if need.procedure == "return-to-newer-data":
+            yield "on_replica", need.facts
+        elif need.procedure == "guest-without-disk" and (guest := self._configuration.guests.get(need.subject)):
+            yield "restored", {**need.facts, **self._backup_facts(guest), "old_node": ""}
+
+    def _evacuate(self, guest: Guest) -> Iterator[tuple[str, RepairFacts]]:
+        facts = {**self._context.guest_facts(guest.sid), "old_node": guest.node}
+        lost_at = _when_lost(self._context, guest.node) or self._context.index.end
+        checks = {node: check_guest(self._configuration, guest, node, lost_at) for node in self._survivors}
+        targets = [node for node in self._survivors if _has_disks(guest, checks[node])]
+        if not targets:
+            is_unknown = any(check.verdict == "unknown" for of_node in checks.values() for check in of_node)
+            yield "restored", {**facts, **self._backup_facts(guest), "may_have_disks": is_unknown}
+            return
+        target = min(
+            targets, key=lambda node: (len(_obstacles(checks[node])), _age(checks[node]), self._received[node])
+        )
+        self._received[target] += 1
+        jobs = [job.id for job in self._configuration.jobs_of(guest.vmid) if facts["is_ha"] or job.target == target]
+        yield from (("reversed", {"job": job}) for job in jobs)
+        age_s = math.ceil(_age(checks[target]))
+        facts |= {"node": target, "is_replica": bool(jobs), "age": upper_bound_words(age_s) if age_s > 0 else ""}
+        if facts["is_ha"]:
+            yield "recovered", facts
+            yield from (("relaxed", {**facts, **rule}) for rule in self._blocking_rules(guest))
+        else:
+            yield "moved", {**facts, "obstacle": "; ".join(_obstacles(checks[target])), "lock": guest.lock}
+
+    def _blocking_rules(self, guest: Guest) -> Iterator[RepairFacts]:
+        """Yield the HA rules or the group that leave a guest none of the surviving nodes."""
+        configuration = self._configuration
+        resource = self._context.ha_resources[guest.sid]
+        bound = affinity_of(configuration, resource)
+        allowed = list(node_priorities(bound, self._survivors))
+        if bound is not None and not allowed:
+            yield {"rule": bound.id, "kind": "nodes" if guest.sid in configuration.rules_by_sid else "group"}
+        if set(allowed or self._survivors).issubset(nodes_taken_by_others(configuration, resource)):
+            partners = {guest.sid, *configuration.together.get(guest.sid, ())}
+            for rule in configuration.apart_rules:
+                if not partners.isdisjoint(rule.resources):
+                    yield {"rule": rule.id, "kind": "apart"}
+
+    @cached_property
+    def _backups(self) -> dict[str, GoodBackup]:
+        """The newest backup of each guest that is known to be on a shared storage, or else the newest of all."""
+        backups = self._context.case.history.backups
+        return {backup.vmid: backup for backup in sorted(backups, key=self._is_reachable)}
+
+    def _is_reachable(self, backup: GoodBackup) -> bool:
+        storage = self._configuration.storage(backup.volume.partition(":")[0])
+        return storage is not None and storage.shared and all(map(storage.is_usable_on, self._survivors))
+
+    def _backup_facts(self, guest: Guest) -> dict[str, Fact]:
+        backup = self._backups.get(guest.vmid)
+        if backup is None:
+            return {}
+        node = min(self._survivors, key=self._received.__getitem__)
+        storages = (
+            self._configuration.storage(disk.storage) for disk in guest.disks if disk.kind in ("disk", "rootfs")
+        )
+        storage = next((storage.id for storage in storages if storage and storage.is_usable_on(node)), "")
+        if not storage or not self._is_reachable(backup):
+            return {"backed_up": backup.at.utc_words()}
+        self._received[node] += 1
+        return {
+            "backed_up": backup.at.utc_words(),
+            "backup": backup.volume,
+            "node": node,
+            "storage": storage,
+            "new_vmid": str(next(self._free_vmids)),
+        }
+
+
+def _has_disks(guest: Guest, checks: Sequence[PlacementCheck]) -> bool:
+    keys = {disk.key for disk in guest.disks if disk.storage and disk.kind not in ("cdrom", "cloudinit")}
+    return all(check.verdict in _STARTS for check in checks if check.subject in keys)
+
+
+def _obstacles(checks: Sequence[PlacementCheck]) -> list[str]:
+    failed = (check for check in checks if check.verdict in ("start_fails", "wrong_data"))
+    return [check.why for check in failed if check.row != PlacementRow.LOCK_SURVIVES_RECOVERY]
+
+
+def _age(checks: Sequence[PlacementCheck]) -> float:
+    return max((check.age_s or 0 for check in checks), default=0)

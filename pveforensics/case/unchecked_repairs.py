@@ -1,0 +1,62 @@
+"""Updates the repairs that were stored before plans were checked as a whole, and withdraws those that can do harm."""
+
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+
+import msgspec
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.case.withdrawn_advice import write_note
+from pveforensics.resources import read_table
+
+_ALWAYS_SAFE = "pvesr disable "
+
+
+class _RepairWithdrawal(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """An entry of unchecked_repairs.toml, which describes the fields."""
+
+    before: str
+    flaw: str
+    pattern: str
+    procedures: frozenset[str] = frozenset()
+    beside: frozenset[str] = frozenset()
+
+    def applies_to(self, repair: schema.Repair, contents: Collection[str]) -> bool:
+        if self.procedures and repair.procedure not in self.procedures:
+            return False
+        if self.beside and self.beside.isdisjoint(contents):
+            return False
+        return any(re.search(self.pattern, step.command or step.text) for step in repair.steps)
+
+
+def update_unchecked_repairs(document: schema.Document) -> schema.Document:
+    """Return a report whose repairs state what they require. An older repair requires the one before it."""
+    if not document.repairs or all(repair.requires is not None for repair in document.repairs):
+        return document
+    withdrawals = msgspec.convert(read_table(__file__, "unchecked_repairs.toml")["repair"], list[_RepairWithdrawal])
+    contents = {repair.procedure for repair in document.repairs} | {event.kind for event in document.events}
+    repairs: list[schema.Repair] = []
+    notes = {}
+    for stored in document.repairs:
+        repair = replace(stored, requires=[earlier.id for earlier in repairs[-1:]])
+        if entry := next((entry for entry in withdrawals if entry.applies_to(repair, contents)), None):
+            notes[repair.id] = write_note(entry.before, entry.flaw)
+            repair = _withdraw(repair, notes[repair.id])
+        repairs.append(repair)
+    return replace(document, repairs=repairs, steps=list(_withdraw_copies(document.steps, notes)))
+
+
+def _withdraw(repair: schema.Repair, note: str) -> schema.Repair:
+    safe = (step for step in repair.steps if (step.command or "").startswith(_ALWAYS_SAFE))
+    return replace(repair, steps=[*safe, schema.RepairStep(role="protect", text=f"Stop here. {note}")], afterward=[])
+
+
+def _withdraw_copies(steps: Sequence[schema.AdvisedStep], notes: Mapping[str, str]) -> Iterator[schema.AdvisedStep]:
+    """Yield the steps, with one note in place of those of each withdrawn repair."""
+    pending = dict(notes)
+    for step in steps:
+        if step.repair not in notes or step.remedy.command.startswith(_ALWAYS_SAFE):
+            yield step
+        elif note := pending.pop(step.repair, ""):
+            yield replace(step, remedy=schema.Remedy(step="press", text=note))
