@@ -208,7 +208,7 @@ states:
     unmounted: {fields: storage path mount mount_known, shown_by: df}
 
   memory:
-    exhausted: {fields: comm pid scope guest place unit asked victim limit limit_unit dated has_zfs}
+    exhausted: {fields: comm pid scope numa guest place unit asked victim limit limit_unit dated has_zfs}
     short: {fields: killed count closed_by has_zfs}
 
   bridge:

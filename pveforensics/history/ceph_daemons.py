@@ -8,6 +8,7 @@ from pveforensics.model import Interval
 
 _DOWN = LazyPattern(r"(?P<daemon>osd\.\d+|mon\.[\w-]+) (?:\((?:[^)]*\bhost=(?P<host>[\w.-]+))?)?.*\bis down")
 _LOST_OSD = LazyPattern(r"(osd\.\d+)(?: on ([\w.-]+))?")
+_CRASH = LazyPattern(r"(?P<daemon>\w+\.[\w-]+) crashed on host (?P<host>[\w-]+)")
 _UNIT = LazyPattern(r"ceph-(?P<type>osd|mon|mgr|mds)@(?P<id>[\w-]+)(?:\.service)?")
 
 
@@ -24,10 +25,25 @@ def find_down_daemons(view: TimelineIndex, problems: Sequence[Interval]) -> dict
     """
     stopped = dict(_stopped_units(view))
     listed = dict(sorted(_listed_as_down(view)))  # An entry with a host replaces one without.
-    if listed:
-        return {daemon: host or stopped.get(daemon, "") for daemon, host in listed.items()}
     logged = dict(sorted(pair for problem in problems for pair in _LOST_OSD.findall(problem.fields["lost"])))
-    return logged | stopped
+    own_hosts = find_crashed_daemons(view) | stopped
+    down = listed or logged | stopped
+    return {daemon: own_hosts.get(daemon) or _node_of_bucket(view, bucket) for daemon, bucket in down.items()}
+
+
+def find_crashed_daemons(view: TimelineIndex) -> dict[str, str]:
+    """Return the host of each daemon that Ceph lists as recently crashed."""
+    crashes = (_CRASH.match(row["what"]) for dump in view.dumps("ceph_status") for row in dump.rows)
+    return {crash["daemon"]: crash["host"] for crash in crashes if crash}
+
+
+def _node_of_bucket(view: TimelineIndex, bucket: str) -> str:
+    """Return the node of a CRUSH host, which can have any name, such as `pve1-ssd`. It is empty if unknown."""
+    members = {member.name for member in view.cluster.members}
+    if len(members) < 2 or bucket in members or bucket in view.nodes:
+        return bucket
+    named = [node for node in members if f"-{node}-" in f"-{bucket}-".replace("_", "-")]
+    return named[0] if len(named) == 1 else ""
 
 
 def _listed_as_down(view: TimelineIndex) -> Iterator[tuple[str, str]]:

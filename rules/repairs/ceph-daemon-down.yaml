@@ -37,6 +37,14 @@ steps:
     otherwise: Leave this daemon stopped until its disk is repaired, and start only the others.
     each: daemons
     when: has_failed
+  - role: check
+    text: Check that the OSD has its keyring, which exists only after its volume has been activated.
+    on: "{host}"
+    command: "ls /var/lib/ceph/osd/ceph-{number}/keyring"
+    expect: The file is listed.
+    otherwise: Run `ceph-volume lvm activate --all`, which also starts every other OSD of that node.
+    each: daemons
+    when: [has_failed, is_osd]
   - role: change
     text: Reset the start limit of the failed unit.
     on: "{host}"
@@ -57,7 +65,7 @@ steps:
     on: "{node}"
     command: "timeout -k 5 20 ceph -s"
     expect: "The monitors have quorum, the started OSDs are `up`, and all placement groups are `active`."
-    otherwise: If a running daemon is still reported as down, check the Ceph network of its host.
+    otherwise: If a running daemon is still reported as down, check the Ceph network of its host. If it has crashed, find its report with `ceph crash ls`.
 afterward:
   - {text: "Ceph lacks redundancy until the return of {lost_hosts}.", when: [lost_hosts, daemons]}
 examples:
@@ -86,3 +94,15 @@ examples:
         root@alpha:~# ceph -s
         [errno 110] RADOS timed out (error connecting to the cluster)
     expect: {commands: [systemctl list-units], never: [systemctl start ceph]}
+  - name: Ceph lists a crash, and the CRUSH host is no node
+    files:
+      alpha/ceph.txt: |
+        root@alpha:~# ceph health detail
+        HEALTH_WARN 1 osds down; 1 daemons have recently crashed
+        [WRN] OSD_DOWN: 1 osds down
+            osd.7 (root=fast,host=shelf2) is down
+        [WRN] RECENT_CRASH: 1 daemons have recently crashed
+            osd.7 crashed on host gamma at 2026-03-14T02:10:44.000001Z
+    expect:
+      commands: [journalctl -u ceph-osd@7, ceph-7/keyring, reset-failed ceph-osd@7, systemctl start ceph-osd@7]
+      says: [osd.7 on gamma]

@@ -49,6 +49,7 @@ steps:
     command: "findmnt {mount} && touch -c {mount} && sync -f {mount}"
     expect: The mount is listed, and no error is printed.
     otherwise: Stop, and restore the data to a new file system.
+  - {include: enable-directories, unless: is_system}
   - {include: start-guest, each: running, unless: is_system}
 afterward:
   - {text: "Check {device} with `xfs_repair -n` when it is next unmounted, because mounting only replays the log.", when: type=xfs}
@@ -78,3 +79,21 @@ examples:
       alpha: |
         Mar 14 02:13:07 alpha kernel: EXT4-fs (sdb1): Remounting filesystem read-only
     expect: {commands: [lsblk], never: [umount, e2fsck]}
+  - name: a directory storage and a bind mount use the file system
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha kernel: EXT4-fs (sdb1): Remounting filesystem read-only
+    files:
+      alpha/df.txt: |
+        root@alpha:~# df -hT
+        Filesystem Type  Size  Used Avail Use% Mounted on
+        /dev/sdb1  ext4  900G  100G  800G  12% /srv/data
+      alpha/pct-list.txt: |
+        root@alpha:~# pct list
+        VMID       Status     Lock         Name
+        210        running                 photos
+      alpha/etc/pve/storage.cfg: "dir: dumps\n\tpath /srv/data/dumps\n\tcontent backup\n\ndir: other\n\tpath /srv/data2\n\tcontent iso\n"
+      alpha/etc/pve/nodes/alpha/lxc/210.conf: "arch: amd64\nhostname: photos\nmemory: 512\nmp0: /srv/data/photos,mp=/photos\n"
+    expect:
+      commands: [pct shutdown 210, pvesm set dumps --disable 1, umount /srv/data, pvesm set dumps --disable 0, pct start 210]
+      never: [pvesm set other]

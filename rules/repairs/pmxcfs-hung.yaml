@@ -14,10 +14,18 @@ steps:
     command: systemctl kill --signal=SIGCONT pve-cluster
   # The LRM writes this file every few seconds. Reading alone still works after a database error.
   - role: check
-    unless: is_suspended
+    unless: [is_suspended, lacks_lrm]
     text: Check that /etc/pve is still not being updated.
     on: "{node}"
     command: timeout -k 5 10 find /etc/pve/local/lrm_status -mmin -1
+    expect: an error or no output.
+    otherwise: Do not restart pve-cluster, because it works again.
+  - role: check
+    when: lacks_lrm
+    unless: is_suspended
+    text: Check that /etc/pve still refuses writes. This changes only the time of a certificate file.
+    on: "{node}"
+    command: timeout -k 5 10 touch -c /etc/pve/pve-root-ca.pem && echo writable
     expect: an error or no output.
     otherwise: Do not restart pve-cluster, because it works again.
   - {include: space-for-pmxcfs, unless: is_suspended}
@@ -37,6 +45,14 @@ steps:
     command: systemctl restart pve-cluster
   - {include: start-units}
   - role: verify
+    when: lacks_lrm
+    text: Verify that /etc/pve accepts writes.
+    on: "{node}"
+    command: timeout -k 5 10 touch -c /etc/pve/pve-root-ca.pem && echo writable
+    expect: "`writable`."
+    otherwise: Collect again.
+  - role: verify
+    unless: lacks_lrm
     text: Verify that /etc/pve is updated again.
     on: "{node}"
     command: timeout -k 5 10 find /etc/pve/local/lrm_status -mmin -1
@@ -65,3 +81,14 @@ examples:
         Filesystem Type  Size  Used Avail Use% Mounted on
         /dev/sdb1  ext4  900G  100G  800G  12% /
     expect: {repair: false, commands: [findmnt /], never: [pve-cluster]}
+  - name: the LRM is disabled, so its status file is old anyway
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pmxcfs[900]: [database] crit: commit transaction failed: database or disk is full
+    files:
+      alpha/units.txt: |
+        root@alpha:~# systemctl status pve-ha-lrm
+        ○ pve-ha-lrm.service - PVE Local HA Resource Manager Daemon
+             Loaded: loaded (/lib/systemd/system/pve-ha-lrm.service; disabled; preset: enabled)
+             Active: inactive (dead)
+    expect: {commands: [echo writable, systemctl restart pve-cluster, echo writable], never: [lrm_status]}

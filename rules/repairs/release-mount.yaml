@@ -1,16 +1,17 @@
 id: release-mount
 steps:
   - role: protect
-    text: Shut down the guests that have disks on {mount}.
+    text: Shut down the guests that have disks or bind mounts on {mount}.
     on: "{node}"
     command: "{tool} shutdown {vmid}"
     each: running
   - role: check
-    text: Check that no guest with a disk on {mount} is running[[ ({users})]].
+    text: Check that no guest that uses {mount} is running[[ ({users})]].
     on: "{node}"
     command: "timeout -k 5 20 qm list; timeout -k 5 20 pct list"
     expect: "Each of these guests is `stopped`."
     otherwise: Shut it down now, and start it again after the last step. If it cannot shut down without its disk, save what you can from inside it, and stop it.
+  - {include: guard-directories}
   - role: change
     text: Unmount {mount}. If it is busy, end what still uses it, and do not force the unmount.
     on: "{node}"

@@ -1,7 +1,7 @@
 id: share-stale
 stage: storage
-goal: Mount the stale share {storage}[[ on {node}]] again.
-goal_many: Mount the stale shares {subjects} again.
+goal: Mount the share {storage}[[ on {node}]] again.
+goal_many: Mount the shares {subjects} again.
 table: {Storage: storage, Node: node, Mount point: mount}
 steps:
   - role: check
@@ -18,6 +18,15 @@ steps:
     command: "timeout -k 5 20 stat -f {mount}"
     expect: "`Stale file handle`."
     otherwise: Do not unmount it. If the command times out, restore the file server first.
+    unless: may_be_hung
+  - role: check
+    text: Check whether the mount is stale or hung. The server answers, and the log does not show which it is.
+    on: "{node}"
+    command: "timeout -k 5 20 stat -f {mount}"
+    expect: "`Stale file handle`."
+    otherwise: Stop, and do not unmount it. If the command times out, restore the file service on the server, and the mount resumes. If access is denied, correct the permissions of the share.
+    when: may_be_hung
+  - {include: guard-directories, when: has_no_disks}
   - {include: release-mount, unless: has_no_disks}
   - role: change
     text: Unmount the share, which holds no guest disks.
@@ -29,6 +38,7 @@ steps:
     on: "{node}"
     command: "mount {mount}"
     unless: is_managed
+  - {include: enable-directories}
   - role: verify
     text: Verify that Proxmox VE activates the storage.
     on: "{node}"
@@ -48,3 +58,11 @@ examples:
     files:
       alpha/etc/pve/storage.cfg: "nfs: nas\n\tserver 10.0.0.5\n\texport /dump\n\tpath /mnt/pve/nas\n\tcontent backup\n"
     expect: {commands: [umount -f -l /mnt/pve/nas], never: [qm list]}
+  - name: pvestatd does not log why the directory is unusable
+    lines:
+      alpha: |
+        Mar 14 02:14:07 alpha pvestatd[1820]: unable to activate storage 'vault' - directory '/mnt/pve/vault' does not exist or is unreachable
+        Mar 14 02:14:37 alpha pvestatd[1820]: unable to activate storage 'vault' - directory '/mnt/pve/vault' does not exist or is unreachable
+    files:
+      alpha/etc/pve/storage.cfg: "cifs: vault\n\tserver 10.0.0.5\n\tshare vms\n\tpath /mnt/pve/vault\n\tcontent images\n"
+    expect: {commands: [stat -f /mnt/pve/vault, umount /mnt/pve/vault], never: [umount -f], says: [stale or hung]}

@@ -32,12 +32,17 @@ steps:
     on: "{node}"
     command: "lvextend -l +50%FREE {pool}"
     unless: growth
+  - role: change
+    text: Extend the metadata of the pool, which is {metadata_percent}% full. Full metadata makes the pool read-only.
+    on: "{node}"
+    command: "lvextend --poolmetadatasize +256M {pool}"
+    when: metadata_percent
   - role: verify
     text: Verify that the pool has free space.
     on: "{node}"
     command: "lvs {pool}"
-    expect: "`Data%` and `Meta%` are below 100."
-    otherwise: Do not resume or start guests. Full metadata needs `lvextend --poolmetadatasize`, and possibly an offline repair.
+    expect: "`Data%` is below 100, and `Meta%` is below 90."
+    otherwise: Do not resume or start guests. Extend the metadata with `lvextend --poolmetadatasize`. If it was full, the pool may need an offline repair.
   - {include: resume-paused-guests}
 afterward:
   - Resume any VM that still shows `io-error` with `qm resume`. Check the file systems of the guests that were running, because writes may have failed.
@@ -53,7 +58,7 @@ examples:
           PV         VG  Fmt  Attr PSize    PFree
           /dev/sda3  pve lvm2 a--  <900.00g 500.00g
           /dev/sdb   ssd lvm2 a--  <420.00g <16.00g
-    expect: {commands: [lvextend -L +8192M ssd/vms, lvs ssd/vms]}
+    expect: {commands: [lvextend -L +8192M ssd/vms, lvs ssd/vms], never: [poolmetadatasize +]}
   - name: the volume group is full too
     files:
       alpha/lvs.txt: |
@@ -70,3 +75,10 @@ examples:
       alpha: |
         Mar 14 02:13:07 alpha kernel: device-mapper: thin: 253:4: switching pool to out-of-data-space (queue IO) mode
     expect: {commands: [lvs -o +vg_free], never: [lvextend -]}
+  - name: the metadata is nearly full too
+    files:
+      alpha/lvs.txt: |
+        root@alpha:~# lvs
+          LV   VG  Attr       LSize   Pool Origin Data%  Meta%
+          vms  ssd twi-aotzD- 400.00g             100.00 96.10
+    expect: {commands: [lvextend -l, poolmetadatasize +256M ssd/vms], says: [96% full]}

@@ -8,7 +8,7 @@ cautions:
 steps:
   - role: check
     text: Check which datasets, snapshots and reservations use the space.
-    on: "{node}"
+    on: "{pool_host}"
     command: "zfs list -o space,quota,refquota -S used[[ -r {pool}]]"
     expect: "`AVAIL` of the pool is near 0, and the first rows show what uses the space."
     otherwise: If the pool has space, raise the quota of the dataset that has none instead of the next step.
@@ -16,7 +16,7 @@ steps:
     text: Move a guest disk (with “Delete source”) or other data to another storage, or expand the pool. Delete only what you know to be unneeded, and remove guest snapshots through Proxmox VE.
   - role: verify
     text: Verify the free space.
-    on: "{node}"
+    on: "{pool_host}"
     command: "zfs list -o name,used,avail[[ {pool}]]"
     expect: "`AVAIL` is at least a tenth of `USED`."
     otherwise: ZFS frees space in the background, so check again in a minute. If the pool is still full, repeat the first check. Snapshots (`USEDSNAP`) keep deleted data.
@@ -31,3 +31,10 @@ examples:
         /dev/mapper/pve-root ext4   94G   10G   80G  12% /
         tank                 zfs   128K  128K     0 100% /tank
     expect: {commands: [-S used -r tank, avail tank], never: [zfs destroy]}
+  - name: the pool of ZFS over iSCSI is on the portal
+    files:
+      alpha/etc/pve/storage.cfg: "zfs: luns\n\tiscsiprovider LIO\n\tpool big/guests\n\tportal 10.0.0.9\n\tcontent images\n"
+      alpha/pvesm-status.txt: |
+        Name  Type  Status  Total  Used   Available  %
+        luns  zfs   active  50000  50000  0          100.00%
+    expect: {commands: [-S used -r big], never: [-r luns]}

@@ -9,6 +9,7 @@ sentences:
       - "{nodes} has {memory} of memory."
     link: of memory
   - text:
+      - {text: "{failure.at}, {requester} requested more memory than was left on the NUMA nodes that it is bound to.", when: kill.fields.numa}
       - {text: "{failure.at}, {requester} requested more memory than {nodes} had left[[, while {victim} held {held}]].", unless: reason}
       - "{failure.at}, {failure}[[{reason}]]."
       - "{failure}[[{reason}]]."
@@ -30,3 +31,10 @@ examples:
         SwapTotal:             0 kB
     expect:
       says: [alpha has 16 GiB of memory and no swap, rsync requested more memory, VM 101 held 8 GiB, terminated VM 101]
+  - name: only the NUMA node of the VM is exhausted
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha kernel: kvm invoked oom-killer: gfp_mask=0x140cca(GFP_HIGHUSER_MOVABLE|__GFP_COMP), order=0, oom_score_adj=0
+        Mar 14 02:13:07 alpha kernel: oom-kill:constraint=CONSTRAINT_MEMORY_POLICY,nodemask=1,cpuset=/,mems_allowed=0-1,global_oom,task_memcg=/qemu.slice/101.scope,task=kvm,pid=40211,uid=0
+        Mar 14 02:13:07 alpha kernel: Out of memory: Killed process 40211 (kvm) total-vm:9123456kB, anon-rss:8388608kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:17000kB oom_score_adj:0
+    expect: {says: [left on the NUMA nodes], never: [than alpha had left]}

@@ -7,8 +7,10 @@ sentences:
   - role: trigger
     text:
       - {text: "{stopped.at}, {stop.fields.actor} shut down {guests} on {nodes}.", when: request=shutdown}
+      - {text: "{stopped.at}, {stop.fields.actor} rolled {guests} back to a snapshot, which stopped the guest.", when: request=rollback}
+      - {text: "{stopped.at}, {stop.fields.actor} hibernated {guests} on {nodes}.", when: request=hibernation}
       - "{stopped.at}, {stop.fields.actor} stopped {guests} on {nodes}."
-    link: [shut down, stopped]
+    link: [shut down, stopped, hibernated]
   - text: "Unlike Shutdown, the Stop action ends a guest at once, as a power cut would."
     when: request=stop
   - role: effect
@@ -51,4 +53,21 @@ examples:
     expect:
       says:
         - "helpdesk@pve shut down VM 103 (files)"
+      never: [power cut]
+  - name: a rollback
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:09:58 alpha pvedaemon[731]: <helpdesk@pve> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmrollback:103:helpdesk@pve:
+        Mar 14 02:10:02 alpha pvedaemon[731]: <helpdesk@pve> end task UPID:alpha:0000128F:000BE618:69B4C376:qmrollback:103:helpdesk@pve: OK
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/103.conf: |
+        cores: 2
+        memory: 2048
+        name: files
+        onboot: 1
+    expect:
+      says:
+        - "helpdesk@pve rolled VM 103 (files) back"
       never: [power cut]

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.history.ceph_daemons import daemon_of_unit, find_down_daemons
+from pveforensics.history.ceph_daemons import daemon_of_unit, find_crashed_daemons, find_down_daemons
 from pveforensics.history.ceph_usage import find_low_full_ratio
 from pveforensics.model import Finding, Interval, RepairStage
 from pveforensics.model.wording import sort_names
@@ -45,6 +45,7 @@ def _down_daemons(
         return
     crashed = {daemon_of_unit(unit.fields["unit"]): unit.node for unit in failed}
     hosts = find_down_daemons(context.view, problems) | crashed
+    crashed |= find_crashed_daemons(context.view)
     unavailable = {name for name, node in context.nodes.items() if node.is_unavailable}
     startable = sort_names(daemon for daemon, host in hosts.items() if host and host not in unavailable)
     facts: RepairFacts = {
@@ -99,7 +100,14 @@ def _describe_health(problems: Sequence[Interval]) -> dict[str, bool]:
 
 
 def _describe_daemon(daemon: str, host: str, crashed: Mapping[str, str]) -> RepairFacts:
-    return {"daemon": daemon, "unit": f"ceph-{daemon.replace('.', '@')}", "host": host, "has_failed": daemon in crashed}
+    return {
+        "daemon": daemon,
+        "unit": f"ceph-{daemon.replace('.', '@')}",
+        "host": host,
+        "has_failed": daemon in crashed,
+        "is_osd": daemon.startswith("osd."),
+        "number": daemon.partition(".")[2],
+    }
 
 
 def _working_node(context: StateContext, findings: Sequence[Finding]) -> str:

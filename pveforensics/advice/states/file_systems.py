@@ -4,9 +4,17 @@ from collections.abc import Iterator, Mapping
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.advice.states.storage_facts import guest_records, name_on_node, open_faults, running_guests
+from pveforensics.advice.states.storage_facts import (
+    guest_records,
+    name_on_node,
+    open_faults,
+    running_guests,
+    unguarded_storages,
+    users_of_mount,
+)
 from pveforensics.history.block_devices import device_path
-from pveforensics.model import Interval
+from pveforensics.model import StepMatch
+from pveforensics.model.dependencies import ResourceKind
 
 _SYSTEM_MOUNTS = frozenset({"/", "/usr", "/var", "/var/log"})
 
@@ -14,25 +22,28 @@ _SYSTEM_MOUNTS = frozenset({"/", "/usr", "/var", "/var/log"})
 def find_read_only_file_systems(context: StateContext) -> Iterator[Need]:
     """Yield a need for each file system that no longer accepts writes."""
     running = running_guests(context)
-    for fault, findings in open_faults(context, "damaged", "filesystem-damaged"):
+    for fault, findings in open_faults(context, "filesystem-damaged"):
         if fault.fields["how"] not in ("readonly", "stopped"):
             continue
         device = _path_of(context, fault)
         mount = _mount_of(context, fault.node, device)
-        users = fault.fields.get("guests", "").split()
+        path = mount.get("mount", "")
+        with_files = users_of_mount(context, fault.node, path, ResourceKind.GUEST)
+        users = sorted({*fault.fields.get("guests", "").split(), *with_files})
         facts: RepairFacts = {
             "node": fault.node,
             "device": device,
-            "mount": mount.get("mount", ""),
+            "mount": path,
+            "directories": unguarded_storages(context, fault.node, path),
             "type": mount.get("type", ""),
-            "is_system": mount.get("mount") in _SYSTEM_MOUNTS,
+            "is_system": path in _SYSTEM_MOUNTS,
             "users": users,
             "running": guest_records(context, running.intersection(users)),
         }
         yield Need("file-system-read-only", subject=name_on_node(device, fault.node), facts=facts, findings=findings)
 
 
-def _path_of(context: StateContext, fault: Interval) -> str:
+def _path_of(context: StateContext, fault: StepMatch) -> str:
     """Return the path of the device. The field `mount` is set only if command output is from the boot of the fault."""
     name = fault.fields["dev"]
     return device_path(context.view, fault.node, name) if fault.fields.get("mount") else f"/dev/{name}"

@@ -6,10 +6,14 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.storage_facts import guest_records, last_rows, name_on_node, open_faults
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.configuration.full_backup_storages import NEARLY_FULL
 from pveforensics.history.configuration.thin_pools import name_thin_pool, parse_mib
-from pveforensics.model import Finding, Interval
+from pveforensics.model import Finding, StepMatch
 
+_CONTAINER_DATASET = LazyPattern(r"subvol-(?P<vmid>\d+)-disk-\d+$")
+_THIN_POOL_USAGE = LazyPattern(r"\s*\d+[.,]\d+\s+(?P<metadata>\d{1,3})[.,]")
+_HIGH_METADATA_PERCENT = 80
 _LEAST_GROWTH_MIB = 64
 _USUAL_GROWTH_MIB = 10 * 1024
 
@@ -21,16 +25,18 @@ def find_full_storages(context: StateContext) -> Iterator[Need]:
     """Yield one need for each thing that is full, however many findings and nodes report it."""
     root_findings = context.open_findings("root-full", "file-system-full")
     roots = group_by_key((node, finding) for finding in root_findings for node in finding.nodes)
-    thin_pools = {fault.subject: (fault, found) for fault, found in open_faults(context, "offline", "thin-pool-full")}
+    thin_pools = {fault.subject: (fault, found) for fault, found in open_faults(context, "thin-pool-full")}
     backups = _backups_to_repeat(context)
     others = {location: list(failed) for location, failed in backups.items()}
-    for fault, findings in open_faults(context, "still_full", "backup-storage-still-full"):
+    for fault, findings in open_faults(context, "backup-storage-still-full"):
         others.setdefault(_locate(context, fault.fields["storage"], fault.node), []).extend(findings)
     faults = {}
-    for fault, findings in open_faults(context, "full", "share-full"):
+    for fault, findings in open_faults(context, "share-full"):
         if fault.fields["kind"] == "lvmthin":
             outage, earlier = thin_pools.get(fault.subject, (fault, ()))
             thin_pools[fault.subject] = (outage, (*earlier, *findings))
+        elif need := _full_container_disk(context, fault, findings):
+            yield need
         elif fault.node in roots and _is_on_root(context, fault):
             roots[fault.node].extend(findings)
         else:
@@ -50,7 +56,7 @@ def _locate(context: StateContext, name: str, node: str) -> _Location:
     return name, "" if storage and storage.shared else node
 
 
-def _is_on_root(context: StateContext, fault: Interval) -> bool:
+def _is_on_root(context: StateContext, fault: StepMatch) -> bool:
     """Return whether a storage is a directory of the root file system, or a mount that shows the same space."""
     usage = {row["mount"]: (row["size"], row["used"]) for row in last_rows(context, fault.node, "df")}
     name = fault.fields["storage"]
@@ -70,7 +76,7 @@ def _full_root(context: StateContext, node: str, findings: Sequence[Finding]) ->
     return Need("root-without-space", subject=node, facts=facts, findings=findings, nodes=(node,))
 
 
-def _full_thin_pool(context: StateContext, fault: Interval, findings: tuple[Finding, ...]) -> Need:
+def _full_thin_pool(context: StateContext, fault: StepMatch, findings: tuple[Finding, ...]) -> Need:
     pool = name_thin_pool(fault.fields, context.configuration, last_rows(context, fault.node, "lvs"))
     group = pool.partition("/")[0]
     growth = _growth_mib(context, fault.node, pool)
@@ -79,12 +85,20 @@ def _full_thin_pool(context: StateContext, fault: Interval, findings: tuple[Find
         "pool": pool,
         "group": group,
         "growth": f"{growth}M" if growth else "",
+        "metadata_percent": _high_metadata_usage(context, fault.node, pool),
         "is_group_full": growth == 0,
         "paused": guest_records(context, fault.fields.get("paused", "").split()),
         "users": fault.fields.get("guests", "").split(),
     }
     subject = name_on_node(pool or fault.fields["storage"], fault.node)
     return Need("thin-pool-without-space", subject=subject, facts=facts, findings=findings)
+
+
+def _high_metadata_usage(context: StateContext, node: str, pool: str) -> str:
+    """Return the percentage of a thin pool's metadata that is used, if new data blocks could exhaust it."""
+    rows = (row for row in last_rows(context, node, "lvs") if f"{row['vg']}/{row['lv']}" == pool)
+    usage = _THIN_POOL_USAGE.match(next(rows, {}).get("rest", ""))
+    return usage["metadata"] if usage and int(usage["metadata"]) >= _HIGH_METADATA_PERCENT else ""
 
 
 def _growth_mib(context: StateContext, node: str, pool: str) -> int | None:
@@ -135,10 +149,33 @@ def _may_be_full(context: StateContext, node: str, name: str) -> bool:
     return not usage or any(map(NEARLY_FULL.match, usage))
 
 
+def _locate_pool(context: StateContext, name: str, node: str) -> RepairFacts:
+    """Return the ZFS pool of a storage or dataset, and its host. ZFS over iSCSI has its pool on the portal."""
+    storage = context.configuration.storage(name)
+    if storage is not None:
+        pool = storage.options.get("pool", "").partition("/")[0]
+        return {"pool": pool, "pool_host": storage.options.get("portal", node)}
+    listed = next((row for row in last_rows(context, node, "pvesm_status") if row["storage"] == name), None)
+    if listed is not None:
+        return {"pool": "", "pool_host": "the storage server" if listed["type"] == "zfs" else node}
+    return {"pool": name.partition("/")[0], "pool_host": node}
+
+
+def _full_container_disk(context: StateContext, fault: StepMatch, findings: Sequence[Finding]) -> Need | None:
+    """Return the need of a container's dataset, which has usually reached its own size and not that of the pool."""
+    volume = _CONTAINER_DATASET.search(fault.fields["storage"])
+    if volume is None:
+        return None
+    guest = context.configuration.guest_of(volume["vmid"])
+    key = next((disk.key for disk in guest.disks if disk.name == volume[0]), "") if guest else ""
+    facts = {**context.guest_facts(f"ct:{volume['vmid']}"), "node": fault.node, "volume": volume[0], "key": key}
+    return Need("container-disk-full", subject=volume[0], facts=facts, findings=findings)
+
+
 def _full_storage(
     context: StateContext,
     location: _Location,
-    fault: Interval | None,
+    fault: StepMatch | None,
     findings: Sequence[Finding],
     backups: Sequence[Finding],
 ) -> Need:
@@ -157,7 +194,7 @@ def _full_storage(
         "kind": kind,
         "is_id": not is_path and fields.get("ids", name) == name,
         "path": name if is_path else options.get("path", ""),
-        "pool": name if kind == "zfs" else options.get("pool", "").partition("/")[0],
+        **_locate_pool(context, name, node),
         "backups": guest_records(context, guests),
         "guests_that_may_fit": [] if is_measured else sorted(guests),
         "users": fields.get("guests", "").split(),

@@ -4,11 +4,19 @@ from collections.abc import Iterator
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.advice.states.storage_facts import guest_records, name_on_node, open_faults, running_guests
+from pveforensics.advice.states.storage_facts import (
+    guest_records,
+    name_on_node,
+    open_faults,
+    running_guests,
+    unguarded_storages,
+    users_of_mount,
+)
 from pveforensics.history.cluster_config import Storage, split_words
 from pveforensics.history.configuration.storage_servers import server_of
 from pveforensics.history.trackers.storage.mount_tables import required_mount_point
-from pveforensics.model import Finding, Interval, join_names
+from pveforensics.model import Finding, StepMatch, join_names
+from pveforensics.model.dependencies import ResourceKind
 
 _PROTOCOLS = {"nfs": "NFS", "cifs": "SMB", "glusterfs": "GlusterFS"}
 _SHARE_LAYERS = frozenset({"nfs", "cifs", "cephfs", "fuse"})
@@ -30,10 +38,10 @@ def _offline_shares(context: StateContext) -> Iterator[Need]:
     with_local_fault = {node for finding in context.open_findings(*_LOCAL_FAULTS) for node in finding.nodes}
     full = {finding.subject for finding in context.open_findings("share-full")}
     rules = ("nas-not-responding", "storage-offline", "share-mount-stale")
-    for outage, findings in open_faults(context, "offline", *rules):
+    for outage, findings in open_faults(context, *rules):
         is_explained = outage.node in with_local_fault and outage.fields["kind"] not in _MOUNTED_BY_PVE
         has_responded = outage.end is not None and outage.subject in full
-        if outage.fields["how"] == "stale":
+        if outage.fields["how"] == "stale" or _may_be_stale(context, outage):
             yield _stale_mount(context, outage, findings, running)
         elif not is_explained and not has_responded:
             yield _unavailable_share(context, outage, findings)
@@ -42,21 +50,32 @@ def _offline_shares(context: StateContext) -> Iterator[Need]:
 def _lost_targets(context: StateContext) -> Iterator[Need]:
     """Yield a need for each lost iSCSI storage whose portal is known."""
     sessions = context.open_findings("iscsi-session-down")
-    for outage, findings in open_faults(context, "offline", "iscsi-lost"):
+    for outage, findings in open_faults(context, "iscsi-lost"):
         if outage.fields["kind"] == "iscsi" and server_of(context.configuration, outage.fields["storage"]):
             listed = (session for session in sessions if outage.node in session.nodes)
             yield _unavailable_share(context, outage, (*findings, *listed))
 
 
 def _hung_shares(context: StateContext) -> Iterator[Need]:
-    hangs = {period.node: period for period in context.case.history.intervals if period.subject.startswith("mount:")}
-    for finding in context.open_findings("storage-hangs"):
-        for hang in filter(None, map(hangs.get, finding.nodes)):
-            if hang.fields["layer"] in _SHARE_LAYERS:
-                yield _unavailable_share(context, hang, (finding,))
+    for hang, findings in open_faults(context, "storage-hangs"):
+        if hang.fields["layer"] in _SHARE_LAYERS:
+            yield _unavailable_share(context, hang, findings)
 
 
-def _unavailable_share(context: StateContext, outage: Interval, findings: tuple[Finding, ...]) -> Need:
+def _may_be_stale(context: StateContext, outage: StepMatch) -> bool:
+    """Return whether the server of a share answered at last, but its directory could not be used.
+
+    pvestatd logs that without the error number, so a stale mount looks like a hung one.
+    """
+    name = outage.fields["storage"]
+    if outage.fields["kind"] not in _PROTOCOLS or outage.fields.get("source") != "daemon":
+        return False
+    reports = context.view.events_of(outage.node, "storage.unreachable", "storage.offline")
+    kinds = [report.kind for report in reports if report.fields.get("storage") == name]
+    return kinds[-1:] == ["storage.unreachable"]
+
+
+def _unavailable_share(context: StateContext, outage: StepMatch, findings: tuple[Finding, ...]) -> Need:
     fields = outage.fields
     ids = fields.get("ids", fields["storage"]).split()
     storage = context.configuration.storage(ids[0]) if ids else None
@@ -69,7 +88,7 @@ def _unavailable_share(context: StateContext, outage: Interval, findings: tuple[
         "kind": kind,
         "protocol": _PROTOCOLS.get(kind, ""),
         "server": server_of(context.configuration, storage.id) if storage else _logged_server(outage),
-        "mount": _own_mount_point(storage) if outage.state == "offline" else "",
+        "mount": _own_mount_point(storage) if fields["state"] == "offline" else "",
         "paused": guest_records(context, fields.get("paused", "").split()),
         "users": fields.get("guests", "").split(),
     }
@@ -78,7 +97,7 @@ def _unavailable_share(context: StateContext, outage: Interval, findings: tuple[
     )
 
 
-def _logged_server(outage: Interval) -> str:
+def _logged_server(outage: StepMatch) -> str:
     """Return the server of a share that storage.cfg does not show. The kernel names a share by its server."""
     name = outage.fields.get("name", "")
     is_named_by_server = outage.fields.get("source") == "kernel" and not outage.fields["ids"]
@@ -90,20 +109,23 @@ def _own_mount_point(storage: Storage | None) -> str:
     return required_mount_point(storage.options) if storage else ""
 
 
-def _stale_mount(context: StateContext, outage: Interval, findings: tuple[Finding, ...], running: set[str]) -> Need:
+def _stale_mount(context: StateContext, outage: StepMatch, findings: tuple[Finding, ...], running: set[str]) -> Need:
     ids = outage.fields["ids"].split()
     name = outage.fields["storage"]
     storage = context.configuration.storage(name)
     options = storage.options if storage else {}
     is_managed = storage is None or storage.type in _MOUNTED_BY_PVE
     mount = options.get("path", f"/mnt/pve/{name}") if is_managed else _own_mount_point(storage)
-    users = outage.fields.get("guests", "").split()
+    with_files = users_of_mount(context, outage.node, mount, ResourceKind.GUEST)
+    users = sorted({*outage.fields.get("guests", "").split(), *with_files})
     content = set(split_words(options.get("content", "images")))
     facts: RepairFacts = {
         "node": outage.node,
         "storage": name,
         "mount": mount if len(ids) == 1 else "",
         "is_managed": is_managed,
+        "may_be_hung": outage.fields["how"] != "stale",
+        "directories": unguarded_storages(context, outage.node, mount),
         "has_no_disks": not users and content.isdisjoint({"images", "rootdir"}),
         "users": users,
         "running": guest_records(context, running.intersection(users)),

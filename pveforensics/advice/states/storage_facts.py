@@ -6,21 +6,24 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model import ClosedBy, Finding, GuestState, Interval
+from pveforensics.history.trackers.storage.mount_tables import required_mount_point
+from pveforensics.model import ClosedBy, Finding, GuestState, StepMatch
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.wording import sort_names
 
 
-def open_faults(context: StateContext, state: str, *rules: str) -> Iterator[tuple[Interval, tuple[Finding, ...]]]:
-    """Yield the latest period in `state` of each subject that open findings of the rules name, with those findings."""
-    findings = context.open_findings(*rules)
-    by_subject = group_by_key((subject, finding) for finding in findings for subject in _subjects_of(finding))
-    periods = [period for period in context.case.history.intervals if period.subject in by_subject]
-    periods.sort(key=lambda period: (period.end is None, period.start.us if period.start else 0))
-    latest = {period.subject: period for period in periods if period.state == state}
-    for subject, period in sorted(latest.items()):
+def open_faults(context: StateContext, *rules: str) -> Iterator[tuple[StepMatch, tuple[Finding, ...]]]:
+    """Yield the latest state that open findings of the rules matched for each subject, with those findings."""
+    matched = [(match.first, finding) for finding in context.open_findings(*rules) for match in finding.facts]
+    for _, of_subject in sorted(group_by_key((fault.subject, (fault, finding)) for fault, finding in matched).items()):
+        latest = max((fault for fault, _ in of_subject), key=_recency)
         # A finding about several nodes stays open until the last of them has recovered.
-        if period.fields.get("closed_by") != ClosedBy.BACK:
-            yield period, tuple(by_subject[subject])
+        if latest.fields.get("closed_by") != ClosedBy.BACK:
+            yield latest, tuple({finding.id: finding for _, finding in of_subject}.values())
+
+
+def _recency(fault: StepMatch) -> tuple[bool, int]:
+    return fault.end is None, fault.start.us if fault.start else 0
 
 
 def name_on_node(name: str, node: str) -> str:
@@ -28,9 +31,26 @@ def name_on_node(name: str, node: str) -> str:
     return name if node == UNKNOWN_NODE else f"{name} on {node}"
 
 
-def _subjects_of(finding: Finding) -> set[str]:
-    storages = (f"storage:{name}@{node}" for name in finding.storages for node in finding.nodes)
-    return {finding.subject, *finding.member_subjects, *storages}
+def users_of_mount(context: StateContext, node: str, mount: str, kind: ResourceKind) -> list[str]:
+    """Return the guests or storages that keep files below a mount point. A bind mount counts too."""
+    if not mount:
+        return []
+    dependencies = context.case.history.dependencies
+
+    def is_below(resource: Resource) -> bool:
+        is_file = resource.kind in (ResourceKind.PATH, ResourceKind.MOUNT)
+        return is_file and f"{resource.name}/".startswith(f"{mount}/")
+
+    users = (user for user in dependencies.users if user.kind is kind and user.node == node)
+    return sort_names(user.name for user in users if any(map(is_below, dependencies.needs_of(user))))
+
+
+def unguarded_storages(context: StateContext, node: str, mount: str) -> list[str]:
+    """Return the directory storages that stay active without their mount, and then fill the file system below it."""
+    storages = map(context.configuration.storage, users_of_mount(context, node, mount, ResourceKind.STORAGE))
+    directories = (storage for storage in storages if storage and storage.type == "dir")
+    enabled = (storage for storage in directories if storage.options.get("disable", "0") == "0")
+    return [storage.id for storage in enabled if not required_mount_point(storage.options)]
 
 
 def last_rows(context: StateContext, node: str, kind: str) -> tuple[Mapping[str, str], ...]:

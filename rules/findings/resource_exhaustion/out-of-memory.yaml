@@ -1,14 +1,15 @@
 id: out-of-memory
 class: resource_exhaustion
-title: "{node} ran out of memory[[, and the OOM killer terminated {kill.fields.victim}]]"
-summary: "{node} ran out of memory[[ at {kill.start}]][[ when {kill.fields.asked} requested more]].[[ The OOM killer terminated {kill.fields.victim}.]][[ The process ID was {kill.fields.pid}.]]"
+title: "{node} ran out of memory[[ {kill.fields.numa}]][[, and the OOM killer terminated {kill.fields.victim}]]"
+summary: "{node} ran out of memory[[ {kill.fields.numa}]][[ at {kill.start}]][[ when {kill.fields.asked} requested more]].[[ The OOM killer terminated {kill.fields.victim}.]][[ The process ID was {kill.fields.pid}.]]"
 course: event
 headline:
-  says: "ran out of memory"
+  says: "ran out of memory[[ {kill.fields.numa}]]"
   consequence: "[[The OOM killer terminated {kill.fields.victim}.]]"
   lead: "[[The OOM killer terminated {kill.fields.victim}.]]"
   reason: "the node[[ {elsewhere}]] ran out of memory"
 phrases:
+  kill.fields.numa: {"yes": "on a NUMA node"}
   kill.fields.victim:
     guest: "{kill.fields.guest}"
     process: "{kill.fields.comm}[[ in {kill.fields.guest}]]"

@@ -216,6 +216,7 @@ def _shortage_interval(node: str, shortage: _Shortage) -> Interval:
         "comm": process,
         "pid": kill.get("pid") or detail.get("pid") or "",
         "scope": "group" if is_limited else "host",
+        "numa": "yes" if detail.get("constraint") in ("CONSTRAINT_MEMORY_POLICY", "CONSTRAINT_CPUSET") else "",
         "guest": _guest_of_victim(shortage, process),
         "place": "container" if _has_container_uid(shortage) else "service",
         "unit": unit["unit"] if unit else "",

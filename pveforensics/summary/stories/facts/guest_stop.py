@@ -5,12 +5,20 @@ from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryF
 FACTS = {
     "stopped": "The stop, if there was one of a single guest.",
     "guest_type": "`vm` or `ct`.",
-    "request": "`stop` or `shutdown`, if the task shows which of them was requested.",
+    "request": "`stop`, `shutdown`, `rollback` or `hibernation`, if the task shows which of them was requested.",
     "is_unmanaged": "The HA configuration is in the bundle and does not list the guest.",
     "stays_down": "No later start is logged.",
 }
 
-_REQUEST_OF_TASK = {"qmstop": "stop", "vzstop": "stop", "qmshutdown": "shutdown", "vzshutdown": "shutdown"}
+_REQUEST_OF_TASK = {
+    "qmstop": "stop",
+    "vzstop": "stop",
+    "qmshutdown": "shutdown",
+    "vzshutdown": "shutdown",
+    "qmrollback": "rollback",
+    "vzrollback": "rollback",
+    "qmsuspend": "hibernation",
+}
 
 
 def find_facts(context: StoryContext) -> StoryFacts:
