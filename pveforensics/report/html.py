@@ -42,6 +42,7 @@ def report_html(document: AnyDocument | ReportContent) -> str:
             "log_pane.css",
             "overview.css",
             "lead_up.css",
+            *(("chains.css",) if report.doc.requirements else ()),
         ),
         extra_script="log_pane.js",
     )

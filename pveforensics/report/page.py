@@ -16,6 +16,7 @@ from pveforensics.report.incidents import IncidentKind, IncidentPart, other_inci
 from pveforensics.report.log_pane import LogPanes
 from pveforensics.report.overview import ListedOutage, listed_outages, other_outages, warnings_by_kind
 from pveforensics.report.quotes import Quotes
+from pveforensics.report.requirement_chains import MOST_CHAINS, RequirementChain, find_chains
 
 _OPEN_CARDS = 4
 _OPEN_CARDS_AMONG_INCIDENTS = 2
@@ -74,6 +75,7 @@ class Page:
         self.charts = draw_incident(report, self.lead.key_rows)
         self.weeks = draw_weeks(report)
         self.lead_ups = draw_lead_ups(report.doc.metrics, self._incidents_with_details(), report.clock)
+        self._requirements = group_by_key((row.incident, row) for row in report.doc.requirements)
         self._targets = self._find_targets()
         self._anchored: set[str] = set()
         self._introduced = {key for role in report.lead_roles if role.role != "risk" for key in role.findings}
@@ -121,6 +123,11 @@ class Page:
         cards = [*self.lead.cards, *(card for part in parts for card in part.cards), *self.other_cards]
         counted = {key: card.finding.id for card in cards for key in card.ids}
         return counted | {each.id: each.id for card in cards for each in (card.finding, *card.equals)}
+
+    def chains_of(self, incident: str) -> tuple[list[RequirementChain], int]:
+        """Return the diagrams of an incident's unmet requirements, and how many more it has."""
+        chains = find_chains(self._requirements.get(incident, ()), self._report.doc.evidence)
+        return chains[:MOST_CHAINS], len(chains[MOST_CHAINS:])
 
     def has_incident(self, incident: str) -> bool:
         """Return whether a link can lead to an incident. Of very many incidents, some are only counted."""

@@ -1,0 +1,49 @@
+"""The diagram from the symptom to the broken part."""
+
+import re
+
+import cases
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.case.document import make_document
+from pveforensics.report.html import report_html
+
+
+def figures_of(*rows):
+    """Return the text of each diagram, and the whole page."""
+    document = make_document(cases.fenced())
+    line = schema.Evidence(path="alpha/101.conf", line=7, node="alpha", text="net0: bridge=vmbr1")
+    rows = [replace(row, incident=row.incident or document.summary.incident, evidence=["e-net0"]) for row in rows]
+    page = report_html(replace(document, requirements=rows, evidence={**document.evidence, "e-net0": line}))
+    figures = re.findall(r'<figure class="needs">(.*?)</figure>', page, re.DOTALL)
+    return [" ".join(re.sub("<[^>]*>", " ", figure).split()) for figure in figures], page
+
+
+def row(guest="vm:101", port="eno2", **keys):
+    needs = f"nic:{port}@alpha"
+    chain = [f"guest:{guest}@alpha", "bridge:vmbr1@alpha", needs]
+    return schema.RequirementRow(user=guest, needs=needs, chain=chain, defect="missing", **keys)
+
+
+def test_the_chain_ends_at_the_broken_part_and_quotes_its_configuration_line():
+    (figure,), _ = figures_of(row(actual="enp3s0"))
+    assert figure.startswith("Guest VM 101 needs Bridge vmbr1 needs NIC eno2 missing Found: enp3s0")
+    assert figure.endswith("line 7 net0: bridge=vmbr1")
+
+
+def test_guests_behind_one_part_share_a_diagram_without_the_values_of_only_one():
+    (figure,), _ = figures_of(row(actual="a"), row("vm:102", actual="b"))
+    assert figure.startswith("Guest VM 101 and VM 102 needs")
+    assert "Found" not in figure
+
+
+def test_a_suspicion_is_marked_and_a_name_is_escaped():
+    (figure,), _ = figures_of(row(port="<b>", basis="suspected"))
+    assert "&lt;b&gt; likely missing" in figure
+
+
+def test_further_chains_are_counted_and_those_of_other_incidents_are_not():
+    figures, page = figures_of(*(row(port=f"eno{number}") for number in range(5)), row(port="x", incident="i-other"))
+    assert len(figures) == 3
+    assert "2 more unmet requirements" in page
