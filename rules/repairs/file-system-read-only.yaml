@@ -89,7 +89,8 @@ examples:
         Filesystem Type  Size  Used Avail Use% Mounted on
         /dev/sdb1  ext4  900G  100G  800G  12% /srv/data
       alpha/pct-list.txt: |
-        root@alpha:~# pct list
+        ### [alpha] pct list ###
+        # began 2026-03-14T02:30:00+0000, limit 20 s
         VMID       Status     Lock         Name
         210        running                 photos
       alpha/etc/pve/storage.cfg: "dir: dumps\n\tpath /srv/data/dumps\n\tcontent backup\n\ndir: other\n\tpath /srv/data2\n\tcontent iso\n"

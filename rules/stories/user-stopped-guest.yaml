@@ -57,9 +57,10 @@ examples:
   - name: a rollback
     lines:
       alpha: |
-        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:00:00 alpha systemd[1]: Started 103.scope.
         Mar 14 02:09:58 alpha pvedaemon[731]: <helpdesk@pve> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmrollback:103:helpdesk@pve:
         Mar 14 02:10:00 alpha systemd[1]: 103.scope: Deactivated successfully.
+        Mar 14 02:10:01 alpha qmeventd[4800]: Starting cleanup for 103
         Mar 14 02:10:02 alpha pvedaemon[731]: <helpdesk@pve> end task UPID:alpha:0000128F:000BE618:69B4C376:qmrollback:103:helpdesk@pve: OK
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     files:

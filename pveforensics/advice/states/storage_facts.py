@@ -6,6 +6,7 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.history.trackers.guest.guest_listings import guests_listed_as_running
 from pveforensics.history.trackers.storage.mount_tables import required_mount_point
 from pveforensics.model import ClosedBy, Finding, GuestState, StepMatch
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -67,4 +68,7 @@ def guest_records(context: StateContext, guests: Iterable[str]) -> list[RepairFa
 def running_guests(context: StateContext) -> set[str]:
     """Return the guests that are known to have a process at the end of the logs."""
     with_process = (GuestState.RUNNING, GuestState.HUNG)
-    return {guest.guest for guest in context.case.at_end.guests if guest.state in with_process}
+    # Only the guests that a failure names have a state at the end, so the listings decide for the others.
+    states = dict.fromkeys(guests_listed_as_running(context.view), GuestState.RUNNING)
+    states |= {guest.guest: guest.state for guest in context.case.at_end.guests}
+    return {guest for guest, state in states.items() if state in with_process}
