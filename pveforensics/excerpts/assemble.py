@@ -20,7 +20,7 @@ from pveforensics.excerpts.steps import (
     periods_around,
 )
 from pveforensics.incidents.failures import is_failure
-from pveforensics.model import Case, Event, Evidence, ExcerptLine, LogExcerpt
+from pveforensics.model import NODE_ENDING_CLASSES, Case, Event, Evidence, ExcerptLine, Finding, LogExcerpt
 from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.alarms import TROUBLE
@@ -88,7 +88,7 @@ class _ExcerptWriter:
         self._system_logs = _choose_logs([lines for lines in self._logs.values() if lines.log.blocks])
         task_logs = (snapshot for snapshot in dated.common.snapshots if snapshot.kind == "task_log")
         self._task_results = {(line.path, line.line, line.at) for snapshot in task_logs for line in snapshot.evidence}
-        self._in_findings = _places(_lines_of_failures(case))
+        self._in_findings = _places(_lines_of_findings(filter(_shows_failure, case.findings)))
         self._benign = {location for benign in case.benign for location in benign.places}
         self._first_of_kind = {(log.path, log.line_in_file(line.line)) for log in sources.logs for line in log.alarming}
 
@@ -100,7 +100,7 @@ class _ExcerptWriter:
         times |= {citations.lines[location].at.us for location in citations.of_incident}
         periods = periods_around(sorted(times), extent, self._window)
         passages = [self._read(period, citations) for period in periods]
-        self._mark_first_error(passages, self._steps.earliest_own_error(incident))
+        self._mark_first_error(passages, incident)
         outside = citations.times_outside(periods)
         passages += [
             self._read(period, citations) for period in periods_around(sorted(outside), BACKGROUND, self._window)
@@ -224,17 +224,29 @@ class _ExcerptWriter:
         is_error = weight > TROUBLE and line.location in self._first_of_kind
         return RatedLine(line, Relevance.NOTABLE if weight >= TROUBLE else Relevance.ROUTINE, is_error)
 
-    def _mark_first_error(self, passages: Iterable[_Passage], after_us: int) -> None:
-        """Mark the first error after `after_us`. Its note speaks for all nodes only if none of their lines is missing."""
-        for passage in passages:
-            first = next((rated for rated in passage.lines if rated.is_error and rated.line.at.us > after_us), None)
-            if first is None:
-                continue
-            nodes = {rated.line.node for rated in passage.lines}
-            has_all_nodes = len(nodes) > 1 and not passage.missing and nodes.issuperset(self._names.nodes)
-            first.note = "First error on any node" if has_all_nodes else "First error in these lines"
-            first.relevance, first.is_first_error = Relevance.REQUIRED, True
+    def _mark_first_error(self, passages: Sequence[_Passage], incident: str) -> None:
+        """Mark the first error of an incident's cause, or else the first one since that cause began."""
+        after_us = self._steps.earliest_own_error(incident)
+        findings = self._steps.findings_of(incident)
+        # A sudden end of a node is shown only by lines after the next boot, and by those of its peers.
+        has_own_errors = bool(findings) and findings[0].class_ not in NODE_ENDING_CLASSES
+        own_lines = _places(_lines_of_findings(findings[:1] if has_own_errors else findings))
+        errors = [(rated, passage) for passage in passages for rated in passage.lines if rated.is_error]
+        timely = [(rated, passage) for rated, passage in errors if rated.line.at.us > after_us]
+        if not timely:
             return
+        first, passage = next((error for error in timely if error[0].line.location in own_lines), timely[0])
+        first.note = (
+            self._describe_first_error(passage) if first is errors[0][0] else "First error related to the cause"
+        )
+        first.relevance = Relevance.REQUIRED
+        first.is_first_error = True
+
+    def _describe_first_error(self, passage: _Passage) -> str:
+        """Return the note of the first error, which speaks for all nodes only if none of their lines is missing."""
+        nodes = {rated.line.node for rated in passage.lines}
+        has_all_nodes = len(nodes) > 1 and not passage.missing and nodes.issuperset(self._names.nodes)
+        return "First error on any node" if has_all_nodes else "First error in these lines"
 
 
 def _choose_logs(logs: Sequence[LogLines]) -> dict[str, LogLines]:
@@ -259,9 +271,14 @@ def _count_missing(
     return missing
 
 
-def _lines_of_failures(case: Case) -> Iterator[Evidence]:
-    """Yield the lines that show a failure or speak for its most likely cause."""
-    for finding in filter(is_failure, case.findings):
+def _shows_failure(finding: Finding) -> bool:
+    """Return whether the lines of a finding show a failure. Of a node that lost power, only its peers log errors."""
+    return is_failure(finding) or finding.rule == "ring-missed-dead-node"
+
+
+def _lines_of_findings(findings: Iterable[Finding]) -> Iterator[Evidence]:
+    """Yield the lines that show the findings or speak for their most likely cause."""
+    for finding in findings:
         yield from finding.evidence
         for cause in finding.causes[:1]:
             yield from (proof for reason in cause.speaks_for for proof in reason.evidence)

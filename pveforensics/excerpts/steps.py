@@ -5,13 +5,12 @@ from typing import NamedTuple
 
 from pveforensics.case.incident_lookup import MOST_IN_FULL, listed_incidents
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.excerpts.log_lines import ExcerptPeriod
-from pveforensics.model import Case, Evidence, NarrativeRole, Status
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.model import Case, Evidence, Finding, NarrativeRole
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _SAME_FAULT_US = 30 * SECOND
-"""An incident that shows this shortly before another one may be a part of the same fault."""
+"""The first error of a fault can precede its finding by this much."""
 _BACKGROUND = frozenset({NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN})
 
 
@@ -70,9 +69,9 @@ class IncidentSteps:
         self._summary = case.summary
         self._rows = group_by_key((row.incident, row) for row in case.story)
         self._narratives = {entry.incident: entry.narrative for entry in case.summary.incidents}
-        recovered = (entry.incident for entry in case.summary.incidents if entry.status is Status.RECOVERED)
-        closed_rows = (row for incident in recovered for row in self._rows[incident])
-        self._closed_rows = SpanIndex(closed_rows, lambda row: span_of_times(row.at))
+        self._findings = {finding.id: finding for finding in case.findings}
+        self._members = {incident.id: incident.findings for incident in case.incidents}
+        self._causes = {entry.incident: entry.cause.finding or entry.head for entry in case.summary.incidents}
 
     def steps_of(self, incident: str) -> list[IncidentStep]:
         """Return the steps of an incident. Of an incident that does not lead the report, only the key rows count."""
@@ -85,15 +84,17 @@ class IncidentSteps:
             IncidentStep(None, sentence.evidence, background=sentence.role in _BACKGROUND) for sentence in sentences
         ]
 
-    def earliest_own_error(self, incident: str) -> int:
-        """Return the time before which errors are the aftermath of another incident, in microseconds.
+    def findings_of(self, incident: str) -> list[Finding]:
+        """Return the findings of an incident, with its cause first."""
+        keys = (self._causes.get(incident, ""), *self._members.get(incident, ()))
+        return [self._findings[key] for key in keys if key in self._findings]
 
-        There is such a limit only if a recovered incident reaches into the margin before this one.
-        """
-        start_us = min((row.at.us for row in self._rows[incident] if row.at), default=-FOREVER_US)
-        limit_us = start_us - _SAME_FAULT_US
-        follows_other = self._closed_rows.touching(start_us - LEADING.before_us, limit_us - 1)
-        return limit_us if follows_other else -FOREVER_US
+    def earliest_own_error(self, incident: str) -> int:
+        """Return the time before which errors are too early to show the cause of an incident, in microseconds."""
+        cause = self._findings.get(self._causes.get(incident, ""))
+        if cause is not None and cause.start is not None and cause.start.meaning is not Meaning.OUTPUT:
+            return cause.start.us - _SAME_FAULT_US
+        return min((row.at.us for row in self._rows[incident] if row.at), default=-FOREVER_US) - _SAME_FAULT_US
 
 
 def periods_around(
