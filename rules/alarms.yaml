@@ -51,6 +51,9 @@ routine:
   - because: a user without the required permissions tried to read a file
     program: [cat, less, more, head, tail, grep]
     match: ': permission denied$'
+  - because: pveforensics logs the failures that it reports, and mails its own
+    program: [pveforensics, pveforensics-boot, pveforensics-check]
+    match: '.'
   - because: cron logs its commands verbatim
     program: [cron, crond, anacron]
     match: '(?i)cmd|job|mail'

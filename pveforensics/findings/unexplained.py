@@ -24,6 +24,7 @@ from pveforensics.findings.error_series import (
     find_failing_series,
     report_series,
 )
+from pveforensics.findings.resumed_services import ResumedServices
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import (
     Benign,
@@ -79,6 +80,7 @@ _PID_WIDTH = 20  # The `[1234]` between a program and its message is shorter tha
 
 _QUOTED_LINES = 30  # An input of at most this many lines is an excerpt that somebody selected.
 _TASK_END = "task.end"  # Failed tasks have their own rules, so a task that those rules ignore is not reported.
+_JOINING_TASKS = ("clustercreate", "clusterjoin")
 _RUN_MARKS = frozenset({"replication.run_start", "replication.run_ok", "replication.job_failed"})
 _SHORTEST_QUOTE = 20  # A quotation of fewer characters may be part of an unrelated message.
 _QUOTE = LazyPattern(rf"“([^”…]{{{_SHORTEST_QUOTE},}})")
@@ -167,14 +169,21 @@ def account_for_errors(
     benign = (*verdicts.benign, *ledger.benign_messages())
     verdicts = replace(verdicts, findings=ledger.findings_with_errors(), benign=benign)
     errors = _errors_without_rule(others, ledger.unexplained, explained, pack.error_structure)
+    resumed = ResumedServices(facts)
+    errors = (error for error in errors if not _was_passing(error, resumed))
     failing = find_failing_series(errors, verdicts.findings, is_excerpt=is_excerpt)
     verdicts = report_series(failing, verdicts, facts, pack)
     kinds = _group_unreported((*ledger.unexplained, *filterfalse(explained.covers, others)), failing)
     return replace(
         verdicts,
-        unexplained=_rows_not_quoted(kinds, verdicts.findings),
+        unexplained=_rows_not_quoted((_summarize_as_event(kind, resumed) for kind in kinds), verdicts.findings),
         checks=withhold_contradicted_passes(verdicts.checks, ledger.contradicted_rules, pack.rules, facts.nodes),
     )
+
+
+def _was_passing(error: LoggedError, resumed: ResumedServices) -> bool:
+    """Return whether a service logged a few errors about itself and then worked again."""
+    return error.parts.class_ == "service_failure" and not error.is_persistent and resumed.has_worked_after(error.event)
 
 
 def _errors_without_rule(
@@ -301,6 +310,8 @@ class _ErrorLedger:
         event = alarm.event
         if self._explained.restarts.explain(event):
             return "This is expected while corosync stops or starts."
+        if self._explained.is_of_cluster_join(event):
+            return "This is expected while a cluster is created or a node joins it."
         if self._explained.is_of_startup_or_shutdown(alarm):
             return "It was logged during a startup or shutdown, when errors of cluster services are common."
         if event.evidence[0].path in self._cut and _is_cluster_service(event):
@@ -452,8 +463,8 @@ def _normal_runs(events: Iterable[Event]) -> dict[str, list[tuple[str, range]]]:
     return runs
 
 
-def _rows_not_quoted(groups: Iterable[Sequence[_Alarm]], findings: Iterable[Finding]) -> tuple[Event, ...]:
-    """Return a row for each kind of line, unless a finding quotes it. A finding can do that without citing the line."""
+def _rows_not_quoted(rows: Iterable[Event], findings: Iterable[Finding]) -> tuple[Event, ...]:
+    """Return the rows whose lines no finding quotes. A finding can do that without citing the line."""
     quotes = {quote for finding in findings for quote in _QUOTE.findall(finding.summary)}
     by_beginning = group_by_key((quote[:_SHORTEST_QUOTE], quote) for quote in quotes)
 
@@ -462,7 +473,7 @@ def _rows_not_quoted(groups: Iterable[Sequence[_Alarm]], findings: Iterable[Find
         pieces = (text[start : start + _SHORTEST_QUOTE] for start in range(len(text)))
         return bool(quotes) and any(quote in text for piece in pieces for quote in by_beginning.get(piece, ()))
 
-    return tuple(row for row in map(_summarize_as_event, groups) if not is_quoted(row))
+    return tuple(row for row in rows if not is_quoted(row))
 
 
 def _quoted_messages(events: Iterable[Event], alarming: Iterable[Event]) -> Iterator[Event]:
@@ -558,6 +569,7 @@ class _ExplainedTimes:
         self._failing_since = _starts_of_open_failures(verdicts.findings)
         self.restarts = _CorosyncRestarts(events)
         self._transitions = _startups_and_shutdowns(boots)
+        self._joins = SpanIndex(_cluster_joins(events), lambda period: period)
         self._boot_starts = group_by_key(sorted((boot.node, boot.start.us) for boot in boots if boot.start))
 
     def has_booted(self, node: str, after: Instant, until: Instant) -> bool:
@@ -653,12 +665,20 @@ class _ExplainedTimes:
         may_be_routine = _is_cluster_service(event) or alarm.weight <= _STRONG
         return may_be_routine and event.at is not None and self._is_at_startup_or_shutdown(event, event.at)
 
+    def is_of_cluster_join(self, event: Event) -> bool:
+        """Return whether a cluster service logged an error only while the cluster was created or a node joined it."""
+        if event.at is None or not _is_cluster_service(event):
+            return False
+        return bool(self._joins.around(event.at) and self._joins.around(event.last or event.at))
+
     def _is_at_startup_or_shutdown(self, event: Event, first: Instant) -> bool:
         """Return whether a startup or shutdown of the node explains a possibly repeated error message.
 
         Its `first` and its last line must each fall into a startup or shutdown. It must also not be repeated more often
         than the number of these periods can account for.
         """
+        if self.is_of_cluster_join(event):
+            return True
         periods = self._transitions.get(event.node)
         if periods is None or not periods.around(first) or not periods.around(event.last or first):
             return False
@@ -759,7 +779,19 @@ def _startups_and_shutdowns(boots: Iterable[Boot]) -> dict[str, SpanIndex[Span]]
     return {node: SpanIndex(own, lambda period: period) for node, own in periods.items()}
 
 
-def _summarize_as_event(group: Sequence[_Alarm]) -> Event:
+def _cluster_joins(events: Iterable[Event]) -> Iterator[Span]:
+    """Yield the period of each successful task that created or joined a cluster. It restarts pmxcfs."""
+    started_us: dict[str, int] = {}
+    for event in events:
+        if event.at is None or event.fields.get("type") not in _JOINING_TASKS:
+            continue
+        if event.kind == "task.start":
+            started_us[event.node] = event.at.us
+        elif event.kind == _TASK_END and event.fields.get("status") == "OK":
+            yield started_us.pop(event.node, event.at.us - MINUTE), event.at.us + MINUTE
+
+
+def _summarize_as_event(group: Sequence[_Alarm], resumed: ResumedServices) -> Event:
     """Return the lines of one kind as one event. Copies of a line in several files count once."""
     ordered = sorted(
         group, key=lambda alarm: (_us(alarm.event.at), alarm.event.evidence[0].path, alarm.event.evidence[0].line)
@@ -782,6 +814,7 @@ def _summarize_as_event(group: Sequence[_Alarm]) -> Event:
             "text": ordered[0].message,
             "says": ordered[0].says,
             "nodes": " ".join(of_node),
+            "resumed": "yes" if all(resumed.has_worked_after(alarm.event) for alarm in group) else "no",
             "weight": str(max(alarm.weight for alarm in ordered)),
         },
         evidence=tuple(dict.fromkeys(alarm.event.evidence[0] for alarm in ordered[:10])),

@@ -37,7 +37,7 @@ def assess_case(case: Case) -> Assessment:
     views = [*view_incidents(index), *view_requested_stops(index)]
     incidents = [assess_incident(index, view) for view in views]
     is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)
-    if is_uneventful and not index.case.unexplained and (notable := view_notable_finding(index)):
+    if is_uneventful and not case.unresolved_errors and (notable := view_notable_finding(index)):
         incidents.append(assess_incident(index, notable))
     return Assessment(index, rank_incidents(index, incidents))
 

@@ -203,7 +203,7 @@ class Finding(Struct, frozen=True, dict=True):
     needs_working: tuple[str, ...] = ()
     """What command output must show to be working for this failure to be over, such as `pool:tank@pve1`."""
     recovered_by: Instant | None = None
-    """The time of the output that shows this, if no recovery is logged. The failure ended at or before that time."""
+    """The time of the output or later success that shows this, if no recovery is logged. It had ended by then."""
     recovery_proof: tuple[Evidence, ...] = ()
     logged_end: Instant | None = None
     """The end of an event that has no `end` because it left a node or guest down."""
@@ -277,3 +277,8 @@ class Verdicts(Struct, frozen=True):
     notes: tuple[str, ...] = ()
     limits: tuple[str, ...] = ()
     """What a limit on the matches or findings of a rule left out, one clause each."""
+
+    @property
+    def unresolved_errors(self) -> tuple[Event, ...]:
+        """The unexplained errors whose service is not shown to have worked afterward."""
+        return tuple(error for error in self.unexplained if error.fields.get("resumed") != "yes")

@@ -107,9 +107,9 @@ def _overlaps(first: Instant, last: Instant, since: Instant | None, until: Insta
 
 def _unrecognized_error(index: CaseIndex, times: TimePhrases) -> Opening | None:
     """Quote the most serious message that no rule explains, without a claim about its cause."""
-    if not index.case.unexplained:
+    if not index.case.unresolved_errors:
         return None
-    error = index.case.unexplained[0]
+    error = index.case.unresolved_errors[0]
     nodes = tuple(node for node in error.fields["nodes"].split() if node != UNKNOWN_NODE)
     subject = start_with_nodes(list_nodes(nodes, index.count_nodes())) or "The node"
     when = times.at("at" if error.count == 1 else "starting at", error.at) if error.at else ()
@@ -143,7 +143,7 @@ def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[Assess
     if risk is None:
         return None
     statement = write_headline(index, risk, times)
-    is_in_doubt = bool(index.case.unexplained) or any(map(_is_unexplained_restart, index.case.findings))
+    is_in_doubt = bool(index.case.unresolved_errors) or any(map(_is_unexplained_restart, index.case.findings))
     if index.end is None or is_in_doubt or any(incident.has_failed for incident in incidents):
         return Opening(statement, risk.status, risk)
     stops = [stop for stop in _last_planned_round(index) if index.end.us - start_us(stop) <= DAY]

@@ -1,4 +1,4 @@
-# The progress messages of the pveforensics units. Their warnings and errors are not routine.
+# The progress messages of the pveforensics units. alarms.yaml keeps all their lines from counting as errors.
 
 - id: routine.pveforensics-boot-check
   program: [pveforensics-boot]
