@@ -189,13 +189,13 @@ states:
     flagged: {fields: guest status, seen_by: any}
     unplaced: {fields: sid node source, seen_by: any}
     incomplete_snapshot: {fields: guest snapshot lock, shown_by: guest_config}
-    restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten saved saved_in job_basis closed_by, seen_by: any}
+    restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten blocked saved saved_in job_basis closed_by, seen_by: any}
     on_unused_replica: {fields: guest node_before node_after jobid, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
     failback: {fields: guest to by id, shown_by: ha_resources}
     doubled: {fields: guest vmid other by kept surplus rejoined forced basis wait, seen_by: any}
     unresponsive: {fields: guest sporadic backing_up count closed_by}
-    stuck: {fields: guest ha node lacks_quorum watchdog, seen_by: any}
+    stuck: {fields: guest waiting missing closed_by ha node lacks_quorum watchdog, seen_by: any}
     unreplicated: {fields: guest basis may_be_shared, shown_by: pvesm_status}
     placement: {fields: guest vmid name home nodes suitable row about verdict never_copied moved_there missing why disk storage first lower, shown_by: ha_resources}
 
@@ -299,6 +299,9 @@ states:
   error:  # A series of errors that no other rule reports. These states are derived after all other rules have run.
     unrecognized: {fields: class program module reason about lines repeated every closed_by address backend mount job storage pool filesystem disk device nic vm ct service}
 
+  worked:
+    again: {seen_by: any}
+
   working:
     shown: {seen_by: any}
 
@@ -323,7 +326,7 @@ states:
   job:
     stale: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
     failing: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
-    failed: {fields: jobid guest sid error cause target said_by count closed_by recovered succeeded_at failed_again}
+    failed: {fields: jobid peer guest sid error cause target said_by count closed_by recovered succeeded_at failed_again}
     replica: {fields: jobid guest target unchanged, shown_by: replication_cfg}
     unfinished: {fields: jobid guest sid last died}
 

@@ -40,6 +40,8 @@ _CLOSED_BY_ENDING = {
         ClosedBy.FREEZE,
         ClosedBy.IGNORED,
         ClosedBy.KILL,
+        ClosedBy.MOVED,
+        ClosedBy.REMOVED,
         ClosedBy.REQUEST_STOP,
         ClosedBy.RESTART,
         ClosedBy.RESTARTED,

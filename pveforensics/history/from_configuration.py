@@ -111,6 +111,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         find_uses,
         find_lost_servers,
         find_ceph_users,
+        replication_runs.find_refused_keys,
         replication_runs.find_recovered_jobs,
     ):
         added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, configuration, history.intervals)

@@ -162,6 +162,8 @@ class ClosedBy(enum.StrEnum):
     RESILVERED = "resilvered"  # A resilver finished, but no line shows the device online.
     REQUEST_STOP = "request_stop"  # HA was asked to stop the guest.
     FREEZE = "freeze"  # HA froze the service.
+    MOVED = "moved"  # The job went to another node with its guest.
+    REMOVED = "removed"  # The job or node is no longer configured.
     IGNORED = "ignored"  # HA stopped managing the guest.
 
 

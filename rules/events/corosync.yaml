@@ -447,11 +447,9 @@
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] pmtud: PMTUD link change for host: 3 link: 0 from 469 to 1397'
 - id: knet.mtu_reset
   kind: knet_mtu_reset
-  timeline: true
   says: Corosync reset the MTU of a link because a peer joined on that link.
   program: [corosync]
   match: '\[KNET *\] link: Resetting MTU for link (?P<link>\d+) because host (?P<node>\d+) joined'
-  storm: true
   versions: 'libknet >= 1.25 (late PVE 7, PVE 8+)'
   source: 'kronosnet/kronosnet:libknet/links.c (_link_updown)'
   severity: info

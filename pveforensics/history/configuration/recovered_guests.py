@@ -16,7 +16,7 @@ from pveforensics.history.configuration.data_on_old_node import (
 from pveforensics.history.configuration.replication_runs import GRACE_S, INTERVALS
 from pveforensics.history.configuration.successful_runs import runs_copied_to
 from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.nodes import ends_by_time, misses_of_node
+from pveforensics.history.nodes import WATCHDOG_S, ends_by_time, losses_by_span, misses_of_node
 from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_listings import listed_names
@@ -27,6 +27,7 @@ from pveforensics.rulepack.reasons import ssh_target
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, Meaning, duration_words, upper_bound_words
 
 _NEVER_SHARED_TYPES = ("zfspool", "lvmthin", "btrfs")  # These are local even if storage.cfg marks them as shared.
+_RESET_S = 10  # The watchdog resets a node this long after its last update.
 _LEFT_OVER_FIELDS = ("guest", "vmid", "name", "node_before", "node_after", "age", "data")
 
 
@@ -53,6 +54,8 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     restored from a backup. `overwritten` is `yes` once the guest has been replicated back to the old node, and
     `possibly` if that may have happened without a trace. The state is then known to last only until that node returned.
     """
+    failures = (state for state in intervals if state.state == "failed" and state.end is None)
+    diverged_jobs = {failure.subject for failure in failures if failure.fields.get("cause") == "diverged"}
     for down in filter(_is_down, intervals):
         found = _find_recovery(view, configuration, down)
         if found is None:
@@ -64,6 +67,9 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             fields = {name: fields[name] for name in _LEFT_OVER_FIELDS}
             yield Interval(subject, "left_over", down.end, end, fields, down.evidence)
             continue
+        fields["blocked"] = "unknown"
+        if fields["overwritten"] == "no":  # A job without a common snapshot fails before it changes anything.
+            fields["blocked"] = "yes" if f"job:{found.job.id}@{found.after}" in diverged_jobs else "no"
         if fields["overwritten"] == "possibly" and end is None:
             end = max(filter(None, (found.returned, down.end)))
             fields["closed_by"] = ClosedBy.QUIET
@@ -250,6 +256,8 @@ def _when_node_was_lost(view: TimelineIndex, node: str, outage_start: Instant) -
 
 def _seconds_unseen(view: TimelineIndex, node: str, lost: Instant, restarted: Instant | None) -> float:
     """Return how long a node may have kept running, and its guests writing, after the last record of it."""
+    if lost.meaning is Meaning.LAST_LINE_BEFORE_LOSS:
+        return _seconds_until_reset(view, node, lost)
     if lost.meaning is not Meaning.LAST_LINE:
         return 0.0
     # A node that the CRM had just missed had only seconds left before its watchdog reset.
@@ -257,6 +265,23 @@ def _seconds_unseen(view: TimelineIndex, node: str, lost: Instant, restarted: In
     bounds = (missed.at if missed else None, view.starts_of_boots(node).after(lost.us), restarted)
     latest = min(filter(None, bounds), default=lost)
     return max(0.0, latest.seconds_since(lost))
+
+
+def _seconds_until_reset(view: TimelineIndex, node: str, last_line: Instant) -> float:
+    """Return how long a node can have outlived its last line, if its peers or its watchdog show its end soon after."""
+    losses = losses_by_span(view, node).touching(last_line.us, last_line.us + 2 * MINUTE)
+    missed = next((loss.start for loss in losses if loss.start), None)
+    if view.times_of(node, "watchdog_expired").any_between(last_line.us - _RESET_S * SECOND, last_line.us):
+        seconds: float = _RESET_S
+    elif missed is None:
+        seconds = WATCHDOG_S + _RESET_S
+    elif missed.us > last_line.us:
+        seconds = missed.seconds_since(last_line)
+    else:
+        # It was cut off, and kept running until its watchdog fired.
+        seconds = max(_RESET_S, WATCHDOG_S + _RESET_S - last_line.seconds_since(missed))
+    booted = view.starts_of_boots(node).after(last_line.us)
+    return min(seconds, booted.seconds_since(last_line)) if booted else seconds
 
 
 def _when_node_returned(view: TimelineIndex, node: str, lost: Instant) -> Instant | None:

@@ -1,19 +1,23 @@
 """Finds the replication jobs that are failing or behind schedule."""
 
-from collections.abc import Iterator, Sequence
+import functools
+from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.history.bundle_time import end_of_logs, newest_time
+from pveforensics.history.by_node import sort_times_by_name
 from pveforensics.history.cluster_config import Configuration, Guest, ReplicationJob, ReplicationState
 from pveforensics.history.cluster_config.schedules import DAY_S, longest_interval
 from pveforensics.history.configuration.successful_runs import runs_copied_to
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.meanings import replication_cause
+from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.storage.replication import TARGET_MAY_BE_DOWN
+from pveforensics.history.trackers.storage.logged_runs import logged_runs
+from pveforensics.history.trackers.storage.replication import FAILED, REFUSED, TARGET_MAY_BE_DOWN
 from pveforensics.model import ClosedBy, Interval
-from pveforensics.timebase import Instant, duration_words
+from pveforensics.timebase import MINUTE, Instant, duration_words
 
 _BARE_STATES = ("failed", "error")  # These states say that a job failed, but not why.
 INTERVALS = 2  # A job may miss one run before it counts as late.
@@ -114,12 +118,32 @@ def _interval(
     )
 
 
+def find_refused_keys(
+    _view: TimelineIndex, _configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the cause `ssh_key` for each job whose SSH connection failed as a migration to its target did on a key.
+
+    The next run overwrites the job's log with the reason, whereas the log of the migration is kept.
+    """
+    migrations = (task for task in intervals if task.state == "failed" and task.fields.get("how") == "migration")
+    refusals = sort_times_by_name(
+        (task.fields["target"], task.start)
+        for task in migrations
+        if task.start and task.fields.get("target") and replication_cause(task.fields.get("reason", "")) == "ssh_key"
+    )
+    for index, run in enumerate(intervals if refusals else ()):
+        refused = refusals.get(run.fields.get("peer", "")) if run.fields.get("cause") == "command_failed" else None
+        if refused and run.start and refused.any_between(run.start.us - 2 * MINUTE, run.start.us + 2 * MINUTE):
+            yield index, {"cause": "ssh_key"}
+
+
 def find_recovered_jobs(
     view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
 ) -> Iterator[tuple[int, dict[str, str]]]:
     """Yield `recovered: yes`, with the interval's index, for each failure of a job that has since succeeded.
 
-    `succeeded_at` is the time of a successful run, if the bundle has one. There may have been earlier ones.
+    `succeeded_at` is the time of a successful run, if the bundle has one. There may have been earlier ones. An open
+    failure of a job that has moved or was removed gets `closed_by`, because its node will never log a success.
     """
     failures = {
         index: interval
@@ -132,14 +156,63 @@ def find_recovered_jobs(
     recoveries = {
         job: _recovery_fields(view, configuration, outages, failure) for job, failure in last_failures.items()
     }
+    runs_of = functools.cache(functools.partial(_runs_on_any_node, view, configuration))
+    departures = _departures(intervals)
     for index, failure in failures.items():
-        if "recovered" not in failure.fields and (fields := recoveries[failure.subject]):
+        since = _last_failure(failure)
+        if "recovered" in failure.fields or since is None:
+            continue
+        if fields := recoveries[failure.subject]:
             yield index, fields
+        elif success := runs_of(failure.fields["jobid"]).after(since.us):
+            yield index, {"recovered": "yes", "failed_again": "yes", "succeeded_at": success.utc_words()}
+        elif failure.end is None and (closed_by := _why_job_is_gone(configuration, departures, failure, since)):
+            yield index, {"closed_by": closed_by}
+
+
+def _runs_on_any_node(view: TimelineIndex, configuration: Configuration, jobid: str) -> SortedTimes:
+    """Return the starts of the successful runs of a job, wherever it ran and whatever its state is now."""
+    job = configuration.jobs_by_id.get(jobid)
+    runs = [run for node in view.nodes for run in logged_runs(view, node, jobid)]
+    failed_us = max((at.us for at, _ in view.events_of_all_with("jobid", jobid, FAILED, *REFUSED)), default=0)
+    for node in configuration.listings:
+        # A failed run removes its snapshot, but the newest one may be that of a run in progress.
+        runs += (run for run in runs_copied_to(configuration, node, jobid) if run.us < failed_us - MINUTE)
+    for sync in configuration.syncs_of(jobid.partition("-")[0]):
+        is_of_job = sync.jobid == jobid or (job is not None and sync.target in (job.target, job.source))
+        if is_of_job and sync.last is not None:
+            runs.append(sync.last)
+    return SortedTimes.build(runs)
+
+
+def _departures(intervals: Sequence[Interval]) -> Mapping[str, SortedTimes]:
+    """Return when each guest left each node, by keys such as `100@pve1`."""
+    stays = (stay for stay in intervals if stay.state == "hosted")
+    return sort_times_by_name(
+        (f"{stay.subject.rpartition(':')[2]}@{stay.fields['node']}", stay.end) for stay in stays if stay.end
+    )
+
+
+def _why_job_is_gone(
+    configuration: Configuration, departures: Mapping[str, SortedTimes], failed: Interval, since: Instant
+) -> ClosedBy:
+    """Return why a job no longer runs on the node on which it last failed at `since`, if that is so."""
+    left = departures.get(f"{failed.fields['guest']}@{failed.node}")
+    if left is not None and left.after(since.us):
+        return ClosedBy.MOVED
+    is_configuration_known = configuration.jobs is not None and bool(configuration.guests)
+    if is_configuration_known and failed.fields["jobid"] not in configuration.jobs_by_id:
+        return ClosedBy.REMOVED
+    return ClosedBy.NOTHING
 
 
 def end_at_last_failure(interval: Interval) -> Interval:
-    """Close the failures of a job that has succeeded since; return any other interval unchanged."""
-    if not interval.subject.startswith("job:") or interval.fields.get("recovered") != "yes":
+    """Close the failures of a job that has since succeeded, moved or gone; return any other interval unchanged."""
+    if not interval.subject.startswith("job:"):
+        return interval
+    if interval.fields.get("closed_by") in (ClosedBy.MOVED, ClosedBy.REMOVED):
+        return replace(interval, end=_last_failure(interval))
+    if interval.fields.get("recovered") != "yes":
         return interval
     return replace(interval, end=_last_failure(interval), fields={**interval.fields, "closed_by": ClosedBy.SUCCEEDED})
 

@@ -16,7 +16,14 @@ from pveforensics.history.trackers.cluster import (
     stopped_pmxcfs,
     undated_losses,
 )
-from pveforensics.history.trackers.guest import guest_changes, guests, second_copies, tasks, unresponsive_guests
+from pveforensics.history.trackers.guest import (
+    guest_changes,
+    guests,
+    logged_successes,
+    second_copies,
+    tasks,
+    unresponsive_guests,
+)
 from pveforensics.history.trackers.network import (
     link_speeds,
     links,
@@ -83,6 +90,7 @@ TRACKERS = tuple(
         damaged_data,
         devices,
         tasks,
+        logged_successes,
         replication,
         zfs_send,
         backup_server,

@@ -1,21 +1,24 @@
 id: not-recovered-while-disarmed
 class: ha_failure
-title: "HA is disarmed and has not recovered {guests} from {node}"
-summary: "{node} has not rejoined the cluster, and HA is disarmed. In that state, HA does not fence {node} or start {guests} on another node."
+title: "HA {stuck.fields.waiting} disarmed and did not recover {guests} from {node}"
+summary: "{node} {stuck.fields.missing}, and HA {stuck.fields.waiting} disarmed. In that state, HA does not fence {node} or start {guests} on another node."
 headline:
   subject: "{guests}"
-  says: "was not recovered because HA is disarmed"
-  many: "were not recovered because HA is disarmed"
+  says: "was not recovered because HA {stuck.fields.waiting} disarmed"
+  many: "were not recovered because HA {stuck.fields.waiting} disarmed"
   since: "has not been recovered by the disarmed HA stack"
   since_many: "have not been recovered by the disarmed HA stack"
   now: "cannot be recovered while HA is disarmed"
   now_many: "cannot be recovered while HA is disarmed"
   # The loss of the node leads, and this follows as its consequence.
   weight: -30
+phrases:
+  stuck.fields.waiting: {"yes": "is", "no": "was"}
+  stuck.fields.missing: {"yes": "has not rejoined the cluster", "no": "went down"}
 check: "HA guests on a lost node while HA is disarmed"
 component: ha
 course: fault
-impact: {effect: unknown, text: "Not recovered from {node} because HA is disarmed"}
+impact: {effect: unknown, text: "Not recovered from {node} because HA {stuck.fields.waiting} disarmed"}
 criticality: high
 severity_reason: "disarmed HA does not recover the guests of a lost node"
 confidence: 0.9
@@ -23,16 +26,22 @@ per: node
 merge: {within: 1h, on: same}
 find:
   - {as: stuck, state: guest.stuck, where: {ha: disarmed}, on: same}
-  - {as: unplanned, state: node.unreachable, where: {manner: vanished}, on: same, between: [stuck.start, stuck.start]}
+  - {as: unplanned, state: node.unreachable, where: {manner: vanished}, on: same, between: [stuck.start, stuck.start + 10m]}
 guests: "{stuck.fields.guest}"
 diagnose:
   - text: "Check on the console or the BMC of {node} whether it is still running {guests}"
+    where: {missing: "yes"}
 avoid:
   - text: "Do not arm HA or start {guests} on another node while {node} may be running. A disarmed node does not fence itself"
+    where: {missing: "yes"}
 fix:
   - text: "Bring {node} back into the cluster, or confirm that it is powered off. Then arm HA again with `ha-manager crm-command arm-ha`"
     follows_check: true
     while: lasting
+    where: {missing: "yes"}
+  - text: "Check that the maintenance is complete. Then arm HA again with `ha-manager crm-command arm-ha`"
+    while: lasting
+    where: {missing: "no"}
 why: |
   `disarm-ha` releases the watchdogs of all nodes, for example for work on the cluster network. A node that is cut off
   then keeps running its guests, and the guests of a node that fails stay down.

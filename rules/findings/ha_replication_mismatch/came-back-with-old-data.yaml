@@ -1,15 +1,21 @@
 id: came-back-with-old-data
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] was recovered on {back.fields.node_after} with {back.fields.data}"
-summary: "HA recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}, and the first replication in the reverse direction overwrites it.[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]] {back.fields.overwritten}"
+summary: "HA recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]] {back.fields.overwritten}"
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
   since: "has been missing its newest data"
-  now: "{newest.fields.overwritten}"
+  now: "{newest.fields.blocked}"
   because: "HA recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
 phrases:
-  newest.fields.overwritten: {"no": "will lose its newest data if replication runs", "*": "is missing its newest data"}
+  back.fields.blocked:
+    "yes": ". The job fails for lack of a common snapshot, but deleting or recreating it destroys that data"
+    "*": ", and the first replication in the reverse direction overwrites it"
+  newest.fields.blocked:
+    "yes": "has newer data on {back.fields.node_before}, and its two copies have no common snapshot"
+    "no": "will lose its newest data if replication runs"
+    "*": "is missing its newest data"
   back.fields.job_basis:
     shown: "using its replica on {back.fields.node_after}"
     assumed: "using its disks in a local ZFS pool on {back.fields.node_after}. Those are likely a replica, although the bundle does not show the job"

@@ -1,7 +1,7 @@
 id: running-on-two-nodes
 class: ha_replication_mismatch
 title: "{twice.fields.guest} ran on {twice.node} and {twice.fields.other} at the same time"
-summary: "{twice.fields.guest} was started on {twice.node} at {twice.start} while it was still running on {twice.fields.other}.[[ The instance on {twice.fields.other} ended {twice.duration} later.]] A shared disk may be corrupted, and replicated disks may have diverged."
+summary: "{twice.fields.guest} was started on {twice.node} at {twice.start} while it was still running on {twice.fields.other}.[[ One of the instances ended {twice.duration} later.]] A shared disk may be corrupted, and replicated disks may have diverged."
 headline:
   subject: "{twice.fields.guest}"
   says: "ran on {twice.node} and {twice.fields.other} at the same time"

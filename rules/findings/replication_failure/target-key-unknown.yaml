@@ -7,7 +7,8 @@ headline:
   says: "failed"
   since: "has been failing"
   now: "is failing"
-  because: "SSH key verification failed"
+  because: "SSH key verification[[ with {job.fields.peer}]] failed"
+  consequence: "[[Migrations to {migration.fields.target} failed too.]]"
 check: "Replication runs that failed on an SSH key"
 component: replication
 course: fault
@@ -23,6 +24,7 @@ per: node
 merge: 1h
 find:
   - {as: job, state: job.failed, where: {cause: ssh_key}, on: same}
+  - {as: migration, state: task.failed, where: {how: migration, target: "{job.fields.peer}", reason: {contains: [host key, publickey]}}, on: any, between: [job.start - 15m, job.start + 15m], optional: true}
 jobs: "{job.fields.jobid}"
 guests: "{job.fields.sid}"
 why: |

@@ -1,18 +1,25 @@
 """Tracks what the HA state files and `ha-manager status` show: stuck services, dead LRMs and last signs of life."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.nodes import find_node_deaths
 from pveforensics.history.outdated_copies import has_ended_without_quorum, is_outdated_status
 from pveforensics.history.row_times import row_time
+from pveforensics.history.sorted_times import SortedSpans
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.cluster.disarmed_ha import still_disarmed
+from pveforensics.history.trackers.cluster.disarmed_ha import still_disarmed, times_disarmed
 from pveforensics.history.trackers.cluster.ha_daemons import watchdog_armed_at
 from pveforensics.history.trackers.cluster.membership import unreachable_nodes
-from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind, guest_changes
+from pveforensics.history.trackers.guest.guest_changes import (
+    GuestChange,
+    GuestChangeKind,
+    changes_by_guest,
+    guest_changes,
+)
 from pveforensics.history.trackers.guest.guests import configured_guests
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot
 from pveforensics.timebase import MINUTE, Instant, Meaning
@@ -24,6 +31,7 @@ DEAD = "old timestamp - dead?"
 
 _LONGEST_WAIT_US = 15 * MINUTE
 """A fence takes two minutes and a reboot rarely ten, so a service that waits longer is stuck."""
+_RECOVERY_US = 2 * MINUTE  # Armed HA would not have recovered a guest sooner.
 _NOT_TO_RUN = ("stopped", "request_stop", "stopping", "disabled", "ignored", "error")
 
 
@@ -36,6 +44,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     return (
         *_services(view),
         *_services_waiting_for_lost_node(view),
+        *_services_that_waited_for_arming(view),
         *_services_listed_as_frozen(view),
         *_queued_services(view),
         *_dead_in_status(view),
@@ -118,8 +127,41 @@ def _left_by_disarmed_ha(
     logged = {sid: last.evidence for sid, last in states.items() if last.to not in _NOT_TO_RUN}
     for sid, lines in sorted((logged | _services_listed_to_run(view)).items()):
         if lost := missing.get(homes.get(sid, "")):
-            fields = {"guest": sid, "ha": "disarmed", "node": lost.node}
+            fields = {"guest": sid, "ha": "disarmed", "node": lost.node, "waiting": "yes", "missing": "yes"}
             yield Interval(f"guest:{sid}@{lost.node}", "stuck", lost.start, None, fields, (*disarmed.evidence, *lines))
+
+
+def _services_that_waited_for_arming(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield the services that went down with their node while HA was disarmed, once that node or HA is back."""
+    periods = SortedSpans.build(times_disarmed(view))
+    for death in find_node_deaths(view) if times_disarmed(view) else ():
+        disarmed = periods.at(death.at.us) if death.sure else None
+        if disarmed is None or (disarmed.end is None and death.node in _missing_nodes(view)):
+            continue
+        for sid, changes in changes_by_guest(view).items():
+            if _node_of_running_service([change for change in changes if change.at <= death.at]) != death.node:
+                continue
+            starts = (change.at for change in changes if change.what == GuestChangeKind.STARTED)
+            end = min(filter(None, (disarmed.end, *(at for at in starts if at > death.at))), default=None)
+            if end is not None and end.us - death.at.us < _RECOVERY_US:
+                continue
+            fields = {"guest": sid, "ha": "disarmed", "node": death.node, "missing": "no"}
+            fields |= {"waiting": "no", "closed_by": ClosedBy.CHANGE} if end else {"waiting": "yes"}
+            lines = (*disarmed.evidence, *death.evidence[:1])
+            yield Interval(f"guest:{sid}@{death.node}", "stuck", death.at, end, fields, lines)
+
+
+def _node_of_running_service(changes: Sequence[GuestChange]) -> str:
+    """Return the node on which an HA guest runs after these changes, or an empty string if it does not."""
+    node = ""
+    is_managed = False
+    for change in changes:
+        is_managed |= change.what == GuestChangeKind.STATE or change.to == "ha"
+        if change.what == GuestChangeKind.STARTED or change.to == "started":
+            node = change.node or node
+        elif change.to in _NOT_TO_RUN or (change.what == GuestChangeKind.STOPPED and change.node == node):
+            node = ""
+    return node if is_managed else ""
 
 
 def _services_listed_to_run(view: TimelineIndex) -> dict[str, tuple[Evidence, ...]]:

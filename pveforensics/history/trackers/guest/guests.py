@@ -697,6 +697,7 @@ def _apply_change(guest: _TrackedGuest, change: GuestChange) -> None:
         case GuestChangeKind.STATE:
             _apply_state(guest, change)
         case GuestChangeKind.RECOVERED:
+            _separate_unseen_recovery(guest, change)
             if not guest.down:
                 guest.was_down_before(change, "recovery")
             guest.before, guest.after = change.was or guest.before, change.to
@@ -722,6 +723,26 @@ def _apply_change(guest: _TrackedGuest, change: GuestChange) -> None:
         case GuestChangeKind.MOVE_ABORTED:
             guest.home = change.node
             guest.orders.pop("move", None)
+
+
+def _separate_unseen_recovery(guest: _TrackedGuest, recovery: GuestChange) -> None:
+    """Begin a new downtime if HA recovers a guest from another node than the one with which it had gone down.
+
+    The guest was recovered in between, and the log that shows this is missing.
+    """
+    since = guest.since
+    if (
+        not guest.down
+        or since is None
+        or guest.start_basis != "node_end"
+        or recovery.was in (guest.before, guest.after)
+    ):
+        return
+    if any(death.at.us > since.us + LOCK_HOLDS_US for death in guest.deaths.holding(recovery.was, recovery.at)):
+        guest.state = "node"
+        del guest.evidence[1:]
+        guest.end_is_unknown()
+        guest.goes_down(recovery, "recovery", "no")
 
 
 def _apply_start(guest: _TrackedGuest, change: GuestChange) -> None:

@@ -1,4 +1,4 @@
-"""Finds the guests that HA started a second time across a forced split, and which of the two instances remained."""
+"""Finds the guests that were started a second time across a forced split, and which of the two instances remained."""
 
 from collections.abc import Iterator, Sequence
 
@@ -59,11 +59,12 @@ def _doubled(view: TimelineIndex, copy: _SecondCopy) -> Interval:
     recovery = copy.taken
     second_start = copy.start or recovery
     are_both_shown = copy.start is not None and _is_shown_running(view, copy.split, recovery.was, second_start.at)
+    by = "forced" if are_both_shown else "forced_unseen"
     fields = {
         "guest": recovery.guest,
         "vmid": recovery.guest.partition(":")[2],
         "other": recovery.was,
-        "by": "forced" if are_both_shown else "forced_unseen",
+        "by": by if recovery.what == GuestChangeKind.RECOVERED else "",
         "forced": "" if copy.split.is_inferred else join_names(copy.split.members),
         "basis": "inferred" if copy.split.is_inferred else "logged",
         "kept": copy.remaining.node,
@@ -121,7 +122,41 @@ def _second_copies(view: TimelineIndex) -> tuple[_SecondCopy, ...]:
     if not forced_splits(view):
         return ()
     by_guest = group_by_key((word.guest, word) for word in guest_changes(view))
-    return tuple(copy for changes in by_guest.values() for copy in _copies_of_guest(view, changes))
+    finders = (_copies_of_guest, _manual_copies)
+    return tuple(copy for changes in by_guest.values() for find in finders for copy in find(view, changes))
+
+
+def _manual_copies(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[_SecondCopy]:
+    """Yield each second instance that a user started across a forced split and that ended before the first one.
+
+    While both run, the lists of processes show them. If the first one ends before the second, that end does.
+    """
+    running: dict[str, GuestChange] = {}
+    for change in changes:
+        if change.what in (*_ENDS, GuestChangeKind.MOVED):
+            running.pop(change.node, None)
+        elif change.what == GuestChangeKind.RECOVERED:
+            running.clear()
+        elif change.what == GuestChangeKind.STARTED:
+            if change.node not in running:
+                copies = (_manual_copy(view, changes, first, change) for first in running.values())
+                yield from filter(None, copies)
+            running[change.node] = change
+
+
+def _manual_copy(
+    view: TimelineIndex, changes: Sequence[GuestChange], first: GuestChange, second: GuestChange
+) -> _SecondCopy | None:
+    """Return the `second` start as a copy if the log of the first node shows that its instance outlived it."""
+    split = unproven_fence(view, second.node, first.node, second.at)
+    if split is None:
+        return None
+    old = _instance(view, changes, first.node, first.at)
+    new = _instance(view, changes, second.node, second.at)
+    if new.end is None or (old.end is not None and old.end <= new.end):
+        return None
+    is_logged = view.covered(first.node, first.at, new.end)
+    return _SecondCopy(split, replace(second, was=first.node), second, old, new) if is_logged else None
 
 
 def _copies_of_guest(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[_SecondCopy]:
@@ -241,7 +276,8 @@ def _is_about_surplus(word: GuestChange, copy: _SecondCopy) -> bool:
     """Return whether a change belongs to the surplus instance, by its node and its time."""
     if word.node != copy.surplus.node or word.at.us < copy.taken.at.us:
         return False
-    return copy.surplus.end is None or word.at.us <= copy.surplus.end.us + _SAME_END_US
+    margin_us = 0 if word.what == GuestChangeKind.STARTED else _SAME_END_US
+    return copy.surplus.end is None or word.at.us <= copy.surplus.end.us + margin_us
 
 
 def remaining_starts(view: TimelineIndex, changes: Sequence[GuestChange]) -> dict[str, GuestChange]:

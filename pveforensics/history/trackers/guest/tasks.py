@@ -20,7 +20,8 @@ from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.guest.guest_changes import name_guest, settle_guest_types
-from pveforensics.model import Event, Evidence, Interval, NodeClock, Snapshot
+from pveforensics.history.trackers.guest.logged_successes import unlocked_guest
+from pveforensics.model import ClosedBy, Event, Evidence, Interval, NodeClock, Snapshot
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error, what_error_means
 from pveforensics.rulepack.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
@@ -599,7 +600,10 @@ def _blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
     `held` is `yes` if a running task held the lock, `no` if a complete log shows no such task, and otherwise `untold`.
     """
     episodes = NodeEpisodes(view, node, 30 * MINUTE, outlives_boot=True)
-    for at, event in events_of_kinds(view, node, "lock.guest_locked"):
+    for at, event in events_of_kinds(view, node, "lock.guest_locked", "task.end"):
+        if event.kind == "task.end":
+            _end_refusals(episodes, f"lock:{unlocked_guest(event)}@{node}")
+            continue
         vmid_of_log = upid_of_file(event.evidence[0].path).get("tid") if event.evidence else ""
         vmid, lock = (
             event.fields.get("vmid") or vmid_of_log or _guest_of_worker(view, node, event) or guest_beside(event),
@@ -618,6 +622,12 @@ def _blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
         if holder == "yes" or episode.fields["held"] == "untold":
             episode.fields["held"] = holder
     return episodes.close()
+
+
+def _end_refusals(episodes: NodeEpisodes, subject: str) -> None:
+    """End the refused actions of a guest with the last of them, because the guest has since been unlocked."""
+    for key in [key for key in episodes.going_on if key[0] == subject]:
+        episodes.end(key, episodes.going_on[key].last, ClosedBy.LAST_MESSAGE)
 
 
 def _follows_failed_mount(view: TimelineIndex, node: str, refusal: Event) -> bool:

@@ -7,11 +7,22 @@ from msgspec.structs import replace
 
 from pveforensics.history.by_node import for_every_node, remembered
 from pveforensics.history.corosync_runs import corosync_runs
+from pveforensics.history.rings import RingMembership, ring_memberships
+from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
-KINDS = ("knet_link_down", "knet_link_up", "knet_no_active_links", "knet_active_links", "knet_best_link")
+KINDS = (
+    "knet_link_down",
+    "knet_link_up",
+    "knet_no_active_links",
+    "knet_active_links",
+    "knet_best_link",
+    "knet_mtu_reset",
+)
+
+_JOIN_US = 5 * SECOND  # A peer joins within this time after its link came up.
 
 ALL = "*"
 """The link number of an outage that only the message `has no active links` shows."""
@@ -22,9 +33,10 @@ class _LinkReader(Struct):
 
     view: TimelineIndex
     node: str
+    joins: TimeSequence[RingMembership]
     down: dict[tuple[str, str], Interval] = field(default_factory=dict)
-    connected: set[str] = field(default_factory=set)
-    """The peers to which a link has come up since corosync started."""
+    connected: dict[str, Instant] = field(default_factory=dict)
+    """When a link to each peer last came up since corosync started."""
     best: dict[str, str] = field(default_factory=dict)
     """The link in use for each peer."""
     done: list[Interval] = field(default_factory=list)
@@ -40,13 +52,30 @@ class _LinkReader(Struct):
         match event.kind:
             case "knet_link_down":
                 self.begin_outage(number, link, at, event)
-            case "knet_link_up":
-                self.connected.add(number)
+            # If data arrives before the heartbeat, knet logs only that it resets the MTU of the returning link.
+            case "knet_link_up" | "knet_mtu_reset":
+                self.connected[number] = at
                 self.end_outages([(number, link), (number, ALL)], at, "up", event.evidence[:1])
             case "knet_best_link":
                 self._switch_link(number, link, at, event)
             case "knet_no_active_links":
                 self._lose_last_link(number, at, event, starting=starting)
+
+    def admit(self, ring: RingMembership) -> None:
+        """End the outage of the link in use to each peer that has joined. Knet does not always log its return."""
+        for number in {number for number, _ in self.down if self.view.resolve(number) in ring.joined}:
+            lost = [key for key in self.down if key[0] == number]
+            is_still_cut_off = all(self._is_latest_loss(key) for key in lost)
+            if is_still_cut_off:
+                in_use = lost[0] if len(lost) == 1 else (number, self.best.get(number, "0"))
+                self.end_outages([in_use, (number, ALL)], ring.at, "up", ring.evidence[:1])
+
+    def _is_latest_loss(self, key: tuple[str, str]) -> bool:
+        """Return whether an outage left no link to its peer, and none has come up since."""
+        outage = self.down[key]
+        connected = self.connected.get(key[0])
+        has_returned = connected is not None and outage.start is not None and connected.us > outage.start.us
+        return outage.fields["last_link"] == "yes" and not has_returned
 
     def _switch_link(self, number: str, link: str, at: Instant, event: Event) -> None:
         """Record that knet now uses `link` for the peer with the node ID `number`.
@@ -68,8 +97,14 @@ class _LinkReader(Struct):
         lost = [key for key in self.down if key[0] == number]
         for key in lost:
             self.down[key] = replace(self.down[key], fields={**self.down[key].fields, "last_link": "yes"})
-        if not lost and (number in self.connected or not starting):
+        if not lost and not self._is_connecting(number, at) and (number in self.connected or not starting):
             self.begin_outage(number, ALL, at, event)
+
+    def _is_connecting(self, number: str, at: Instant) -> bool:
+        """Return whether a link has just come up and its peer is about to join. Knet can still count no link then."""
+        has_come_up = number in self.connected and at.us - self.connected[number].us <= SECOND
+        rings = self.joins.between(at.us, at.us + _JOIN_US) if has_come_up else []
+        return any(self.view.resolve(number) in ring.joined for ring in rings)
 
     def begin_outage(self, number: str, link: str, at: Instant, event: Event) -> None:
         """Begin an outage of a link, unless it is already down."""
@@ -99,15 +134,20 @@ def link_outages(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
 
     The field `ended` is `up`, `stopped` (the node's own corosync stopped) or empty.
     """
-    reader = _LinkReader(view, node)
+    joins = [ring for ring in ring_memberships(view, node) if ring.joined]
+    reader = _LinkReader(view, node, TimeSequence(joins, lambda ring: ring.at))
     runs = list(corosync_runs(view, node))
-    for at, event in view.dated_events(node, *KINDS):
+    messages: list[tuple[Instant, Event | RingMembership]] = [*view.dated_events(node, *KINDS)]
+    messages += ((ring.at, ring) for ring in joins)
+    for at, message in sorted(messages, key=lambda dated: dated[0].us):
         while runs and runs[0].end is not None and runs[0].end.us <= at.us:
             reader.end_outages(reader.down, runs.pop(0).end, "stopped")
             reader.connected.clear()
+        if isinstance(message, RingMembership):
+            reader.admit(message)
         # Messages after a stop of corosync result from that stop and not from the network.
-        if runs and (runs[0].start is None or runs[0].start.us <= at.us):
-            reader.read(at, event, starting=_is_corosync_starting(view, node, runs[0].start, at))
+        elif runs and (runs[0].start is None or runs[0].start.us <= at.us):
+            reader.read(at, message, starting=_is_corosync_starting(view, node, runs[0].start, at))
     stopped_at = runs[0].end if runs else None
     reader.end_outages(reader.down, stopped_at, "stopped" if stopped_at is not None else "")
     return tuple(sorted(reader.done, key=lambda outage: outage.start.us if outage.start else 0))

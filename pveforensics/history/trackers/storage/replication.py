@@ -131,7 +131,12 @@ def _success_between(successes: Sequence[Instant], failed: Instant | None, again
 
 def _reason_fields(view: TimelineIndex, at: Instant | None, error: str) -> dict[str, str]:
     """Return the `error` and `cause` of a failed run, and its `target` if that node had been shut down."""
-    reason = {"error": _without_middle(error), "cause": replication_cause(error), "target": ""}
+    reason = {
+        "error": _without_middle(error),
+        "cause": replication_cause(error),
+        "target": "",
+        "peer": ssh_target(error),
+    }
     target = ssh_target(error) if reason["cause"] in TARGET_MAY_BE_DOWN else ""
     # A target that was shut down on purpose, or has only just booted again, is expected to be unreachable.
     if at and target and any(is_off_on_purpose(view, target, when) for when in (at, at.plus(-_BOOT_GRACE_S))):
