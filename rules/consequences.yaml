@@ -1074,7 +1074,37 @@
 - causes: replication_divergence
   effects: replication_failure
   cause_rules: no-common
-  effect_rules: [job-fail, replica-is]
+  effect_rules: job-failed
+  shared: guest
+  within: 7d
+  logged_late: 30s
+  because: incremental replication needs a snapshot that source and target have in common
+
+- causes: replication_failure
+  effects: task_failure
+  cause_rules: target-key
+  effect_rules: migration-failed
+  shared: line
+  within: 15m
+  after_recovery: 15m
+  logged_late: 15m
+  only_related: true
+  because: replication and migration reach their target over the same SSH connection
+
+- causes: task_failure
+  effects: ha_failure
+  cause_rules: migration-failed
+  effect_rules: migration-fails
+  shared: guest
+  within: 1m
+  because: HA reports the result of the migration task that it started
+
+# The status of a job is dated by its last successful run, which precedes the fault.
+- causes: replication_divergence
+  effects: replication_failure
+  cause_rules: no-common
+  effect_rules: [job-failing, replica-is]
+  undated: true
   shared: guest
   within: 7d
   logged_late: 1d

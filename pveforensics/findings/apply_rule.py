@@ -127,7 +127,7 @@ def _draft_finding(
     subject = subject_of_match(rule, finding, bound, context.facts.containers)
     members = guests_in_state(primary) or aspects_in_state(subject, primary) or (subject,)
     finding = replace(finding, subject=subject, member_subjects=members)
-    finding = end_by_later_output(finding, primary, context.facts.working)
+    finding = end_by_later_output(finding, primary, context.facts)
     return FindingDraft(finding, bound, confidence_remarks, known_fault, _count_occurrences(rule, primary))
 
 

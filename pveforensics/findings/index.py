@@ -12,7 +12,9 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.older_fields import OlderFields
+from pveforensics.findings.outage_history import OutageHistory
 from pveforensics.findings.pve_versions import name_ha_restriction
 from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot, working_things
 from pveforensics.timebase import DAY, SECOND, Instant, merge_spans
@@ -212,6 +214,10 @@ class FactIndex:
         self.in_bundle = facts.in_bundle
         self.containers = facts.history.containers
         self.working = working_things(intervals)
+        successes = (state for state in intervals if state.subject.startswith("worked:"))
+        self.successes = group_by_key((state.subject.removeprefix("worked:"), state) for state in successes)
+        """The logged successes of each thing that had failed, in order of time."""
+        self.outages = OutageHistory(intervals, facts.history.node_periods)
         self.without_zone = facts.without_zone
         self.ha_restriction = name_ha_restriction(facts.history)
         mentioned = self.events.nodes | self.states.nodes | self.snapshots.nodes | self.settings.nodes

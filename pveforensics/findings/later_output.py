@@ -1,16 +1,17 @@
-"""Ends a failure if later command output shows that what failed is working. The state at collection outranks logs.
+"""Ends a failure if a later success or later command output shows that what failed is working.
 
-The output shows only that the failure was over by then. The finding therefore keeps its `end` and gains `recovered_by`.
+Either shows only that the failure was over by then. The finding therefore keeps its `end` and gains `recovered_by`.
 """
 
 import re
+from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.index import FactMatch
+from pveforensics.findings.index import FactIndex, FactMatch
 from pveforensics.model import LAPSED_AT, ClosedBy, Ending, Finding, Interval
 from pveforensics.resources import read_table
 from pveforensics.timebase import Instant
@@ -21,18 +22,22 @@ _REPORT_FAILED_TASKS = ("task_failure", "ha_replication_mismatch")
 _FIELD = re.compile(r"\{(\w+)\}")
 
 
-def find_proof_of_recovery(things: Sequence[str], after_us: int, working: Mapping[str, Interval]) -> list[Interval]:
-    """Return the output that shows each thing working after a time, or nothing unless it shows all of them.
+def _first_proof(thing: str, after_us: int, index: FactIndex) -> Interval | None:
+    """Return the first logged success of a thing after a time, or else the later output that shows it working."""
+    successes = index.successes.get(thing, [])
+    position = bisect_right(successes, after_us, key=_earliest_us)
+    if position < len(successes):
+        return successes[position]
+    shown = index.working.get(thing)
+    return shown if shown is not None and _earliest_us(shown) > after_us else None
 
-    `working` is the result of `working_things`.
-    """
-    proof = [working[thing] for thing in things if thing in working]
-    is_later = all(shown.start is not None and shown.start.us - shown.start.error_us > after_us for shown in proof)
-    return proof if is_later and len(proof) == len(things) else []
+
+def _earliest_us(proof: Interval) -> int:
+    return proof.start.us - proof.start.error_us if proof.start else 0
 
 
-def end_by_later_output(finding: Finding, failure: FactMatch, working: Mapping[str, Interval]) -> Finding:
-    """Return the finding with `needs_working`, and with `recovered_by` if output shows all of that working again."""
+def end_by_later_output(finding: Finding, failure: FactMatch, index: FactIndex) -> Finding:
+    """Return the finding with `needs_working`, and with `recovered_by` if all of that is shown working again."""
     finding = replace(finding, needs_working=_things_that_failed(failure, finding.rule))
     if failure.what == "inquorate" and failure.fields.get("closed_by") == ClosedBy.DUMP:
         # Partitions need the end of this state, so its tracker has applied the output. The end is only a bound.
@@ -40,8 +45,8 @@ def end_by_later_output(finding: Finding, failure: FactMatch, working: Mapping[s
     last_us = _last_sign_us(failure, finding.start, finding.end)
     if has_logged_recovery(finding) or last_us is None:
         return finding
-    proof = find_proof_of_recovery(finding.needs_working, last_us, working)
-    if not proof:
+    proof = [shown for thing in finding.needs_working if (shown := _first_proof(thing, last_us, index))]
+    if not proof or len(proof) < len(finding.needs_working):
         return finding
     recovered_by = max(shown.end for shown in proof if shown.end is not None)
     lines = tuple(line for shown in proof for line in shown.evidence)

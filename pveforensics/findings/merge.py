@@ -18,14 +18,15 @@ from pveforensics.findings.known_faults import tell_known_fault
 from pveforensics.findings.later_output import has_logged_recovery, join_recoveries
 from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
+from pveforensics.findings.outage_history import RELAPSE_US, OutageHistory
 from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.stated_errors import StatedError, find_stated_error, tell_stated_error, write_steps
 from pveforensics.findings.subjects import exclusive_thing, subject_of_group, subjects_of_members
 from pveforensics.findings.time_order import time_order
-from pveforensics.model import Course, Ending, Finding, join_names
+from pveforensics.model import Course, Criticality, Ending, Finding, join_names
 from pveforensics.model.wording import list_guests, sort_names
 from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause
-from pveforensics.timebase import FOREVER_US, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
 
 EVIDENCE_LINES = 40  # A finding cites at most this many lines.
 GUESTS_TOLD = 7  # A sentence names at most this many guests. The finding itself lists all of them.
@@ -48,7 +49,7 @@ def write_findings(
     first_step = rule.find[0].name
     ordered = sorted(drafts, key=lambda draft: (time_order(draft.finding)[:2], draft.bound[first_step].node))
     by_id: dict[str, FindingDraft] = {}
-    merged = _merge_drafts(ordered, rule.merge, first_step)
+    merged = _merge_drafts(ordered, rule, index.outages)
     if rule.merge is not None and rule.error is not None and rule.error.during == "backup":
         merged = [_join_runs(runs, first_step) for runs in group_failing_runs(merged, first_step, index)]
     for draft in merged:
@@ -147,8 +148,10 @@ class _OpenGroups(Struct):
                 yield group
 
 
-def _merge_drafts(drafts: list[FindingDraft], merge: MergeRule | None, first: str) -> list[FindingDraft]:
-    """Merge the drafts that the rule's `merge` key declares to be one finding. `first` names the rule's first step."""
+def _merge_drafts(drafts: list[FindingDraft], rule: Rule, outages: OutageHistory) -> list[FindingDraft]:
+    """Merge the drafts that the rule's `merge` key declares to be one finding, unless a recovery parts them."""
+    merge = rule.merge
+    first = rule.find[0].name
     if merge is None:
         return drafts
     groups: list[_FindingGroup] = []
@@ -162,7 +165,7 @@ def _merge_drafts(drafts: list[FindingDraft], merge: MergeRule | None, first: st
         group = next(
             (candidate for candidate in candidates if _is_close_to_group(draft.finding, candidate, merge)), None
         )
-        if group is None:
+        if group is None or _has_recovered_between(group.drafts[-1].finding, draft.finding, rule, outages):
             group = _FindingGroup(draft.finding.end)
             near.groups.append(group)
             groups.append(group)
@@ -196,6 +199,21 @@ def _is_close_to_group(finding: Finding, group: _FindingGroup, merge: MergeRule)
         begins_with_last = _times_agree(finding.start, last.start, merge.within_s)
         return begins_with_last or _times_agree(finding.start, last.end, merge.within_s)
     return group.end is None or finding.start.seconds_since(group.end) <= merge.within_s
+
+
+def _has_recovered_between(earlier: Finding, later: Finding, rule: Rule, outages: OutageHistory) -> bool:
+    """Return whether what failed first had worked for some time when the later failure began."""
+    if later.start is None or rule.class_ == "misconfiguration" or rule.criticality is Criticality.INFO:
+        return False
+    if earlier.recovered_by is not None and earlier.recovered_by.us + RELAPSE_US < later.start.us:
+        return True
+    recovered_us = outages.recovered_us(earlier)
+    if later.start.us <= recovered_us or (earlier.end is not None and later.start.us <= earlier.end.us):
+        return False
+    if next_outages := [outage for outage in outages.around(later) if outage.noticed_us > recovered_us]:
+        return not all(outage.is_dropout for outage in next_outages)
+    # A fault, such as a failing disk, is not repaired by the end of an outage.
+    return rule.course is not Course.FAULT and recovered_us + RELAPSE_US < later.start.us
 
 
 def _has_succeeded_since(finding: Finding, group: _FindingGroup) -> bool:
@@ -396,9 +414,11 @@ def _write_finding(rule: Rule, draft: FindingDraft, index: FactIndex) -> Finding
 
 
 def _with_later_output(summary: str, finding: Finding) -> str:
-    """Add a recovery that only command output shows. A rule describes just the ending of its own state."""
+    """Add a recovery that only command output or a later success shows. A rule describes just the ending of its own state."""
     if finding.recovered_by is None or has_logged_recovery(finding):
         return summary
+    if finding.recovered_by.meaning is Meaning.DETECTED:
+        return f"{summary} A later log line shows that this problem has ended."
     return f"{summary} The state that was collected later shows that this problem has ended."
 
 

@@ -85,8 +85,19 @@ class IncidentView:
     def _weigh(self, finding: Finding) -> int:
         """Return how much a finding deserves the headline, given the guests and the node outages of this incident."""
         # Only a failure without an end gets extra weight that the end of a node can withhold.
-        may_be_over = finding.end is None and self._may_be_over(finding)
+        may_be_over = finding.end is None and (self._may_be_over(finding) or self._is_left_by_failover(finding))
         return weigh_finding(finding, affects_guests=bool(self.guests), may_be_over=may_be_over)
+
+    def _is_left_by_failover(self, finding: Finding) -> bool:
+        """Return whether a finding is about the replica of a guest that went down with its node, which comes first."""
+        is_about_replica = finding.class_ == "replication_divergence" or finding.impact.effect == "data_lost"
+        if not is_about_replica or not any(end.class_ != "node_lost" for end in self._node_ends):
+            return False
+        return not self._guests_with_old_data.isdisjoint(finding.guests)
+
+    @cached_property
+    def _guests_with_old_data(self) -> set[str]:
+        return {outage.guest for outage in self.guests if outage.data_age_s is not None}
 
     def _may_be_over(self, finding: Finding) -> bool:
         """Return whether nodes went down after a failure. Such a node could not log the end of that failure."""

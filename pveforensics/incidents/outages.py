@@ -7,7 +7,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import duration_between
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, Finding, ImpactRow
+from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, FailureHarm, Finding, ImpactRow
 from pveforensics.timebase import MINUTE, Instant
 
 
@@ -26,6 +26,8 @@ def is_outage(view: IncidentView, impact: Sequence[ImpactRow]) -> bool:
 
 def _is_loss(failure: Finding) -> bool:
     """Return whether a node went down, or was without quorum or an important storage for more than a moment."""
+    if failure.traits.harm in (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN):
+        return True  # However brief, it can have damaged data.
     if failure.class_ in NODE_ENDING_CLASSES:
         # A node survives an oops or a lockup, unless another finding shows its end.
         return failure.class_ != "kernel_crash" or failure.rule == "kernel-panicked"

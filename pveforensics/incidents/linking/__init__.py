@@ -5,10 +5,11 @@ from collections.abc import Sequence
 
 from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.linking.context import surrounding_findings
-from pveforensics.incidents.linking.grouping import group_findings, without_bridges
-from pveforensics.incidents.linking.links import find_links, related_pairs
+from pveforensics.incidents.linking.grouping import group_findings
+from pveforensics.incidents.linking.in_effect import CausePeriods
+from pveforensics.incidents.linking.links import drop_implied_links, find_links, related_pairs
 from pveforensics.incidents.linking.order import count_recurrences, make_incident
-from pveforensics.model import Criticality, Finding, History, Incident, Interval, Link
+from pveforensics.model import Criticality, Finding, History, Incident, Link
 from pveforensics.rulepack.clauses import CausalPath
 
 
@@ -19,16 +20,15 @@ def order_incidents(findings: Sequence[Finding], history: History, paths: Sequen
     an incident in which they played a part.
     """
     by_id = {finding.id: finding for finding in sorted(findings, key=time_order)}
-    incidents = sorted(_make_incidents(tuple(by_id.values()), paths, history.intervals), key=_start_order)
+    incidents = sorted(_make_incidents(tuple(by_id.values()), paths, history), key=_start_order)
     return count_recurrences(incidents, by_id, {member.name for member in history.cluster.members})
 
 
-def _make_incidents(
-    findings: tuple[Finding, ...], paths: Sequence[CausalPath], intervals: Sequence[Interval]
-) -> list[Incident]:
+def _make_incidents(findings: tuple[Finding, ...], paths: Sequence[CausalPath], history: History) -> list[Incident]:
     """Return the incidents of findings that are in order of time, without their guests and backups."""
-    related = related_pairs(findings, paths, intervals)
-    links = without_bridges(findings, find_links(findings, paths, intervals), related)
+    periods = CausePeriods(history.intervals, history.node_periods)
+    related = related_pairs(findings, paths, history.intervals, periods)
+    links = find_links(findings, paths, history.intervals, periods)
     links_to: dict[str, list[Link]] = defaultdict(list)
     for link in links:
         links_to[link.effect].append(link)
@@ -36,7 +36,7 @@ def _make_incidents(
     groups: list[list[Finding]] = []
     loose: list[Finding] = []
     pairs = [(link.cause, link.effect) for link in links] + related
-    for group in group_findings(findings, pairs):
+    for group in group_findings(findings, pairs, periods):
         if len(group) == 1 and group[0].criticality is Criticality.INFO:
             loose += group
         else:
@@ -44,8 +44,9 @@ def _make_incidents(
 
     incidents = []
     for group, context in zip(groups, surrounding_findings(groups, loose), strict=True):
-        own_links = [link for finding in group for link in links_to[finding.id]]
-        incidents.append(make_incident(group, context, own_links))
+        members = {finding.id for finding in group}
+        own_links = [link for finding in group for link in links_to[finding.id] if link.cause in members]
+        incidents.append(make_incident(group, context, drop_implied_links(own_links)))
     return incidents
 
 

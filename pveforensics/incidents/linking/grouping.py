@@ -1,16 +1,17 @@
 """Decides which findings form one incident: those that are linked, and those that describe the same failure."""
 
-import math
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cache, partial
-from itertools import product
+from itertools import pairwise, product
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
-from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK, reach
-from pveforensics.model import Criticality, Ending, Finding, Link
+from pveforensics.incidents.linking.in_effect import CausePeriods
+from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK
+from pveforensics.incidents.linking.separation import join_findings
+from pveforensics.model import Criticality, Ending, Finding
 from pveforensics.timebase import DAY, SECOND
 
 OUTAGE_S = 120.0  # The kernel, pvestatd and other nodes report one storage outage up to this many seconds apart.
@@ -25,64 +26,26 @@ NO_FAILURES = ("misconfiguration", "evidence_gap", "planned_shutdown")
 """The classes that join an incident only through a link."""
 
 
-def group_findings(findings: Sequence[Finding], pairs: Iterable[tuple[str, str]]) -> list[list[Finding]]:
+def group_findings(
+    findings: Sequence[Finding], pairs: Iterable[tuple[str, str]], periods: CausePeriods
+) -> list[list[Finding]]:
     """Return the findings that `pairs` connect or that describe one failure as groups, each in order of time."""
     failures = [
         each for each in findings if each.class_ not in NO_FAILURES and each.criticality is not Criticality.INFO
     ]
-    related: dict[str, set[str]] = defaultdict(set)
-    for one, other in (
+    related = (
         *pairs,
         *_on_several_nodes(findings),
         *_same_storage(findings),
         *_undated_on_same_storage(findings),
         *_on_adjoining_lines([each for each in failures if not _is_status(each)]),
-        *_statuses_of_guests(failures),
+        *_statuses_of_guests(failures, periods),
         *_statuses_of_jobs(failures),
+        *_of_moved_jobs(failures),
         *_on_same_disk(failures),
         *_of_sibling_daemons(failures),
-    ):
-        related[one].add(other)
-        related[other].add(one)
-    group_of: dict[str, list[Finding]] = {}
-    groups: list[list[Finding]] = []
-    for finding in findings:
-        if finding.id not in group_of:
-            groups.append([])
-            group_of.update(dict.fromkeys(reach(finding.id, related), groups[-1]))
-        group_of[finding.id].append(finding)
-    return groups
-
-
-def without_bridges(findings: Sequence[Finding], links: list[Link], related: Sequence[tuple[str, str]]) -> list[Link]:
-    """Return the links except those by which a standing condition would join a recovered incident to a later one.
-
-    A finding belongs to one incident. The condition was seen at collection, so it stays with the latest.
-    """
-    conditions = {finding.id for finding in findings if _is_condition(finding)}
-    effects_of = group_by_key((link.cause, link.effect) for link in links if link.cause in conditions)
-    if all(len(effects) == 1 for effects in effects_of.values()):
-        return links
-    pairs = [(link.cause, link.effect) for link in links if link.cause not in conditions]
-    began_us: dict[str, int] = {}
-    closed_us: dict[str, float] = {}
-    for group in group_findings(findings, (*pairs, *related)):
-        ids = [finding.id for finding in group]
-        began_us.update(dict.fromkeys(ids, start_us(group[0])))
-        closed_us.update(dict.fromkeys(ids, _closed_us(group)))
-    latest_us = {cause: max(began_us[effect] for effect in effects) for cause, effects in effects_of.items()}
-    return [link for link in links if closed_us[link.effect] >= latest_us.get(link.cause, -math.inf)]
-
-
-def _is_condition(finding: Finding) -> bool:
-    return finding.start is None or finding.class_ == "misconfiguration"
-
-
-def _closed_us(group: Sequence[Finding]) -> float:
-    """Return when the last finding of a group ended, or infinity unless all have ended and a recovery is logged."""
-    have_all_ended = all(finding.end is not None for finding in group)
-    has_recovery = any(finding.ending is Ending.RECOVERY for finding in group)
-    return max(map(end_us, group)) if have_all_ended and has_recovery else math.inf
+    )
+    return join_findings(findings, related, periods.outages)
 
 
 def _on_adjoining_lines(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
@@ -149,7 +112,7 @@ def _began_together(one: Finding, other: Finding) -> bool:
     return is_close and not set(one.nodes).isdisjoint(other.nodes)
 
 
-def _statuses_of_guests(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+def _statuses_of_guests(failures: Sequence[Finding], periods: CausePeriods) -> Iterator[tuple[str, str]]:
     """Yield pairs of ids that join an undated failure of a guest to its latest dated failure of the same class.
 
     The undated one is a status from command output, which shows that something is failing but not since when.
@@ -160,7 +123,7 @@ def _statuses_of_guests(failures: Sequence[Finding]) -> Iterator[tuple[str, str]
         keys = [(finding.class_, guest) for guest in finding.guests]
         if finding.start is not None:
             latest.update(dict.fromkeys(keys, finding))
-        elif known := [latest[key] for key in keys if key in latest]:
+        elif known := [latest[key] for key in keys if key in latest and not periods.was_repaired(latest[key])]:
             yield max(known, key=start_us).id, finding.id
 
 
@@ -177,6 +140,14 @@ def _statuses_of_jobs(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
         for run in runs_by_job[status.jobs, status.nodes]:
             if end_us(run) >= start_us(status):
                 yield run.id, status.id
+
+
+def _of_moved_jobs(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids that continue the unrepaired failure of a job on the node to which the job has moved."""
+    for of_job in group_by_key(((run.rule, run.jobs), run) for run in failures if run.jobs).values():
+        for before, after in pairwise(of_job):
+            if before.ending is Ending.INTERRUPTED and before.nodes != after.nodes:
+                yield before.id, after.id
 
 
 def _on_same_disk(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:

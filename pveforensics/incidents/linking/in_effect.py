@@ -6,11 +6,14 @@ from collections.abc import Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
+from pveforensics.findings.later_output import has_logged_recovery
+from pveforensics.findings.outage_history import OutageHistory
 from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.recovery import is_quorum_gain
-from pveforensics.model import Course, Ending, Finding, Interval
+from pveforensics.model import Course, Ending, Finding, Interval, NodePeriod
 from pveforensics.rulepack.clauses import CausalPath
-from pveforensics.timebase import MINUTE, SECOND
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 GRACE_S = 5.0  # An effect that ends with its cause may be logged this long after the last line of the cause.
 _STARTUP_US = 3 * MINUTE  # A node whose quorum is not logged is assumed to work this long after its boot.
@@ -21,7 +24,10 @@ _ENDED_BY_BOOT = frozenset({"fencing", "unclean_boot", "planned_shutdown"})
 class CausePeriods:
     """The boots, quorum gains and guest downtimes that show how long each cause was in effect."""
 
-    def __init__(self, intervals: Sequence[Interval] = ()) -> None:
+    def __init__(
+        self, intervals: Sequence[Interval] = (), node_periods: Mapping[str, Sequence[NodePeriod]] | None = None
+    ) -> None:
+        self.outages = OutageHistory(intervals, node_periods or {})
         runs = (state for state in intervals if state.state == "running" and state.subject.startswith("node:"))
         self._boots_us = group_by_key(sorted((run.node, run.start.us) for run in runs if run.start))
         gains = filter(is_quorum_gain, intervals)
@@ -34,7 +40,10 @@ class CausePeriods:
 
         `doubt_us` is the error of the clocks. Only a path with `after_recovery` has a mechanism that acts later.
         """
-        if path.logged_late and not path.standing and _has_ended_before(effect, start_us(cause) - doubt_us):
+        # A failure that only the collected state shows does not reach back to something that had been repaired.
+        if cause.start is None and is_failure(cause) and self.was_repaired(effect):
+            return False
+        if path.logged_late and not path.standing and self._has_ended_before(effect, start_us(cause) - doubt_us):
             return False
         over_us = self.over_us(cause) + GRACE_S * SECOND + doubt_us
         if start_us(effect) <= over_us + path.after_recovery * SECOND:
@@ -53,7 +62,22 @@ class CausePeriods:
                 return self._nodes_back_us(cause, max(cause.end.us, max(boots_us, default=math.inf)))
             if cause.ending is Ending.SILENCE and is_outage:
                 return cause.end.us + _REPEAT_US
-        return cause.recovered_by.us if cause.recovered_by else math.inf
+        return min(cause.recovered_by.us if cause.recovered_by else math.inf, self._outage_over_us(cause))
+
+    def was_repaired(self, failure: Finding) -> bool:
+        """Return whether what failed is known to have worked again."""
+        is_shown_working = has_logged_recovery(failure) or failure.recovered_by is not None
+        return is_shown_working or self._outage_over_us(failure) < math.inf
+
+    def _outage_over_us(self, event: Finding) -> float:
+        """Return the end of the outage that an event was a part of. A lasting problem can outlive that outage."""
+        recovered_us = self.outages.recovered_us(event) if event.course is Course.EVENT else FOREVER_US
+        return recovered_us if end_us(event) <= recovered_us < FOREVER_US else math.inf
+
+    def _has_ended_before(self, effect: Finding, first_sign_us: float) -> bool:
+        """Return whether a failure ended before the first sign of a cause, which would have kept it going until then."""
+        end = effect.end if effect.course is Course.FAULT and effect.end else effect.recovered_by
+        return min(end.us if end else math.inf, self._outage_over_us(effect)) + _REPEAT_US < first_sign_us
 
     def _nodes_back_us(self, cause: Finding, booted_us: float) -> float:
         """Return when the nodes of a cause were working again after the restart that ended it."""
@@ -65,12 +89,6 @@ class CausePeriods:
         at_us = start_us(effect)
         indexes = (self._downtimes.get(f"guest:{guest}") for guest in effect.guests)
         return [down for index in indexes if index is not None for down in index.touching(at_us, at_us)]
-
-
-def _has_ended_before(effect: Finding, first_sign_us: float) -> bool:
-    """Return whether a fault ended before the first sign of a cause, which would have kept it going until then."""
-    end = effect.end or effect.recovered_by
-    return effect.course is Course.FAULT and end is not None and end.us + _REPEAT_US < first_sign_us
 
 
 def _next_time_us(times_by_node: Mapping[str, Sequence[int]], node: str, from_us: int) -> float:

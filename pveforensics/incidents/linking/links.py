@@ -50,18 +50,18 @@ _LEAD_UP_CLASSES = ("hardware_error", "replication_failure")  # These can persis
 
 
 def find_links(
-    findings: Sequence[Finding], paths: Sequence[CausalPath], intervals: Iterable[Interval] = ()
+    findings: Sequence[Finding], paths: Sequence[CausalPath], intervals: Iterable[Interval], periods: CausePeriods
 ) -> list[Link]:
-    """Return the links that times and nodes allow, without cycles and without those that a chain of links implies.
+    """Return the links that times and nodes allow, without cycles.
 
     The downtimes among `intervals` show which guests the loss of a node did not affect.
     """
     states = list(intervals)
-    links = _links(findings, [leads for leads in paths if not leads.only_related], states)
+    links = _links(findings, [leads for leads in paths if not leads.only_related], periods)
     plausible = _without_disproved(links, findings, states)
     plausible += _links_from_full_datastores(findings, states)
     plausible += _links_from_blocked_storage(findings, paths, plausible)
-    return _drop_implied_links(plausible)
+    return plausible
 
 
 class _Downtimes:
@@ -196,7 +196,7 @@ def _overlapping(states: SpanIndex[Interval], finding: Finding, late_s: float = 
 
 
 def related_pairs(
-    findings: Sequence[Finding], paths: Sequence[CausalPath], intervals: Iterable[Interval] = ()
+    findings: Sequence[Finding], paths: Sequence[CausalPath], intervals: Iterable[Interval], periods: CausePeriods
 ) -> list[tuple[str, str]]:
     """Return the pairs of findings that belong to one incident although neither is said to have led to the other."""
     related = [leads for leads in paths if leads.only_related]
@@ -204,7 +204,7 @@ def related_pairs(
         general = (leads for leads in paths if UNRECOGNIZED_RULES.startswith(leads.cause_rules))
         related += (replace(leads, only_related=True, cause_rules=(UNRECOGNIZED_RULES,)) for leads in general)
     states = list(intervals)
-    links = _links(findings, related, states)
+    links = _links(findings, related, periods)
     pairs = [(link.cause, link.effect) for link in _without_disproved(links, findings, states)]
     return [*pairs, *_pairs_on_one_server(findings, states)]
 
@@ -220,7 +220,7 @@ def _pairs_on_one_server(findings: Sequence[Finding], states: Sequence[Interval]
                 yield one.id, other.id
 
 
-def _links(findings: Sequence[Finding], paths: Sequence[CausalPath], states: Sequence[Interval] = ()) -> list[Link]:
+def _links(findings: Sequence[Finding], paths: Sequence[CausalPath], periods: CausePeriods) -> list[Link]:
     """Return the links that the paths allow by time, then those from task logs and those to undated statuses.
 
     A link that would close a cycle is skipped.
@@ -228,7 +228,6 @@ def _links(findings: Sequence[Finding], paths: Sequence[CausalPath], states: Seq
     A causal path says which classes of findings can lead to which others. A status is a finding from command output,
     which has no start. `reach` gives a finding and all of its direct and indirect causes.
     """
-    periods = CausePeriods(states)
     of_classes = group_by_key((finding.class_, finding) for finding in findings)
     by_class = {class_: _FindingsOfClass(members) for class_, members in of_classes.items()}
     paths_to = group_by_key((class_, leads) for leads in paths for class_ in set(leads.effects))
@@ -581,7 +580,7 @@ def reach_all(findings: Iterable[str], ways: Mapping[str, Iterable[str]]) -> set
     return seen
 
 
-def _drop_implied_links(links: Sequence[Link]) -> list[Link]:
+def drop_implied_links(links: Sequence[Link]) -> list[Link]:
     """Return one link for each pair, without those that a chain of other links implies."""
     causes_of: dict[str, set[str]] = defaultdict(set)
     for link in links:

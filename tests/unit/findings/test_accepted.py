@@ -23,6 +23,7 @@ from pveforensics.model import (
     Cluster,
     Course,
     Criticality,
+    Evidence,
     Finding,
     GuestImpact,
     History,
@@ -152,10 +153,19 @@ def test_of_an_outage_only_a_misconfiguration_is_accepted():
 
 
 def test_only_unplanned_downtime_makes_an_outage():
-    findings = [finding("storage_failure")]
-    assert acceptances(findings, [entry()], (GuestImpact("vm:1", planned=True),)) == [Acceptance("known")]
+    findings = [
+        finding(
+            "storage_failure",
+            evidence=(Evidence(path="syslog", line=1, node="alpha", at=at(0), written="", text="I/O error"),),
+        )
+    ]
+    assert acceptances(findings, [entry()], (GuestImpact("vm:1", down_from=at(0), down_to=at(90), planned=True),)) == [
+        Acceptance("known")
+    ]
     with pytest.warns(PveForensicsWarning, match="a-rule"):
-        assert acceptances(findings, [entry()], (GuestImpact("vm:1", planned=False),)) == [None]
+        assert acceptances(
+            findings, [entry()], (GuestImpact("vm:1", down_from=at(0), down_to=at(90), planned=False),)
+        ) == [None]
 
 
 def test_a_storage_outage_is_not_accepted_although_no_guest_stopped():
