@@ -24,6 +24,8 @@ RULED_OUT_BELOW = 0.05  # Only a hypothesis less probable than this can be ruled
 DISPROVING_WEIGHT = 2.0  # A lighter reason is a hint: it lowers the probability, but rules nothing out.
 CIRCUMSTANTIAL_AT_MOST = 0.9  # A cause that no line states is likely, but never confirmed.
 
+_LOSSES_OF_CONTACT = ("network_trouble", "contact_lost", "inquorate", "unreachable")
+
 _IMPLIED_CAUSES = {"out_of_memory": "starved_host"}
 """A cause, and the wider cause of which it is one form. While the first is open, the second is not ruled out."""
 
@@ -167,11 +169,23 @@ def _reasons_that_hold(
     """Yield the reasons whose clause holds. A clause that cannot be checked carries no weight."""
     for each in reasons:
         result = evaluate(each.clause, context)
-        if isinstance(result, Holds):
+        if isinstance(result, Holds) and not _are_of_past_outages(result.matches, context):
             text = context.sentence_words().fill(each.because)
             if _is_timing_assumed(each.clause, result.matches):
                 text += " (the timing is assumed, because the cited line has no timestamp)"
             yield each, Reason(text, each.weight, _cite(each.clause, result.matches, context))
+
+
+def _are_of_past_outages(matches: Sequence[FactMatch], context: RuleContext) -> bool:
+    """Return whether the matches only show lost contact in outages that had recovered before the event in question."""
+    event = next(iter(context.bound.values()), None)
+    if not matches or event is None or event.start is None:
+        return False
+    outages = context.facts.outages
+    return all(
+        match.what in _LOSSES_OF_CONTACT and outages.was_repaired_before(match.node, match.end, event.start)
+        for match in matches
+    )
 
 
 def _is_timing_assumed(clause: Clause, matches: Sequence[FactMatch]) -> bool:

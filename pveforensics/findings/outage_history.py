@@ -12,13 +12,14 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.time_order import start_us
 from pveforensics.model import NODE_ENDING_CLASSES, ClosedBy, Course, Finding, Interval, NodePeriod, NodeState
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 RELAPSE_US = 90 * SECOND
 """A resource that fails again within this time had not recovered. A watchdog can still fire until then."""
 
 _LEAD_UP_US = MINUTE  # The first messages about an outage precede the loss of its resource by up to this time.
 _FAILOVER_US = 3 * MINUTE  # HA may still be recovering the guests of a node this long after its return.
+_SAME_END_US = 5 * SECOND  # The nodes log one recovery up to this far apart.
 _BRIEF_US = MINUTE
 _LOSSES_OF_NODES = NODE_ENDING_CLASSES | {"quorum_loss"}
 
@@ -79,6 +80,11 @@ class OutageHistory:
     def recovered_us(self, finding: Finding) -> int:
         """Return when everything worked again that was out as a finding began, or FOREVER_US if nothing shows that."""
         return max((outage.end_us for outage in self.around(finding) if not outage.is_dropout), default=FOREVER_US)
+
+    def was_repaired_before(self, node: str, ended: Instant | None, later: Instant) -> bool:
+        """Return whether something `ended` with an outage of a node that had recovered well before a later time."""
+        outage = self._at(f"node:{node}", ended.us - _SAME_END_US) if ended else None
+        return outage is not None and not outage.is_dropout and outage.end_us + RELAPSE_US < later.us
 
     def _at_start(self, finding: Finding, kind: str, names: Iterable[str]) -> list[ResourceOutage]:
         if finding.start is None:
