@@ -106,6 +106,68 @@
       memory: 2048
       onboot: 1
       scsi0: nas:100/vm-100-disk-0.qcow2,size=32G
+- name: node-network
+  files:
+    alpha/ip-address.txt: |
+      1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN
+          inet 127.0.0.1/8 scope host lo
+      2: nic0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc mq master vmbr0 state UP
+      3: vmbr0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP
+          inet 10.0.0.11/24 scope global vmbr0
+    alpha/etc/network/interfaces: |
+      auto vmbr0
+      iface vmbr0 inet static
+          address 10.0.0.11/24
+          gateway 10.0.0.1
+          bridge-ports nic0
+    alpha/ip-route.txt: |
+      default via 10.0.0.1 dev vmbr0 proto kernel onlink
+      10.0.0.0/24 dev vmbr0 proto kernel scope link src 10.0.0.11
+    alpha/etc/hosts: |
+      127.0.0.1 localhost
+      10.0.0.11 alpha.example.com alpha
+- name: readdressed-member
+  base: three-nodes
+  files:
+    alpha/ip-address.txt: |
+      1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN
+          inet 127.0.0.1/8 scope host lo
+      2: nic0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc mq master vmbr0 state UP
+      3: vmbr0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP
+          inet 10.0.0.11/24 scope global vmbr0
+    alpha/etc/network/interfaces: |
+      auto vmbr0
+      iface vmbr0 inet static
+          address 10.0.0.11/24
+          gateway 10.0.0.1
+          bridge-ports nic0
+- name: copied-container
+  files:
+    alpha/etc/pve/nodes/alpha/lxc/200.conf: |
+      hostname: dns
+      net0: name=eth0,bridge=vmbr0,ip=10.0.0.50/24
+      rootfs: local:200/vm-200-disk-0.raw,size=8G
+    alpha/etc/pve/nodes/alpha/lxc/201.conf: |
+      hostname: dns
+      net0: name=eth0,bridge=vmbr0,ip=10.0.0.50/24
+      rootfs: local:201/vm-201-disk-0.raw,size=8G
+    alpha/pct-list.txt: |
+      VMID       Status     Lock         Name
+      200        running                 dns
+      201        running                 dns
+- name: masked-proxy
+  files:
+    alpha/systemctl-status.txt: |
+      * pveproxy.service
+           Loaded: masked (Reason: Unit pveproxy.service is masked.)
+           Active: inactive (dead)
+- name: denied-web-clients
+  files:
+    alpha/etc/default/pveproxy: |
+      ALLOW_FROM="10.0.0.0/24"
+      DENY_FROM="all"
+      POLICY="allow"
+    alpha/commands/web-clients.txt: "### [alpha] query web_clients ###\n# began 2026-03-14T02:20:00+0000, limit 10 s\nnetwork=10.9.0.0/24\trequests=12\tlast=1773454387\n# ended 2026-03-14T02:20:00+0000, ok, exit 0\n"
 - name: guest-on-nas
   base: three-nodes
   files:

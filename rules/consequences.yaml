@@ -5,7 +5,7 @@
 # - `except_rules`: Excludes rules whose IDs start with these prefixes from both sides.
 # - `cause_units`, `effect_units`: Restricts the findings of one side that are about a service to these systemd units.
 # - `shared`: What the findings must have in common: a node (`same`), a `guest`, a `vmid` (also that of a subject), a `storage`, a replication
-#   `job`, a `device` of one node, a cited `line`, or nothing (`any`). With `other`, the effect must be on a node that the cause does not
+#   `job`, a `device` or `unit` of one node, a cited `line`, or nothing (`any`). With `other`, the effect must be on a node that the cause does not
 #   involve.
 # - `within`: The maximum time between the end of the cause and the start of the effect.
 # - `after_recovery`: How long a cause that is known to be over can still have this effect, up to `within`. The default is 0.
@@ -1193,6 +1193,58 @@
   within: 5s
   logged_late: 5s
   because: a guest lock blocks other tasks for that guest
+
+- causes: service_failure
+  effects: service_failure
+  cause_rules: services-blocked
+  effect_rules: [daemon-crashed, daemon-start-limit, daemon-reports, unit-in-bad-state, ordering-cycle]
+  shared: unit
+  within: 30d
+  logged_late: 1m
+  undated: true
+  because: a service cannot start while something that it needs is broken
+
+- causes: service_failure
+  effects: [service_failure, ha_failure]
+  cause_rules: services-blocked
+  cause_units: pve-cluster
+  effect_rules: [pmxcfs-not-running, pmxcfs-offline, proxy-without, pvestatd, scheduled-jobs, firewall-not, lrm-dead]
+  shared: same
+  within: 30d
+  logged_late: 1m
+  undated: true
+  because: the Proxmox VE services cannot read their configuration without pmxcfs
+
+- causes: service_failure
+  effects: [service_failure, misconfiguration]
+  cause_rules: services-blocked
+  effect_rules: [perl-modules, package-missing, broken-upgrade, proxy-without]
+  shared: same
+  within: 10m
+  logged_late: 1d
+  undated: true
+  only_related: true
+  because: the logs and the collected state show the same fault
+
+- causes: service_failure
+  effects: task_failure
+  cause_rules: [services-blocked, guests-under-former-name]
+  effect_rules: [guest-not-running, guest-start-failed]
+  shared: guest
+  within: 30d
+  logged_late: 1m
+  undated: true
+  because: a node starts a guest only if its services work and find the guest's configuration
+
+- causes: network_failure
+  effects: [network_failure, quorum_loss, service_failure]
+  cause_rules: corosync-address-missing
+  effect_rules: [node-cut-off, lost-on-the-network, link-disconnected, corosync-finds-nobody, corosync-setup, lost-quorum, start-without]
+  shared: same
+  within: 30d
+  logged_late: 15s
+  undated: true
+  because: corosync cannot use a link whose address the node does not have
 
 - causes: service_failure
   effects: service_failure

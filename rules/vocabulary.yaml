@@ -24,6 +24,12 @@ files:  # Display names of files, keyed by the type of command output or configu
   zfs_list: 'output of `zfs list` or `zfs list -t snapshot`'
   lvs: 'output of `lvs`'
   replication_cfg: /etc/pve/replication.cfg
+  ip_addresses: 'output of `ip address`'
+  ip_routes: 'output of `ip route`'
+  qm_list: 'output of `qm list`'
+  pct_list: 'output of `pct list`'
+  unit_status: 'output of `systemctl status`'
+  web_clients: 'list of web clients from `pveforensics collect`'
   pveversion: 'output of `pveversion -v`'
   dpkg_list: 'output of `dpkg -l`'
   timedatectl: 'output of `timedatectl`'
@@ -114,7 +120,16 @@ states:
     address_shared: {fields: address other how closed_by, seen_by: any}
     mtu_refused: {fields: mtu peers}
     switch_lost: {fields: interface count}
-    renamed: {fields: former guests sids types, shown_by: guest_config}
+    renamed: {fields: user needs purpose chain defect expected actual problem former guests sids types storages clustered, shown_by: guest_config}
+    misaddressed: {fields: user needs purpose chain defect expected actual problem number new_line, shown_by: ip_addresses}
+    without_route: {fields: user needs purpose chain defect expected actual problem basis iface file number gateway subnet clustered sids, shown_by: ip_routes}
+    without_time: {fields: user needs purpose chain defect expected actual problem, shown_by: chrony_sources}
+    without_link_address: {fields: user needs purpose chain defect expected actual problem address redundant iface file number, shown_by: ip_addresses}
+    address_conflict: {fields: user needs purpose defect actual basis address family bridge users newest owner key nic type vmid disconnected sids, shown_by: qm_list pct_list}
+    services_blocked: {fields: user needs purpose chain defect expected actual problem function unit units startable sids package old new lacks file name number hook
+      culprit other new_line cycle port, shown_by: unit_status}
+    shut_off: {fields: user needs purpose chain defect expected actual problem file number, shown_by: web_clients}
+    locked_out: {fields: user needs purpose chain defect expected actual problem account login}
     quorum_forced: {fields: votes needed members}
     bearing: {fields: guests, seen_by: any}
     kept_fenced: {seen_by: any}

@@ -9,6 +9,7 @@ from pveforensics.history.bundle_time import newest_time
 from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.configuration import (
+    address_conflicts,
     bridge_ports,
     bridge_uplinks,
     diverged_replicas,
@@ -16,15 +17,16 @@ from pveforensics.history.configuration import (
     failback,
     full_backup_storages,
     listed_ha_guests,
+    node_requirements,
     node_tasks,
     recovered_guests,
-    renamed_hosts,
     replication_runs,
     unmounted_storages,
     unused_replicas,
     working_things,
 )
 from pveforensics.history.configuration.changes import changes, newest_changes
+from pveforensics.history.configuration.checked_scope import find_scope
 from pveforensics.history.configuration.node_tasks import find_good_backups
 from pveforensics.history.configuration.storage_servers import find_lost_servers
 from pveforensics.history.configuration.storage_uses import find_ceph_users, find_uses, storages_of
@@ -78,7 +80,8 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     dumped_states.damaged_packets,
     dumped_states.installed_packages,
     dumped_states.broken_upgrades,
-    renamed_hosts.track,
+    node_requirements.track,
+    address_conflicts.track,
     unmounted_storages.track,
     working_things.track,
 )
@@ -135,6 +138,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         placement=rows,
         changes=changed,
         backups=backups,
+        scope=attempt(notes, history.scope, find_scope, view, configuration),
         limits=limits,
     )
 

@@ -58,6 +58,8 @@ class ResourceKind(StrEnum):
     ADDRESS = "address"
     SERVICE = "service"
     FILE = "file"
+    FUNCTION = "function"
+    UNIT = "unit"
     PACKAGE = "package"
     PORT = "port"
     ACCOUNT = "account"

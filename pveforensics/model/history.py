@@ -18,6 +18,7 @@ from pveforensics.model.evidence import (
     Snapshot,
     SourceInfo,
 )
+from pveforensics.model.scope import CheckedScope
 from pveforensics.timebase import MINUTE, Instant
 
 
@@ -383,6 +384,7 @@ class History(Struct, frozen=True):
     journal_starts: Mapping[str, Instant] = field(default_factory=dict)
     """The time of the oldest entry that the journal of each node still has, if that is known."""
     node_periods: Mapping[str, tuple[NodePeriod, ...]] = field(default_factory=dict)
+    scope: CheckedScope = field(default_factory=CheckedScope)
     is_standalone: bool = False
     """Whether the only node is shown to belong to no cluster."""
     dependencies: Dependencies = field(default_factory=Dependencies)

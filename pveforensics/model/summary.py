@@ -127,7 +127,8 @@ class Phrase(Struct, frozen=True):
 class KeyFact(Struct, frozen=True):
     """One answer on the first screen, with the findings and lines that it rests on.
 
-    `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence` or `scope`.
+    `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence`, `scope`, `working` or
+    `not_checked`.
     """
 
     topic: str

@@ -18,6 +18,8 @@ TOPICS = {
     "confidence": "Confidence",
     "missing_evidence": "Missing evidence",
     "scope": "Scope",
+    "working": "Found working",
+    "not_checked": "Not checked",
     "accepted": "Accepted findings",
 }
 

@@ -106,6 +106,7 @@ _PROCEDURE: Table = {
     **CONDITIONS,
     "rules": fields.parse_one_or_more(fields.parse_identifier),
     "subject": fields.parse_text,
+    "answers": fields.parse_one_or_more(fields.parse_identifier),
     "starts": fields.parse_one_of(tuple(GuestStarts)),
     "stage": fields.parse_one_of(tuple(RepairStage)),
     **dict.fromkeys(("goal", "goal_many"), fields.parse_text),

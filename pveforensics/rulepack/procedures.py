@@ -77,6 +77,8 @@ class Procedure(Conditional, frozen=True, kw_only=True):
     steps: tuple[StepTemplate, ...]
     rules: tuple[str, ...] = ()
     """The rules whose findings it repairs. Without any, a function in `advice/states` finds the state."""
+    answers: tuple[str, ...] = ()
+    """Further rules whose findings in the same incident are only symptoms, and need no steps of their own."""
     subject: str = ""
     starts: GuestStarts = GuestStarts.GUESTS_WAIT
     stage: RepairStage = RepairStage.GUESTS

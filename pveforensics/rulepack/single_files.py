@@ -76,7 +76,7 @@ _CLASSES, _BEGINNINGS = (
 _CONSEQUENCE: Table = {
     **dict.fromkeys(("causes", "effects"), Required(_CLASSES)),
     "shared": Required(
-        fields.parse_one_of(("same", "other", "any", "guest", "vmid", "storage", "job", "device", "line"))
+        fields.parse_one_of(("same", "other", "any", "guest", "vmid", "storage", "job", "device", "unit", "line"))
     ),
     "because": Required(fields.parse_text),
     **dict.fromkeys(("within", "logged_late", "lasted", "after_recovery"), fields.parse_duration),

@@ -42,6 +42,7 @@ from pveforensics.summary.narrated import choose_narrated
 from pveforensics.summary.other_problems import describe_selection, list_other_problems
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
 from pveforensics.summary.recent_changes import describe_recent_changes
+from pveforensics.summary.scope import describe_scope
 from pveforensics.summary.stated import StatedFacts
 from pveforensics.summary.status_line import write_brief_status, write_status_line
 from pveforensics.summary.steps import arrange_steps
@@ -182,6 +183,8 @@ def _summarize(
     worst = most_severe(findings, lead.view.head if lead else findings[0]) if findings else None
     rating = lead.rating if lead else _rate_without_incident(index, findings, status)
     headline = add_guest_names(index, lead, opening.headline) if lead else opening.headline
+    is_all_clear = status is Status.NO_FAILURE and index.case.guest_story is None
+    scope = describe_scope(index.case.history.scope) if is_all_clear else ()
     summary = Summary(
         headline=plain_text(headline),
         headline_parts=headline,
@@ -195,7 +198,7 @@ def _summarize(
         clock=index.clock,
         node_count=index.size.nodes,
         is_node_count_exact=index.size.is_exact,
-        facts=tuple(filter(None, _key_facts(index, lead, incidents))),
+        facts=(*scope, *filter(None, _key_facts(index, lead, incidents))),
         incidents=described,
         other_problems=list_other_problems(incidents, lead, by_id),
         selection=describe_selection(index.case.options.at, lead),

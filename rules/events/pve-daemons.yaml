@@ -212,6 +212,37 @@
         type: 'stopall'
   not:
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: <root@pam> starting task UPID:alpha:003BC91D:0A31F7C2:65E52C97:qmstart:101:root@pam:'
+- id: auth-account-refused
+  kind: auth.failure
+  says: A login failed because the account is disabled or has expired, or because of its second factor.
+  program: [pvedaemon, pveproxy]
+  match: 'authentication failure; rhost=(?P<rhost>\S*) user=(?P<user>\S*) msg=(?P<msg>user ''[^'']+'' (?:is disabled|access expired)|User account has expired|Authentication token is no longer valid|failed [12]nd factor.*)'
+  storm: true
+  versions: PVE 7-9
+  source: 'proxmox/pve-access-control:src/PVE/AccessControl.pm'
+  severity: notice
+  samples:
+    - line: 'Mar  4 02:14:31 alpha pvedaemon[1501]: authentication failure; rhost=::ffff:192.0.2.40 user=root@pam msg=User account has expired'
+      fields:
+        rhost: '::ffff:192.0.2.40'
+        user: 'root@pam'
+        msg: 'User account has expired'
+  not:
+    - 'Mar  4 02:14:31 alpha pvedaemon[1501]: authentication failure; rhost=::ffff:192.0.2.40 user=root@pam msg=Authentication failure'
+- id: auth-account-locked
+  kind: auth.locked
+  says: A system account was locked after several wrong passwords.
+  match: '^pam_faillock\([\w-]+:auth\): Consecutive login failures for user (?P<user>\S+) account temporarily locked'
+  storm: true
+  versions: Linux-PAM 1.4 and later
+  source: 'linux-pam/linux-pam:modules/pam_faillock/pam_faillock.c'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha IPCC.xs[946]: pam_faillock(proxmox-ve-auth:auth): Consecutive login failures for user root account temporarily locked'
+      fields:
+        user: 'root'
+  not:
+    - 'Mar  4 02:14:31 alpha sshd[946]: pam_faillock(sshd:auth): User unknown'
 - id: auth-failure
   kind: auth.failure
   timeline: true

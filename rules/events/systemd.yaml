@@ -550,6 +550,48 @@
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: Stopping pve-ha-lrm.service - PVE Local HA Resource Manager Daemon...'
     - 'Mar  4 02:14:31 alpha systemd[1]: Started session-12.scope - Session 12 of User root.'
+- id: sd-finished
+  kind: service.started
+  says: A service that sets up the network or a storage has completed its start.
+  program: [systemd]
+  pid: '1'
+  match: '^Finished (?:(?P<unit>networking|zfs-mount|zfs-import-cache|zfs-import-scan|open-iscsi|lvm2-monitor)\.service - |(?P<desc>Network initialization|Raise network interfaces|Mount ZFS filesystems)\.)'
+  versions: systemd 245 and later
+  source: 'systemd/systemd:src/core/job.c'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha systemd[1]: Finished networking.service - Network initialization.'
+      fields:
+        unit: 'networking'
+  not:
+    - 'Mar  4 02:14:31 alpha systemd[1]: Finished logrotate.service - Rotate log files.'
+- id: udev-queue-timeout
+  kind: udev.queue_timeout
+  says: The devices were not ready in time, which fails the services that wait for udev, such as networking.
+  program: [udevadm]
+  match: '^Timed out (?:while|for) waiting (?:for |the )?(?P<what>udev queue).*'
+  versions: systemd 250 and later
+  source: 'systemd/systemd:src/udev/udevadm-settle.c'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha udevadm[640]: Timed out while waiting for udev queue to empty.'
+      fields:
+        what: 'udev queue'
+  not:
+    - 'Mar  4 02:14:31 alpha udevadm[640]: systemd-udev-settle.service is deprecated.'
+- id: udev-slow-program
+  kind: udev.slow_program
+  says: A program that a udev rule runs for a device has not finished.
+  match: 'Spawned process ''(?P<helper>[^'' ]+)[^'']*'' \[\d+\] is taking longer than'
+  versions: systemd 240 and later
+  source: 'systemd/systemd:src/udev/udev-spawn.c'
+  severity: warning
+  samples:
+    - line: 'Mar  4 02:14:31 alpha systemd-udevd[702]: sdb: Spawned process ''/usr/sbin/lvm pvscan'' [755] is taking longer than 59s to complete'
+      fields:
+        helper: '/usr/sbin/lvm'
+  not:
+    - 'Mar  4 02:14:31 alpha systemd-udevd[702]: Using default interface naming scheme ''v252''.'
 - id: sd-started-by-description
   kind: service.started
   says: A core Proxmox VE service was started.

@@ -19,6 +19,10 @@
     An isolated failure is usually a mistyped password. Many failures from one address indicate an attack or a client
     with outdated credentials.
   diagnose: [logins]
+- kinds: [auth.locked]
+  verdict: trouble
+  diagnose: [logins]
+  rules: [login-locked]
 - kinds: [ssh_password_login]
   verdict: depends
   when: It is harmless if you know the user and the source address.

@@ -98,3 +98,6 @@
     - shutdown_by_cron
     - shutdown_scheduled
   verdict: harmless
+- kinds: [udev.queue_timeout, udev.slow_program]
+  verdict: trouble
+  diagnose: [failed-units, journal]

@@ -1,6 +1,6 @@
 """Finds the needs of the procedures that name their `rules`, and therefore take no code of their own."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.advice.placeholders import Fact, fill_text
 from pveforensics.advice.states.context import Need, StateContext
@@ -20,7 +20,14 @@ def find_matched_needs(context: StateContext, procedures: Iterable[Procedure]) -
             for match in reversed(_open_matches(finding)):
                 facts = _facts_of(context, finding, match)
                 if conditions_hold(procedure, facts.get):
-                    yield _need(procedure, finding, match, facts)
+                    yield _need(procedure, (finding, *_symptoms(context, procedure, finding)), match, facts)
+
+
+def _symptoms(context: StateContext, procedure: Procedure, finding: Finding) -> list[Finding]:
+    """Return the other findings about the same nodes that the repair of a finding answers too."""
+    incident = context.incident_of(finding) if procedure.answers else None
+    others = incident.view.findings if incident else ()
+    return [other for other in others if other.rule in procedure.answers and other.nodes[:1] == finding.nodes[:1]]
 
 
 def _open_matches(finding: Finding) -> list[RuleMatch]:
@@ -43,14 +50,14 @@ def _facts_of(context: StateContext, finding: Finding, match: RuleMatch) -> dict
     }
 
 
-def _need(procedure: Procedure, finding: Finding, match: RuleMatch, facts: dict[str, Fact]) -> Need:
+def _need(procedure: Procedure, findings: Sequence[Finding], match: RuleMatch, facts: dict[str, Fact]) -> Need:
     node = match.first.node
     usual_subject = match.guests[0] if len(match.guests) == 1 else node
     return Need(
         procedure.id,
         subject=fill_text(procedure.subject, facts) or usual_subject,
         facts=facts,
-        findings=(finding,),
+        findings=findings,
         guests=match.guests,
         nodes=(node,) if procedure.starts is GuestStarts.NODE_WAITS else (),
         settles=match.guests if procedure.starts is GuestStarts.INCLUDED else (),

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.advice.states.context import StateContext
-from pveforensics.history.cluster_state.network import management_address
+from pveforensics.history.dependencies.node_name import management_address
 from pveforensics.history.dependencies.service_table import unit_of
 from pveforensics.model import Event, Finding, NodeState
 from pveforensics.timebase import MINUTE

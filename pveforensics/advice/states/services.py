@@ -7,6 +7,7 @@ from pveforensics.advice.states.context import PMXCFS_DOWN, PMXCFS_HUNG, Need, S
 from pveforensics.advice.states.file_systems import find_read_only_file_systems
 from pveforensics.advice.states.pmxcfs import pmxcfs_facts
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.dependencies.service_table import (
     AUTOSTART,
     PMXCFS,
@@ -16,6 +17,7 @@ from pveforensics.history.dependencies.service_table import (
     unit_of,
     units_with,
 )
+from pveforensics.history.dependencies.units import listed_service
 from pveforensics.model import Finding, GuestState, Remedy, RepairStage
 
 _LRM = "pve-ha-lrm"
@@ -30,7 +32,7 @@ _FindingsByUnit = Mapping[str, Sequence[Finding]]
 
 def find_failed_services(context: StateContext) -> Iterator[Need]:
     """Yield a need for each running node with services that may still be out of order."""
-    findings = context.open_findings(*_RULES_OF_ANY_UNIT, *_UNIT_OF_RULE)
+    findings = _without_blocked_units(context, context.open_findings(*_RULES_OF_ANY_UNIT, *_UNIT_OF_RULE))
     by_node = group_by_key(
         (node, each) for each in findings if _unit_of_finding(each) in PROXMOX_UNITS for node in each.nodes
     )
@@ -48,6 +50,18 @@ def find_failed_services(context: StateContext) -> Iterator[Need]:
             yield _pmxcfs_need(context, node, of_node, facts)
         else:
             yield Need("services-down", subject=node, facts=facts, findings=tuple(of_node), nodes=(node,))
+
+
+def _without_blocked_units(context: StateContext, findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Yield the findings whose units are neither queued nor started by the repair of something that they need."""
+    parts = matches_of(context.open_findings("services-blocked"), "part")
+    blocked = {(part.node, unit) for part in parts for unit in part.fields["units"].split()}
+    for finding in findings:
+        unit = _unit_of_finding(finding)
+        if not any(
+            (node, unit) in blocked or listed_service(context.view, node, unit).is_waiting for node in finding.nodes
+        ):
+            yield finding
 
 
 def find_suspended_daemons(context: StateContext) -> Iterator[Need]:

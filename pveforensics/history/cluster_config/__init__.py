@@ -108,6 +108,8 @@ class Guest(Struct, frozen=True):
     came_from: str = ""
     incomplete_snapshots: Mapping[str, Evidence] = field(default_factory=dict)
     """The `snapstate` line of each snapshot whose creation or removal has not finished."""
+    directory: str = ""
+    """The directory in /etc/pve/nodes that has the configuration. It differs from `node` after a rename."""
     lxc_entries: tuple[LxcEntry, ...] = ()
 
     @property

@@ -5,6 +5,8 @@ from collections import defaultdict
 from collections.abc import Callable, Container, Iterable, Mapping
 from typing import TypeVar
 
+from msgspec.structs import replace
+
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.cluster_config import (
@@ -56,7 +58,7 @@ def copies_of_view(view: TimelineIndex) -> CopiesOfEtcPve:
 def configuration_of_view(view: TimelineIndex) -> Configuration:
     """Return the guests, storages, replication jobs and HA settings that the bundle shows."""
     copies = copies_of_view(view)
-    guests = _guests(copies)
+    guests = {sid: _on_current_name(view, guest) for sid, guest in _guests(copies).items()}
     groups = _ha_groups(copies)
     rule_sections = _section_lines(copies, "ha_rules")
     stated_rules = read_affinity_rules(rule_sections or ())
@@ -195,6 +197,11 @@ def _has_old_recovery(version: str) -> bool:
 def _cluster_size(view: TimelineIndex) -> int:
     """Return the number of configured nodes, or 0 if unknown. Logs show only the nodes that were online."""
     return len(view.cluster.members) if view.timeline.clusters else 0
+
+
+def _on_current_name(view: TimelineIndex, guest: Guest) -> Guest:
+    """Return a guest on its node even if its directory still has a former name of that node."""
+    return replace(guest, node=view.naming.aliases.get(guest.node.lower(), guest.node), directory=guest.node)
 
 
 def _nodes(view: TimelineIndex, guests: Mapping[str, Guest], rules: Iterable[AffinityRule]) -> tuple[str, ...]:

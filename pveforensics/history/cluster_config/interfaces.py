@@ -152,6 +152,12 @@ class NodeNetwork(Struct, frozen=True, dict=True):
         names = (name for name in {**self.stanzas, **self.live} if not GUEST_PORT.fullmatch(name))
         return [name for name in names if self.resource(name).kind is ResourceKind.BRIDGE]
 
+    @cached_property
+    def live_ips(self) -> Mapping[IpAddress, str]:
+        """The running interface of each address of the node."""
+        written = ((address, name) for name, interface in self.live.items() for address in interface.addresses)
+        return {ip: name for address, name in written if (ip := parse_ip(address.partition("/")[0]))}
+
     def find_live(self, name: str) -> LiveInterface | None:
         """Return the running interface with this name or alternative name. `eno1:0` is a label on `eno1`."""
         return self.live.get(name.partition(":")[0]) or self._live_by_altname.get(name)

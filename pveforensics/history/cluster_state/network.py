@@ -42,16 +42,6 @@ def subnets_of_node(view: TimelineIndex, node: str) -> tuple[Subnet, ...] | None
     return tuple(dict.fromkeys(subnet for subnet, _, _ in _interfaces(view, node)))
 
 
-def management_address(view: TimelineIndex, node: str) -> tuple[str, str]:
-    """Return the interface with the gateway, or else the only bridge with an address, together with that address."""
-    dumps = view.snapshots_of(node, "interfaces")
-    rows = [row for dump in dumps[-1:] for row in dump.rows if row.get("address")]
-    candidates = [row for row in rows if "gateway" in row] or [row for row in rows if "bridge-ports" in row]
-    if len(candidates) != 1:
-        return "", ""
-    return candidates[0]["iface"], candidates[0]["address"].split()[0].partition("/")[0]
-
-
 def _interfaces(view: TimelineIndex, node: str) -> Iterator[tuple[Subnet, Snapshot, Mapping[str, str]]]:
     """Yield each subnet of a node with the file and the row of its interface."""
     for dump in view.snapshots_of(node, "interfaces"):

@@ -8,11 +8,33 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
 from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.cluster_config.interfaces import network_of
-from pveforensics.history.dependencies import devices, disks, guests, jobs, mounts, network, storage
+from pveforensics.history.dependencies import (
+    corosync_addresses,
+    devices,
+    disks,
+    guests,
+    jobs,
+    logins,
+    mounts,
+    network,
+    node_name,
+    node_network,
+    remote_access,
+    services,
+    storage,
+)
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import Dependencies, Requirement, Resource, ResourceKind, ResourceState
 
-BUILDERS: tuple[Callable[[TimelineIndex], Iterable[Requirement]], ...] = (jobs.build,)
+BUILDERS: tuple[Callable[[TimelineIndex], Iterable[Requirement]], ...] = (
+    jobs.build,
+    services.build,
+    node_name.build,
+    node_network.build,
+    corosync_addresses.build,
+    remote_access.build,
+    logins.build,
+)
 """The functions that list requirements outright. Their users become users of the model."""
 
 DESCRIBERS: Mapping[ResourceKind, Callable[[TimelineIndex, Resource], ResourceState]] = {
@@ -38,6 +60,7 @@ DESCRIBERS: Mapping[ResourceKind, Callable[[TimelineIndex, Resource], ResourceSt
     ResourceKind.BOND: network.describe_interface,
     ResourceKind.VLAN: network.describe_interface,
     ResourceKind.NIC: network.describe_interface,
+    ResourceKind.SERVICE: services.describe_service,
 }
 """The function that looks up a resource of each kind, on any node."""
 

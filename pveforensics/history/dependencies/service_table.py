@@ -35,7 +35,7 @@ class Service(Struct, frozen=True, forbid_unknown_fields=True):
     """The name of its main process, if that is not the name of the unit."""
     roles: frozenset[ServiceRole] = frozenset()
     needs: tuple[str, ...] = ()
-    port: int | None = None
+    port: int = 0
     packages: tuple[str, ...] = ()
     files: tuple[str, ...] = ()
     certificates: tuple[str, ...] = ()
@@ -59,6 +59,7 @@ def _read_services() -> Iterator[Service]:
 SERVICES = {service.unit: service for service in _read_services()}
 """All services, in the order in which they start."""
 
+WEB_PORT = SERVICES[PROXY].port
 PROXMOX_UNITS: frozenset[str] = frozenset(_TABLE["proxmox"])
 
 _TRACKED = SERVICES.keys() - {"corosync"}  # The runs of corosync are read from its own messages.

@@ -101,7 +101,9 @@ def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
     dumps = view.snapshots_of(node, "unit_status")
     newest = {row["unit"]: (dump, row) for dump in dumps for row in dump.rows if row["active"]}
     for name, (dump, row) in newest.items():
-        is_stopped = row["active"] == "inactive" and unit_of(name) in units_with(ServiceRole.ESSENTIAL)
+        is_stopped = (
+            row["active"] == "inactive" and "job" not in row and unit_of(name) in units_with(ServiceRole.ESSENTIAL)
+        )
         if is_stopped and unit_of(name) == "pve-cluster" and row.get("since"):
             continue  # This has a state of its own, `stopped`.
         is_other_failure = row["active"] == "failed" and not unit_of(name) and name != "corosync.service"

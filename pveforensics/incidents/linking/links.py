@@ -442,7 +442,8 @@ def _matches_path(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
 def units_of(finding: Finding) -> set[str]:
     """Return the systemd units that a finding is about."""
     things = (subject.partition("@")[0] for subject in (finding.subject, *finding.member_subjects))
-    return {thing.removeprefix("service:") for thing in things if thing.startswith("service:")}
+    kept_down = {unit for match in finding.facts for unit in match.first.fields.get("units", "").split()}
+    return kept_down | {thing.removeprefix("service:") for thing in things if thing.startswith("service:")}
 
 
 def _is_about_units(finding: Finding, units: Sequence[str]) -> bool:
@@ -494,6 +495,8 @@ def _is_same_subject(what: str, cause: Finding, effect: Finding) -> bool:
     """
     if what == "device":  # Names such as `sdb` are unique only per node.
         return _is_same_subject("same", cause, effect) and not set(cause.devices).isdisjoint(effect.devices)
+    if what == "unit":
+        return _is_same_subject("same", cause, effect) and not units_of(cause).isdisjoint(units_of(effect))
     if what == "vmid":
         return not _vmids(cause).isdisjoint(_vmids(effect))
     if what in ("any", "other"):

@@ -5,6 +5,7 @@ summary: "{run.fields.tool}[[ on {node}]] reported {run.fields.failed}[[, includ
 headline:
   subject: "{run.fields.tool}[[ on {node}]]"
   says: "reported {run.fields.failed}"
+  detail: "[[{run.fields.first}]]"
   consequence: "The node is not ready for the upgrade.[[ The HA status on {mode.node} shows it in maintenance mode.]]"
 phrases:
   run.fields.tool: {"": "A checklist script"}

@@ -10,9 +10,11 @@ headline:
   since: "{svc.fields.ended} and has not been active"
   now: "is not active"
   recovered: "was running again"
+  because: "[[{udev.fields.what}]]"
   detail: "[[{svc.fields.reason}]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] failed"
 phrases:
+  udev.fields.what: {"udev queue": "udev timed out[[ waiting for {slow.fields.helper}]]"}
   svc.fields.ended: {crash: crashed, hang: timed out, unknown: was killed}
   svc.fields.closed_by:
     started: "It was started again[[ at {svc.end}]]."
@@ -32,6 +34,12 @@ find:
       - {state: ceph.unhealthy, where: {lost_unit: "{svc.fields.unit}"}, on: any}
       - {state: service.down, where: {unit: "{svc.fields.unit}", closed_by: ""}, on: same, between: [svc.start, svc.start]}
     optional: true
+  - as: udev
+    all:
+      - {event: udev.queue_timeout, on: same, between: [svc.start - 2s, svc.start]}
+      - {event: service.dependency_failed, on: same, between: [svc.start, svc.start]}
+    optional: true
+  - {as: slow, event: udev.slow_program, on: same, between: [udev.start - 2m, udev.start], optional: true}
 diagnose:
   - text: "Check the status and the journal of {svc.fields.unit}"
     on: "{node}"
@@ -46,6 +54,8 @@ fix:
   - text: "Fix the error or failed dependency in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
     where: {unit: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}
     while: lasting
+prevent:
+  - text: "[[Fix or remove the udev rule that runs {slow.fields.helper}, because it delays every boot]]"
 why: |
   Proxmox VE relies on system services for storage, networking, time synchronization and logging.
 not_to_confuse:

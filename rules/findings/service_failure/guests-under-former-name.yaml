@@ -1,7 +1,7 @@
 id: guests-under-former-name
 class: service_failure
 title: "{node} was renamed, but its guest configurations remain under the old name {renamed.fields.former}"
-summary: "Node {renamed.fields.former} was renamed to {node}[[ and started under that name at {renamed.start}]]. It reads /etc/pve/nodes/{node}, but the configurations of {renamed.fields.guests} are still in /etc/pve/nodes/{renamed.fields.former}, so it cannot start these guests. The rename does not affect their disks."
+summary: "Node {renamed.fields.former} was renamed to {renamed.fields.actual}[[ and started under that name at {renamed.start}]]. It reads /etc/pve/nodes/{renamed.fields.actual}, but the configurations of {renamed.fields.guests} are still in /etc/pve/nodes/{renamed.fields.former}, so it cannot start these guests. The rename does not affect their disks."
 check: "Guest configurations after a node rename"
 course: fault
 headline:
@@ -9,8 +9,9 @@ headline:
   says: "lost access to its guests"
   since: "has had no access to its guests"
   now: "has no access to its guests"
-  because: "the guest configurations remain under the old node name {renamed.fields.former}"
-  reason: "node {renamed.fields.former} was renamed to {node}"
+  because: "their configurations remain under its old hostname {renamed.fields.former}"
+  lead: "The node was renamed to {renamed.fields.actual} and no longer reads /etc/pve/nodes/{renamed.fields.former}."
+  reason: "node {renamed.fields.former} was renamed to {renamed.fields.actual}"
   weight: 20
 impact: {effect: down, text: "Cannot be started"}
 criticality: catastrophic
@@ -24,26 +25,9 @@ diagnose:
   - text: "Check which node directory holds the configuration of {renamed.fields.guests}"
     on: "{node}"
     command: "ls /etc/pve/nodes/*/qemu-server /etc/pve/nodes/*/lxc"
-    expect: "all configurations are under {node}. Guests that are listed under {renamed.fields.former} cannot be started."
+    expect: "all configurations are under {renamed.fields.actual}. Guests that are listed under {renamed.fields.former} cannot be started."
 avoid:
   - text: "Do not recreate these guests or delete their disks. The rename does not affect their data"
-fix:
-  - text: "Move the VM configurations to the new node name, which makes the VMs available immediately"
-    on: "{node}"
-    command: "mv /etc/pve/nodes/{renamed.fields.former}/qemu-server/*.conf /etc/pve/nodes/{node}/qemu-server/"
-    follows_check: true
-    while: lasting
-    caution: "Run this only if no other node is named {renamed.fields.former}, because that node would lose its guests. Copy the directory to /root first."
-    urgency: "off"
-    where: {types: {has: qemu-server}}
-  - text: "Move the container configurations to the new node name, which makes the containers available immediately"
-    on: "{node}"
-    command: "mv /etc/pve/nodes/{renamed.fields.former}/lxc/*.conf /etc/pve/nodes/{node}/lxc/"
-    follows_check: true
-    while: lasting
-    caution: "Run this only if no other node is named {renamed.fields.former}, because that node would lose its guests. Copy the directory to /root first."
-    urgency: "off"
-    where: {types: {has: lxc}}
 prevent:
   - text: "Replace the old name in /etc/hosts, storage.cfg (`nodes`), backup jobs and the HA configuration. Do not rename a node that is in a cluster"
 why: |

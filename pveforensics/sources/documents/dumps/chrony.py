@@ -12,7 +12,9 @@ TRACKING, SOURCES = "chrony_tracking", "chrony_sources"
 _OFFSET = re.compile(r"^\s*System time\s*: (?P<seconds>\d{1,12}\.\d+) seconds (?P<side>fast|slow) of NTP", re.ASCII)
 _LEAP = re.compile(r"^\s*Leap status\s*: (?P<status>Normal|Insert second|Delete second|Not synchroni[sz]ed)")
 _HEADER = re.compile(r"^\s*MS Name/IP address\s+Stratum\s+Poll\s+Reach\b")
-_SOURCE = LazyPattern(r"^\s*[\^=#][*+?x~-]\s+\S+\s+\d+\s+-?\d+\s+(?P<reach>[0-7]{1,3})\s", re.ASCII)
+_SOURCE = LazyPattern(
+    r"^\s*[\^=#][*+?x~-]\s+(?P<source>\S+)\s+\d+\s+-?\d+\s+(?P<reach>[0-7]{1,3})\s+(?P<last_reply>\S*)", re.ASCII
+)
 
 
 def read_tracking(page: DocumentPage) -> DocumentReading:
@@ -40,7 +42,7 @@ def read_sources(page: DocumentPage) -> DocumentReading:
         if _HEADER.match(text):
             output.begin()
         elif output.dumps and (found := _SOURCE.match(text)):
-            output.add({"reach": found["reach"]})
+            output.add(found.groupdict())
     for dump in output.dumps:
         responding = "some" if any(int(row["reach"]) for row in dump.rows) else "none"
         dump.fields["responding"] = responding if dump.rows else "unlisted"

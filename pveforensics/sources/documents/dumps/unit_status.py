@@ -26,6 +26,7 @@ _LOADED = LazyPattern(r"^\s*Loaded: (?P<load>[a-z-]+) \((?:[^;)]*; (?P<startup>[
 _ACTIVE = re.compile(
     r"^\s*Active: (?P<active>[a-z]+)(?: \((?:Result: (?P<result>[^)]*)|[^)]*)\))?(?: \(Result: (?P<late>[a-z-]+)\))?(?: since (?P<since>[^;]+)(?:; *(?P<age>.*))?)?\s*$"
 )
+_JOB = LazyPattern(r"^\s+Job: (?P<job>\d+)\s*$")
 _PROPERTY = LazyPattern(r"^(?P<name>Id|ActiveState|UnitFileState|Result)=(?P<value>\S*)\s*$")
 """A line of `systemctl show`."""
 _SHOW_ACTIVE_STATE = re.compile(r"^ActiveState=\w+\s*$")
@@ -101,9 +102,17 @@ def read(page: DocumentPage) -> DocumentReading:
         elif unit and (found := _ACTIVE.match(text)):
             output.add(_row_of_status(unit, startup, found))
             unit = ""
-        elif _NO_CLUSTER.search(text):
-            output.add(_row("corosync.service", active="", result=STANDALONE))
+        else:
+            _take_detail(output, text)
     return output.table(KIND)
+
+
+def _take_detail(output: CommandOutput, text: str) -> None:
+    """Read a later line of `systemctl status`: a queued `job`, or the condition that a standalone node does not meet."""
+    if output.rows and (found := _JOB.match(text)):
+        output.rows[-1]["job"] = found["job"]
+    elif _NO_CLUSTER.search(text):
+        output.add(_row("corosync.service", active="", result=STANDALONE))
 
 
 def _queried_units(command: str) -> list[str]:

@@ -1,6 +1,6 @@
 """The facts about a node name that pmxcfs could not resolve."""
 
-from pveforensics.history.cluster_state.network import management_address
+from pveforensics.history.dependencies.node_name import management_address
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 

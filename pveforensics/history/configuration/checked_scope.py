@@ -1,0 +1,90 @@
+"""Finds what the collected state shows to be working, and what it leaves open. An all-clear states both."""
+
+from collections.abc import Callable, Iterator, Mapping
+
+from pveforensics.history.cluster_config import Configuration
+from pveforensics.history.cluster_config.interfaces import network_of
+from pveforensics.history.dependencies.build import dependencies_of_view
+from pveforensics.history.dependencies.node_defects import listed_status
+from pveforensics.history.dependencies.node_network import is_gateway_responding
+from pveforensics.history.dependencies.remote_access import host_firewall
+from pveforensics.history.dependencies.service_table import WEB_PORT, ServiceRole, units_with
+from pveforensics.history.dependencies.units import listed_service
+from pveforensics.history.options import is_set
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model.scope import CheckedArea, CheckedScope, FirewallLimit
+
+
+def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScope:
+    """Return the areas that work on every node of the bundle, and those that some node does not show."""
+    results = {area: {check(view, node) for node in view.nodes} or {None} for area, check in _CHECKS.items()}
+    results[CheckedArea.STORAGES] = {_are_storages_active(configuration, node) for node in view.nodes} or {None}
+    guests = [guest for guest in configuration.guests.values() if not guest.template]
+    under_ha = configuration.sids_to_keep_running
+    expected = (guest for guest in guests if is_set(guest.options, "onboot") or guest.sid in under_ha)
+    statuses = [listed_status(view, guest) for guest in expected]
+    is_listed = configuration.whole or bool(guests)
+    results[CheckedArea.GUESTS] = (
+        {status == "running" if status else None for status in statuses} if is_listed else {None}
+    )
+    modified = {row["path"] for dump in view.dumps("package_files") for row in dump.rows if _is_program_file(row)}
+    return CheckedScope(
+        working=tuple(area for area in CheckedArea if results[area] == {True}),
+        unchecked=tuple(area for area in CheckedArea if None in results[area]),
+        running_guests=statuses.count("running"),
+        modified_files=tuple(sorted(modified)),
+        firewall=next(_firewall_limits(view), None),
+    )
+
+
+def _are_storages_active(configuration: Configuration, node: str) -> bool | None:
+    enabled = (
+        each for each in (configuration.storages or {}).values() if each.is_usable_on(node) and not each.disabled
+    )
+    statuses = {configuration.status_of(node, storage.id)[0] for storage in enabled}
+    return statuses == {"active"} if statuses and "" not in statuses else None
+
+
+def _are_bridges_connected(view: TimelineIndex, node: str) -> bool | None:
+    network = network_of(view, node)
+    if network.listing is None or not network.stanzas or not network.bridges:
+        return None
+    dependencies = dependencies_of_view(view)
+    bridges = map(network.resource, network.bridges)
+    return not any(dependencies.state_of(bridge).defect or dependencies.unmet(bridge) for bridge in bridges)
+
+
+def _are_services_running(view: TimelineIndex, node: str) -> bool | None:
+    states = {listed_service(view, node, unit).active for unit in units_with(ServiceRole.ESSENTIAL)}
+    return None if "" in states else states == {"active"}
+
+
+def _is_time_source_responding(view: TimelineIndex, node: str) -> bool | None:
+    dumps = view.snapshots_of(node, "chrony_sources")
+    return dumps[-1].fields["responding"] == "some" if dumps else None
+
+
+def _are_files_intact(view: TimelineIndex, node: str) -> bool | None:
+    dumps = [dump for dump in view.snapshots_of(node, "package_files") if "is_cut" not in dump.fields]
+    return not any(map(_is_program_file, dumps[-1].rows)) if dumps else None
+
+
+def _is_program_file(row: Mapping[str, str]) -> bool:
+    return row["path"].startswith("/usr/") and not row["path"].startswith(("/usr/share/doc/", "/usr/share/man/"))
+
+
+_CHECKS: Mapping[CheckedArea, Callable[[TimelineIndex, str], bool | None]] = {
+    CheckedArea.BRIDGES: _are_bridges_connected,
+    CheckedArea.GATEWAY: is_gateway_responding,
+    CheckedArea.SERVICES: _are_services_running,
+    CheckedArea.TIME_SOURCE: _is_time_source_responding,
+    CheckedArea.PACKAGE_FILES: _are_files_intact,
+}
+
+
+def _firewall_limits(view: TimelineIndex) -> Iterator[FirewallLimit]:
+    """Yield the nodes whose web interface only the management networks can reach."""
+    for node in view.nodes:
+        firewall = host_firewall(view, node)
+        if firewall is not None and firewall.admits_only_management(WEB_PORT):
+            yield FirewallLimit(node, tuple(firewall.management_names), firewall.switch.evidence)

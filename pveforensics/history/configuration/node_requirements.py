@@ -1,0 +1,154 @@
+"""Follows each function of a node down to the first requirement that is unmet, and finds the guests above it."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.cluster_config import Configuration, Guest
+from pveforensics.history.dependencies.build import dependencies_of_view
+from pveforensics.history.dependencies.node_defects import NodeDefect, NodeFunction, last_boot_start, listed_status
+from pveforensics.history.dependencies.references import parse_properties
+from pveforensics.history.dependencies.service_table import AUTOSTART, SERVICES
+from pveforensics.history.dependencies.services import UNIT_OF_FUNCTION
+from pveforensics.history.dependencies.units import listed_service
+from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.options import is_set
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.guest.guest_requests import requests_between
+from pveforensics.model import Interval
+from pveforensics.model.dependencies import Resource, ResourceKind, UnmetRequirement
+from pveforensics.sources.task_types import STARTING_TASKS
+from pveforensics.timebase import FOREVER_US, Instant
+
+_STATE_OF_FUNCTION = {
+    NodeFunction.GUEST_INVENTORY: "renamed",
+    NodeFunction.NAME_RESOLUTION: "misaddressed",
+    NodeFunction.CLUSTER_MEMBERSHIP: "without_link_address",
+    NodeFunction.REMOTE_ACCESS: "shut_off",
+    NodeFunction.LOGIN: "locked_out",
+}
+"""The functions whose defects already show everything that is affected."""
+
+
+def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield a state of `node:<name>` for each broken part."""
+    outages = {down.subject: down for down in intervals if down.state == "down" and down.end is None}
+    guests = group_by_key((guest.node, guest) for guest in configuration.guests.values())
+    for node in view.nodes:
+        without_ha = [guest for guest in guests[node] if not configuration.is_under_ha(guest.sid)]
+        yield from _blocked_services(view, node, without_ha, outages)
+        yield from _lost_network(view, node, guests[node])
+        for function, state in _STATE_OF_FUNCTION.items():
+            yield from (_as_state(state, *found) for found in _find_defects(view, function.on(node)))
+
+
+def _find_defects(view: TimelineIndex, user: Resource) -> Iterator[tuple[UnmetRequirement, NodeDefect]]:
+    """Yield the unmet requirements, apart from those that other trackers report, such as a failed unit or NIC."""
+    for unmet in dependencies_of_view(view).unmet(user):
+        if isinstance(unmet.defect, NodeDefect):
+            yield unmet, unmet.defect
+
+
+def _as_state(state: str, unmet: UnmetRequirement, defect: NodeDefect, **facts: str) -> Interval:
+    fields = {
+        "user": str(unmet.user),
+        "needs": str(unmet.resource),
+        "purpose": unmet.purpose.value,
+        "chain": "\n".join(map(str, unmet.resources)),
+        "defect": defect.kind.value,
+        "expected": defect.expected,
+        "actual": defect.actual,
+        "problem": defect.problem,
+    }
+    subject = f"node:{unmet.user.node}"
+    return Interval(subject, state, defect.since, None, {**fields, **defect.facts, **facts}, unmet.evidence)
+
+
+def _lost_network(view: TimelineIndex, node: str, guests: Sequence[Guest]) -> Iterator[Interval]:
+    """Yield the lowest defect between the uplink and the time source, because it explains those above it."""
+    broken = dependencies_of_view(view).unmet(NodeFunction.NETWORK.on(node))
+    if not broken:
+        yield from (_as_state("without_time", *found) for found in _find_defects(view, NodeFunction.CLOCK.on(node)))
+    if any(unmet.resource.kind is ResourceKind.NIC and len(unmet.chain) > 1 for unmet in broken):
+        return
+    for unmet, defect in _find_defects(view, NodeFunction.NETWORK.on(node)):
+        running = (guest for guest in guests if defect.problem == "silent" and listed_status(view, guest) == "running")
+        behind = (guest.sid for guest in running if _uses_gateway(guest, defect.facts["gateway"]))
+        yield _as_state(
+            "without_route", unmet, defect, sids=" ".join(behind), clustered="yes" if node in view.numbered else ""
+        )
+
+
+def _uses_gateway(guest: Guest, gateway: str) -> bool:
+    nics = (parse_properties(value) for key, value in guest.options.items() if key.startswith(("net", "ipconfig")))
+    return any(gateway in (nic.get("gw"), nic.get("gw6")) for nic in nics)
+
+
+def _blocked_services(
+    view: TimelineIndex, node: str, guests: Sequence[Guest], outages: Mapping[str, Interval]
+) -> Iterator[Interval]:
+    """Yield `services_blocked` for each broken part, named after the most visible function that needs it."""
+    unstarted = _unstarted_guests(view, node, guests)
+    functions = [function for function, unit in UNIT_OF_FUNCTION.items() if unit != AUTOSTART or unstarted]
+    defects = (found for function in functions for found in _find_defects(view, function.on(node)))
+    for (unmet, defect), *_ in group_by_key((found[0].resource, found) for found in defects).values():
+        units = _units_kept_down(view, unmet.resource)
+        logged = [outages[subject] for unit in units if (subject := f"service:{unit}@{node}") in outages]
+        services = [resource.name for resource in unmet.resources if resource.kind is ResourceKind.SERVICE]
+        state = _as_state(
+            "services_blocked",
+            unmet,
+            defect,
+            function=unmet.user.name,
+            unit=services[-1],
+            units=" ".join(units),
+            startable=" ".join(unit for unit in units if unit != AUTOSTART),
+            sids=" ".join(unstarted) if AUTOSTART in units else "",
+        )
+        start = _first_failure(view, node, units, logged) if units else defect.since
+        failures = (line for outage in logged[:1] for line in outage.evidence[:1])
+        status = listed_service(view, node, services[-1]).evidence if units else ()
+        yield replace(state, start=start, evidence=distinct_lines(*state.evidence, *status, *failures))
+
+
+def _units_kept_down(view: TimelineIndex, part: Resource) -> list[str]:
+    """Return the services that are down and need a broken part, except those that were turned off anyway."""
+    dependencies = dependencies_of_view(view)
+    units = []
+    for unit in SERVICES:
+        service = Resource(ResourceKind.SERVICE, unit, part.node)
+        listed = listed_service(view, part.node, unit)
+        is_turned_off = listed.startup in ("disabled", "masked") and part.name != f"{unit}.service"
+        if not listed.is_down or is_turned_off:
+            continue
+        if service == part or any(unmet.resource == part for unmet in dependencies.unmet(service)):
+            units.append(unit)
+    return units
+
+
+def _first_failure(view: TimelineIndex, node: str, units: Sequence[str], logged: Sequence[Interval]) -> Instant | None:
+    """Return when the first of these units went down. One that has not run at all has been down since the boot."""
+    booted = last_boot_start(view, node)
+    times = [outage.start for outage in logged]
+    for unit in units:
+        # systemd forgets when a masked or disabled unit stopped.
+        stops = [at for at, _ in view.events_with(node, "unit", unit, "service.stopped")[-1:]]
+        times.append(listed_service(view, node, unit).since or max(filter(None, (booted, *stops)), default=None))
+    return min(filter(None, times), default=None)
+
+
+def _unstarted_guests(view: TimelineIndex, node: str, guests: Sequence[Guest]) -> list[str]:
+    """Return the guests that pve-guests should have started in this boot, and that nobody has started instead."""
+    if not listed_service(view, node, AUTOSTART).is_down:
+        return []
+    booted = last_boot_start(view, node)
+    unstarted = []
+    for guest in guests:
+        status = listed_status(view, guest)
+        is_stopped = status == "stopped" or (not status and booted is not None)
+        requests = requests_between(view, guest.sid, booted.us if booted else 0, FOREVER_US)
+        was_started = any(request.type in STARTING_TASKS for request in requests)
+        if is_set(guest.options, "onboot") and not guest.template and is_stopped and not was_started:
+            unstarted.append(guest.sid)
+    return unstarted

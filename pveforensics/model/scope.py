@@ -1,0 +1,38 @@
+"""How far the collected state supports a report without a failure."""
+
+from enum import Enum, auto
+
+from msgspec import Struct
+
+from pveforensics.model.evidence import Evidence
+
+
+class CheckedArea(Enum):
+    """The parts of a node whose state command output can show."""
+
+    GUESTS = auto()
+    STORAGES = auto()
+    BRIDGES = auto()
+    GATEWAY = auto()
+    TIME_SOURCE = auto()
+    SERVICES = auto()
+    PACKAGE_FILES = auto()
+
+
+class FirewallLimit(Struct, frozen=True):
+    """The only networks from which the firewall of a node admits connections to the web interface."""
+
+    node: str
+    networks: tuple[str, ...]
+    evidence: tuple[Evidence, ...]
+
+
+class CheckedScope(Struct, frozen=True):
+    """What was found working, and what the bundle does not show. An area with a fault is in neither list."""
+
+    working: tuple[CheckedArea, ...] = ()
+    unchecked: tuple[CheckedArea, ...] = ()
+    running_guests: int = 0
+    """The number of running guests among those that HA or the boot starts."""
+    modified_files: tuple[str, ...] = ()
+    firewall: FirewallLimit | None = None

@@ -1,0 +1,46 @@
+"""The scope of an all-clear: what was found working, and what could not be checked."""
+
+from collections.abc import Iterator
+
+from pveforensics.model import KeyFact, join_names
+from pveforensics.model.scope import CheckedArea, CheckedScope
+
+_NAMES = {
+    CheckedArea.GUESTS: "the status of guests",
+    CheckedArea.STORAGES: "storages",
+    CheckedArea.BRIDGES: "bridges",
+    CheckedArea.GATEWAY: "the gateway",
+    CheckedArea.TIME_SOURCE: "the time source",
+    CheckedArea.SERVICES: "services",
+    CheckedArea.PACKAGE_FILES: "package files",
+}
+_OUT_OF_SIGHT = ("the inside of guests", "access from other networks")
+
+
+def describe_scope(scope: CheckedScope) -> Iterator[KeyFact]:
+    """Yield the key facts `working` and `not_checked`."""
+    if scope.working:
+        count = scope.running_guests
+        guests = "the guest that should be running" if count == 1 else f"all {count} guests that should be running"
+        names = [guests if area is CheckedArea.GUESTS else _NAMES[area] for area in scope.working]
+        yield KeyFact("working", _as_list(names))
+    if len(scope.unchecked) == len(CheckedArea):
+        yield KeyFact("not_checked", "The current state of guests, storages, network and services.")
+    elif scope.working or scope.unchecked:
+        unchecked = _as_list([*(_NAMES[area] for area in scope.unchecked), *_OUT_OF_SIGHT])
+        lines = scope.firewall.evidence if scope.firewall else ()
+        yield KeyFact("not_checked", unchecked, " ".join(_possible_obstacles(scope)), evidence=lines)
+
+
+def _as_list(names: list[str]) -> str:
+    text = join_names(names, None)
+    return f"{text[0].upper()}{text[1:]}."
+
+
+def _possible_obstacles(scope: CheckedScope) -> Iterator[str]:
+    """Yield what is common on healthy nodes, but can explain a complaint of which the node shows nothing."""
+    if limit := scope.firewall:
+        yield f"The firewall of {limit.node} admits the web interface only from {join_names(limit.networks, 4)}."
+    if scope.modified_files:
+        names = [path.rpartition("/")[2] for path in scope.modified_files]
+        yield f"Package files were modified or removed ({join_names(names, 3)}), with no known effect."

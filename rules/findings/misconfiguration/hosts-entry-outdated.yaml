@@ -1,0 +1,42 @@
+id: hosts-entry-outdated
+class: misconfiguration
+title: "/etc/hosts gives {node} the address {entry.fields.actual}, which it does not have"
+summary: "Line {entry.fields.number} of /etc/hosts resolves {node} to {entry.fields.actual}, but the address of the node is {entry.fields.expected}."
+check: "Address of each node in its /etc/hosts"
+course: fault
+kind: state
+headline:
+  subject: "/etc/hosts[[ on {node}]]"
+  says: "gave the node the address {entry.fields.actual} instead of {entry.fields.expected}"
+  since: "has given the node the address {entry.fields.actual} instead of {entry.fields.expected}"
+  now: "gives the node the address {entry.fields.actual} instead of {entry.fields.expected}"
+criticality: medium
+severity_reason: "the firewall, consoles and migrations use the address to which the node's name resolves"
+confidence: 0.95
+per: node
+find:
+  - {as: entry, state: node.misaddressed, on: same}
+diagnose:
+  - text: "Compare the address of the name with those of the interfaces"
+    on: "{node}"
+    command: "hostname --ip-address; ip -br address"
+why: |
+  pmxcfs resolves the name of its node when it starts. Other nodes connect to that address, and the firewall admits its subnet.
+not_to_confuse:
+  - "The public address of a node behind NAT."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_configuration
+examples:
+  - name: the node has a new address
+    base: node-network
+    files:
+      alpha/etc/hosts: |
+        127.0.0.1 localhost
+        10.7.0.11 alpha.example.com alpha
+    expect: {fires: {nodes: [alpha]}}
+  - name: the entry is current
+    base: node-network
+    expect: {fires: false}
+  - name: no list of addresses
+    base: three-nodes
+    expect: {could_not_check: true}

@@ -1,0 +1,73 @@
+id: services-blocked
+class: service_failure
+title: "A requirement of {part.fields.unit}[[ on {node}]] is unmet"
+summary: "{part.fields.function}[[ on {node}]] is unavailable because {part.fields.problem}.[[ The package needs {part.fields.lacks}.]][[ The apt hook {part.fields.hook} edits this file.]][[ The cycle consists of {part.fields.cycle}.]]"
+phrases:
+  part.fields.function:
+    web_interface: The web interface
+    guest_autostart: Guest autostart
+    status_updates: The status daemon (pvestatd)
+    scheduled_jobs: The job scheduler (pvescheduler)
+  part.fields.problem:
+    package_unfinished: "package {part.fields.package}[[ {part.fields.new}]] is only partly installed"
+    package_removed: "package {part.fields.package} was removed"
+    file_modified: "an edit broke {part.fields.name} of package {part.fields.package}"
+    file_missing: "{part.fields.name} of package {part.fields.package} is missing or empty"
+    masked: "{part.fields.unit} is masked"
+    disabled: "{part.fields.unit} is disabled"
+    stopped: "{part.fields.unit} was stopped"
+    skipped: "systemd did not start {part.fields.unit}"
+    cycle: "an ordering cycle[[ through {part.fields.culprit}]] kept {part.fields.unit} from starting"
+    waiting: "{part.fields.unit} is waiting for {part.fields.culprit}"
+    required: "{part.fields.unit} requires {part.fields.culprit}, which failed"
+    port: "{part.fields.actual} is using port {part.fields.port} of {part.fields.unit}"
+    certificate: "the certificate {part.fields.name} is {part.fields.actual}"
+    key: "the key of {part.fields.name} is {part.fields.actual}"
+check: "Units, packages, ports and certificates of the Proxmox VE services"
+course: fault
+kind: state
+headline:
+  subject: "{part.fields.function}[[ on {node}]]"
+  says: "became unavailable"
+  since: "has been unavailable"
+  now: "is unavailable"
+  because: "{part.fields.problem}"
+  consequence: "[[The apt hook {part.fields.hook} edits it.]]"
+  reason: "{part.fields.problem}[[ on {elsewhere}]]"
+  weight: 20
+impact: {effect: down, text: "Not started at boot", interrupts: cluster}
+criticality: high
+severity_reason: "the node cannot be managed, or does not start its guests"
+criticality_when:
+  - {to: medium, because: "the web interface and the guests do not need this service", when: {state: node.services_blocked, where: {needs: "{part.fields.needs}", function: [status_updates, scheduled_jobs]}, on: same}}
+confidence: 0.95
+per: node
+guests: "{part.fields.sids}"
+find:
+  - {as: part, state: node.services_blocked, on: same}
+diagnose:
+  - text: "Check the status and the journal of {part.fields.unit}"
+    on: "{node}"
+    command: "systemctl status {part.fields.unit} --no-pager"
+why: |
+  The Proxmox VE services depend on each other and share their packages, so one broken part can stop several of them.
+  Guests that are already running are not affected.
+not_to_confuse:
+  - "HA services that were disabled on a node without HA."
+  - "An edited file of the web interface that still works."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html
+examples:
+  - name: the proxy is masked
+    base: masked-proxy
+    expect: {fires: {nodes: [alpha]}}
+  - name: an unused HA service is disabled
+    files:
+      alpha/systemctl-status.txt: |
+        * pve-ha-lrm.service - PVE Local HA Resource Manager Daemon
+             Loaded: loaded (/lib/systemd/system/pve-ha-lrm.service; disabled; preset: enabled)
+             Active: inactive (dead)
+    expect: {fires: false}
+  - name: no status output
+    base: three-nodes
+    expect: {could_not_check: true}

@@ -1,0 +1,52 @@
+id: web-clients-blocked
+class: service_failure
+title: "{node} blocks access to its web interface[[ from {block.fields.expected}]]"
+summary: "The web interface[[ on {node}]] is blocked because {block.fields.problem}.[[ Its last users came from {block.fields.expected}.]][[ The firewall configuration was last changed at {block.start}.]]"
+phrases:
+  block.fields.problem:
+    policy: "the firewall admits[[ {block.fields.actual} but]] not that network"
+    rule: "the firewall rule in line {block.fields.number} of {block.fields.file} rejects the connections"
+    access_list: "{block.fields.file} denies that network"
+check: "Firewall rules and access lists for the users of the web interface"
+course: fault
+kind: state
+headline:
+  subject: "The web interface[[ on {node}]]"
+  says: "became unreachable[[ from {block.fields.expected}]]"
+  since: "has been unreachable[[ from {block.fields.expected}]]"
+  now: "is unreachable[[ from {block.fields.expected}]]"
+  because: "{block.fields.problem}"
+  lead: "[[The last requests to the web interface came from {block.fields.expected}.]]"
+impact: {interrupts: cluster}
+criticality: medium
+severity_reason: "the people who last managed the node can no longer reach it"
+confidence: 0.9
+per: node
+find:
+  - {as: block, state: node.shut_off, on: same}
+diagnose:
+  - text: "Review the access rules from the console"
+    on: "{node}"
+    command: "cat {block.fields.file}"
+why: |
+  An enabled firewall admits the web interface and SSH only from the node's own subnet and from the IP set `management`,
+  unless a rule allows more. Connections that are already open keep working, so the lockout shows only later.
+not_to_confuse:
+  - "A network that was shut out intentionally by somebody who still has access."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-pve-firewall.html
+examples:
+  - name: the access list denies the last clients
+    base: denied-web-clients
+    expect: {fires: {nodes: [alpha]}}
+  - name: the access list has the last clients
+    base: denied-web-clients
+    files:
+      alpha/etc/default/pveproxy: |
+        ALLOW_FROM="10.9.0.20"
+        DENY_FROM="all"
+        POLICY="allow"
+    expect: {fires: false}
+  - name: the clients are unknown
+    base: three-nodes
+    expect: {could_not_check: true}

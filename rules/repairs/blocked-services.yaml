@@ -1,0 +1,133 @@
+id: blocked-services
+rules: [services-blocked]
+answers: [daemon-crashed, daemon-start-limit, unit-in-bad-state, ordering-cycle, perl-modules-broken, package-missing, broken-upgrade, proxy-without-certificate]
+subject: "{part.fields.needs}"
+stage: quorum
+goal: Restore the Proxmox VE services[[ on {node}]]. Use the console if SSH refuses your key.
+cautions:
+  - text: Do not reboot {node} before the package is repaired, and do not confirm a removal of proxmox-ve.
+    when: part.fields.problem=package_unfinished|package_removed
+steps:
+  - role: change
+    when: part.fields.problem=package_unfinished
+    text: Complete the installation of {part.fields.package}[[, which needs {part.fields.lacks}]]. This restarts services.
+    on: "{node}"
+    command: ["dpkg --configure -a || true", apt-get update, apt-get --no-remove -f install]
+  - role: change
+    when: part.fields.problem=package_removed
+    text: Install {part.fields.package} again.
+    on: "{node}"
+    command: apt-get --no-remove install proxmox-ve {part.fields.package}
+  - role: verify
+    when: part.fields.problem=package_unfinished|package_removed
+    text: Verify that all packages are configured.
+    on: "{node}"
+    command: dpkg --audit
+    expect: no output.
+    otherwise: Correct the package repositories[[, or return to the previous version with `apt-get install {part.fields.package}={part.fields.old}`]].
+
+  - role: change
+    when: part.fields.hook
+    text: Move the apt hook aside, because it would edit {part.fields.name} again.
+    on: "{node}"
+    command: mv --backup=numbered {part.fields.hook} /root/
+  - role: change
+    when: part.fields.problem=file_modified|file_missing
+    text: Restore {part.fields.file} from its package. This discards all edits to the files of that package.
+    on: "{node}"
+    command: apt-get --no-remove install --reinstall {part.fields.package}
+  - role: verify
+    when: part.fields.problem=file_modified|file_missing
+    text: Verify the file, and then reload the web interface without the browser's cache.
+    on: "{node}"
+    command: dpkg --verify {part.fields.package}
+    expect: "{part.fields.name} is not listed."
+
+  - role: change
+    when: part.fields.problem=masked|disabled
+    text: Enable {part.fields.unit}, unless it was turned off for work that is still in progress.
+    on: "{node}"
+    command: systemctl unmask {part.fields.unit} && systemctl enable {part.fields.unit}
+  - role: change
+    when: part.fields.new_line
+    text: Remove {part.fields.other} from line {part.fields.number} of {part.fields.file}, which then reads `{part.fields.new_line}`.
+    on: "{node}"
+    command: ["sed -i.bak {part.fields.number}c{part.fields.new_line} {part.fields.file}", systemctl daemon-reload]
+  - role: check
+    when: part.fields.problem=cycle|skipped
+    unless: part.fields.new_line
+    text: Check for an ordering cycle, which makes systemd skip a unit at every boot.
+    on: "{node}"
+    command: systemd-analyze verify --man=no multi-user.target
+    expect: no cycle is reported.
+    otherwise: Remove the `After=` or `Before=` entry of your own unit in that cycle, and run `systemctl daemon-reload`.
+  - role: change
+    when: part.fields.problem=required
+    unless: part.fields.new_line
+    text: Fix the error that `systemctl status {part.fields.culprit}` shows, and start that unit.
+    on: "{node}"
+  - role: check
+    when: part.fields.problem=waiting
+    text: Check what {part.fields.culprit} is doing.
+    on: "{node}"
+    command: systemctl status {part.fields.culprit} --no-pager
+    expect: it is still `activating`, and is waiting for something that no guest needs.
+    otherwise: Stop. Let a disk check or pool import finish, or restore what the unit is waiting for.
+  - role: change
+    when: part.fields.problem=waiting
+    text: Cancel the start of {part.fields.culprit} from the console, so that the boot continues. Fix or disable it before the next boot.
+    on: "{node}"
+    command: systemctl stop {part.fields.culprit}
+  - role: change
+    when: part.fields.problem=port
+    text: Move {part.fields.actual} to another port, or stop and disable it. `ss -tlnpe sport = {part.fields.port}` shows its PID and its unit.
+    on: "{node}"
+
+  - role: change
+    when: part.fields.name=pveproxy-ssl.pem
+    text: Move the custom certificate aside. The node uses its self-signed one until you upload a valid pair.
+    on: "{node}"
+    command: mv --backup=numbered /etc/pve/local/pveproxy-ssl.pem /etc/pve/local/pveproxy-ssl.key /root/
+  - role: change
+    when: [part.fields.name=pve-ssl.pem, part.fields.problem=key]
+    unless: part.fields.actual=missing
+    text: Move the unusable key aside.
+    on: "{node}"
+    command: mv --backup=numbered /etc/pve/local/pve-ssl.key /root/
+  - role: change
+    when: part.fields.name=pve-ssl.pem
+    text: Generate a new certificate for the node.
+    on: "{node}"
+    command: pvecm updatecerts --force
+  - role: change
+    when: part.fields.problem=certificate|key
+    text: Restart pveproxy.
+    on: "{node}"
+    command: systemctl restart pveproxy
+
+  - role: change
+    when: part.fields.startable
+    text: Start the services that are not running.
+    on: "{node}"
+    command: systemctl reset-failed {part.words.units}; systemctl start {part.words.startable}
+  - role: verify
+    when: part.fields.startable
+    text: Verify the services.
+    on: "{node}"
+    command: systemctl is-active {part.words.startable}
+    expect: "`active` for each service."
+    otherwise: Stop, and collect again. The journal then has the reason.
+  - role: verify
+    when: part.fields.problem=certificate|key
+    text: Verify that the web interface accepts connections.
+    on: "{node}"
+    command: true | timeout 10 openssl s_client -brief -connect localhost:8006
+    expect: "`CONNECTION ESTABLISHED`."
+afterward:
+  - text: Shut down the guests[[ of {node}]] before the next reboot, because pve-guests is not active to do so.
+    when: guests
+    unless: part.fields.problem=waiting
+examples:
+  - name: the proxy is masked
+    base: masked-proxy
+    expect: {commands: [unmask pveproxy, start pveproxy, is-active]}

@@ -1,0 +1,30 @@
+id: duplicate-address
+rules: [address-conflict]
+subject: "{use.fields.newest} {use.fields.nic}"
+stage: guests
+goal: Give {use.fields.newest} its own {use.fields.family} address.
+steps:
+  - role: check
+    when: use.fields.owner=guest
+    text: Check that {use.fields.address} belongs to {use.fields.actual}.
+    expect: "{use.fields.newest} is the copy, or was given the address by mistake."
+    otherwise: Apply the following steps to {use.fields.actual} instead.
+  - role: change
+    when: use.fields.type=ct
+    text: Disconnect {use.fields.nic} of {use.fields.newest}, which ends the conflict.
+    on: "{node}"
+    command: pct set {use.fields.vmid} --{use.fields.nic} {use.fields.disconnected}
+  - role: change
+    when: use.fields.type=vm
+    text: Disconnect {use.fields.nic} of {use.fields.newest}, which ends the conflict.
+    on: "{node}"
+    command: qm set {use.fields.vmid} --{use.fields.nic} {use.fields.disconnected}
+  - role: change
+    text: Give {use.fields.key} of {use.fields.newest} unused IP and MAC addresses in the web interface, and then clear “Disconnect”.
+  - role: verify
+    text: Connect to {use.fields.actual} several times from another machine.
+    expect: every attempt succeeds once the ARP caches have expired, usually within a minute.
+examples:
+  - name: a copy runs next to its original
+    base: copied-container
+    expect: {commands: ["pct set 201 --net0 name=eth0,bridge=vmbr0,ip=10.0.0.50/24,link_down=1"]}

@@ -1,0 +1,52 @@
+id: locked-login
+rules: [login-locked]
+subject: "{lock.fields.needs}"
+stage: services
+goal: Restore the login[[ of {lock.fields.account}]], unless it was blocked intentionally. Use an SSH key or the console.
+cautions:
+  - text: The console refuses this account too. Without an SSH key or another administrator, boot a rescue system.
+    when: lock.fields.problem=password_locked|system_expired
+steps:
+  - role: change
+    when: lock.fields.problem=locked
+    text: Reset the count of failed logins. If the console refuses you too, wait for the lock to expire (10 minutes by default).
+    on: "{node}"
+    command: faillock --user {lock.fields.login} --reset
+  - role: change
+    when: lock.fields.problem=password_locked|password_expired
+    text: Set a new password.
+    on: "{node}"
+    command: passwd {lock.fields.login}
+  - role: change
+    when: lock.fields.problem=system_expired
+    text: Remove the expiry date of the system account.
+    on: "{node}"
+    command: chage --expiredate -1 {lock.fields.login}
+  - role: change
+    when: lock.fields.problem=disabled
+    text: Enable the account.
+    on: "{node}"
+    command: pveum user modify {lock.fields.account} --enable 1
+  - role: change
+    when: lock.fields.problem=expired
+    text: Remove the expiry date of the account.
+    on: "{node}"
+    command: pveum user modify {lock.fields.account} --expire 0
+  - role: change
+    when: lock.fields.problem=second_factor
+    text: Unlock the second factor. If somebody else entered the codes, they have the password, so change that first.
+    on: "{node}"
+    command: pveum user tfa unlock {lock.fields.account}
+  - role: change
+    when: lock.fields.problem=clock
+    text: Correct the clock with `chronyc makestep`. Migrate any HA guests off the node first, because a step can reset it.
+    on: "{node}"
+  - role: verify
+    text: Log in to the web interface[[ as {lock.fields.account}]].
+    expect: the login succeeds.
+examples:
+  - name: root was disabled
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pvedaemon[372]: authentication failure; rhost=::ffff:10.0.0.9 user=root@pam msg=user 'root@pam' is disabled
+    expect: {commands: [pveum user modify root@pam --enable 1]}

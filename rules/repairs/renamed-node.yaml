@@ -1,0 +1,53 @@
+id: renamed-node
+rules: [guests-under-former-name]
+stage: quorum
+starts: node_waits
+goal: Make the guests of {renamed.fields.former} available again.
+cautions:
+  - Do not recreate these guests or delete their disks. The rename does not affect their data.
+steps:
+  - role: change
+    when: renamed.fields.clustered
+    text: Restore the name {renamed.fields.former}, because a cluster member cannot be renamed.
+    on: "{node}"
+    command: hostnamectl set-hostname {renamed.fields.former}
+  - role: change
+    when: renamed.fields.clustered
+    text: Replace {renamed.fields.actual} with {renamed.fields.former} in /etc/hosts, and reboot the node.
+    on: "{node}"
+  - role: protect
+    unless: renamed.fields.clustered
+    text: Copy the directory of the old name to /root.
+    on: "{node}"
+    command: cp -r --backup=numbered /etc/pve/nodes/{renamed.fields.former} /root/
+  - role: change
+    unless: renamed.fields.clustered
+    each: renamed.words.types
+    text: Move the configurations in {item} to the new name, provided that no other node is named {renamed.fields.former}.
+    on: "{node}"
+    command: mv /etc/pve/nodes/{renamed.fields.former}/{item}/*.conf /etc/pve/nodes/{node}/{item}/
+  - role: change
+    unless: renamed.fields.clustered
+    each: renamed.words.storages
+    text: Make storage {item} available under the new name.
+    on: "{node}"
+    command: pvesm set {item} --nodes {node}
+  - role: verify
+    text: Verify that the node lists its guests.
+    on: "{node}"
+    command: qm list; pct list
+    expect: the lists have {renamed.fields.guests}.
+examples:
+  - name: a standalone node has a new name
+    lines:
+      alpha: |
+        Mar 14 02:10:00 attic pmxcfs[900]: [main] notice: resolved node name 'attic' to '10.0.0.11' for default node IP address
+        Mar 14 02:12:00 attic systemd-journald[86]: Journal stopped
+        Mar 14 02:13:00 alpha systemd-journald[86]: Journal started
+        Mar 14 02:13:07 alpha pmxcfs[900]: [main] notice: resolved node name 'alpha' to '10.0.0.11' for default node IP address
+    files:
+      alpha/etc/pve/nodes/attic/qemu-server/100.conf: |
+        memory: 2048
+        onboot: 1
+        scsi0: local:100/vm-100-disk-0.raw,size=8G
+    expect: {commands: [cp -r, /etc/pve/nodes/alpha/qemu-server/, qm start 100]}
