@@ -236,7 +236,8 @@ def _add_lead_ups(case: Case) -> Case:
 def _date_incident_time(case: Case) -> Case:
     """Return the case with an absolute time in place of a value such as `--at -2h`."""
     text = case.options.at
-    at = parse_incident_time(text, case.at_end.at, find_wall_clock(case.nodes)).iso() if text else None
+    first = min((start for node in case.nodes for start, _ in node.coverage), default=None)
+    at = parse_incident_time(text, case.at_end.at, find_wall_clock(case.nodes), first).iso() if text else None
     return replace(case, options=replace(case.options, at=at))
 
 

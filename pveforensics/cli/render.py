@@ -71,6 +71,7 @@ def render(
 def _lead_with(document: "Document", time: str) -> "Document":
     """Return the report led by the incident at the time of --at. Raises UsageError if that is invalid."""
     from pveforensics.clocks.dating.window import parse_incident_time
+    from pveforensics.report.clock import clock_of
     from pveforensics.report.phrases import time_us
     from pveforensics.summary.migration import complete_document, lead_with_time
     from pveforensics.timebase import Instant
@@ -80,5 +81,6 @@ def _lead_with(document: "Document", time: str) -> "Document":
     document = complete_document(document)
     end_us = time_us(document.at_end.at)
     end_of_logs = None if end_us is None else Instant(end_us)
-    at = parse_incident_time(time, end_of_logs, document.summary.clock).iso()
+    span = clock_of(document).span
+    at = parse_incident_time(time, end_of_logs, document.summary.clock, Instant(span[0]) if span else None).iso()
     return lead_with_time(document, at)

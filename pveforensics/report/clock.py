@@ -63,9 +63,9 @@ class ReportClock:
         return time_words(Instant(us), self.wall, seconds=seconds)
 
     def zone_if_different(self, us: int) -> str:
-        """Return ` CEST` for a time on the other side of a daylight saving change, and otherwise nothing."""
+        """Return ` CEST` for a time beyond a daylight saving change or in the hour that it repeats, else nothing."""
         is_same_zone = self.day is None or self._zone_name(us) == self._zone_name(self.day)
-        return "" if is_same_zone else f" {self._zone_name(us)}"
+        return "" if is_same_zone and not self.local(us).fold else f" {self._zone_name(us)}"
 
     def date(self, us: int) -> str:
         """Return `14 Mar`, with the year if it is not that of the report."""

@@ -1,7 +1,7 @@
 """The time zone of the report, and the words for times and durations. A time's `meaning` decides its wording."""
 
 from pveforensics.model import Phrase, WallClock
-from pveforensics.model.wording import date_words, is_same_day, time_words
+from pveforensics.model.wording import date_words, is_same_day, local_time, time_words
 from pveforensics.timebase import (
     DAY,
     MINUTE,
@@ -99,6 +99,7 @@ class TimePhrases:
 
     def _in_utc(self, *moments: Instant) -> Sentence:
         """Return the same times in UTC, such as ` (01:16 UTC)`, or nothing if they equal the local times."""
-        if all(time_words(moment, self.clock) == time_words(moment) for moment in moments):
+        is_repeated_hour = any(local_time(moment, self.clock).fold for moment in moments)
+        if not is_repeated_hour and all(time_words(moment, self.clock) == time_words(moment) for moment in moments):
             return ()
         return (Phrase(f" ({'–'.join(map(time_words, moments))} UTC)", quiet=True),)

@@ -59,7 +59,8 @@ class DatedBundle:
             *(span.end for span in common.coverage),
             *(event.at for event in common.events if event.at is not None),
         )
-        self.chosen = make_selection(request, max(moments, default=None), self._names.nodes, self._zone)
+        first = min((span.start for span in common.coverage), default=None)
+        self.chosen = make_selection(request, max(moments, default=None), self._names.nodes, self._zone, first)
         self.guest = _rows_of_guest(intake, pack, options)
 
     def calendar(self) -> LineCalendar:

@@ -89,14 +89,18 @@ class RowSelection(Struct, frozen=True):
 
 
 def make_selection(
-    request: TimelineRequest, last: Instant | None, known: Sequence[str], zone: dt.tzinfo = dt.UTC
+    request: TimelineRequest,
+    last: Instant | None,
+    known: Sequence[str],
+    zone: dt.tzinfo | None = None,
+    first: Instant | None = None,
 ) -> RowSelection:
     """Return the filter for a request.
 
-    `last` is the time of the last log line, `known` lists the nodes of the case, and `zone` is the cluster's time zone.
+    The logs reach from `first` to `last`, `known` lists the nodes of the case, and `zone` is the cluster's time zone.
     Raises UsageError for an invalid time or an unknown node.
     """
-    since, until = parse_window(Options(since=request.since, until=request.until), last, zone)
+    since, until = parse_window(Options(since=request.since, until=request.until), last, zone, first)
     names = {name.lower() for name in known}
     for node in request.nodes:
         if node.lower() not in names:

@@ -163,7 +163,8 @@ def _select_window(
     times = [(span.node, span.end) for span in coverage]
     times += [(draft.node, draft.at) for draft in drafts if draft.at is not None]
     last = max((at.plus(-offsets[node]) if node in offsets else at for node, at in times), default=None)
-    since, until = parse_window(options, last, zone)
+    first = min((span.start for span in coverage), default=None)
+    since, until = parse_window(options, last, zone, first)
     notes: tuple[str, ...] = ()
     if since is not None or until is not None:
         windows = {node: shift_window(since, until, offsets.get(node, 0.0)) for node in _nodes_of(drafts, coverage)}

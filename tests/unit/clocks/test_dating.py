@@ -254,7 +254,7 @@ def test_window_edges():
     assert parse_window(Options(since="-1d"), None) == (None, None)
     for bad in ("some day", "22:00 XYZ", "-2 fortnights", "2026-13-01T00:00:00Z", "9" * 400):
         with pytest.raises(UsageError, match="--since"):
-            parse_window(Options(since=bad), last)
+            parse_window(Options(since=bad), last, datetime.UTC)
     with pytest.raises(UsageError, match="is later than"):
         parse_window(Options(since="2026-11-22T09:00:00Z", until="2026-11-22T08:00:00Z"), last)
 
