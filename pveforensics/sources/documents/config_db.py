@@ -18,7 +18,7 @@ from pveforensics.sources.documents.foreign_database import DAMAGE, MOST_BYTES, 
 
 WAL_MAGIC = (b"\x37\x7f\x06\x82", b"\x37\x7f\x06\x83")
 MOST_WAL = 64 << 20
-MOST_ROWS = 50_000
+MOST_ROWS = 300_000
 DEEPEST = 32
 FILE, FOLDER = 8, 4
 LOST = "?"

@@ -3,7 +3,7 @@
 import hashlib
 import re
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -25,9 +25,6 @@ FAILED = "report_failure"
 SECTION = "pvereport section"
 """The kind of a report section that no reader recognizes. It is listed as a source but supports no finding."""
 
-MOST_OTHER_FILES = 5_000
-"""This many files of config.db are identified by their content, which is slow. Guest configurations do not count."""
-
 
 def kind_of_container(head: bytes) -> str:
     """Return `config.db`, `config.db-wal`, `pvereport`, `SEVERAL`, `IN_JSON`, or an empty string."""
@@ -48,11 +45,10 @@ def documents_of_config_db(path: str, data: bytes, wal: bytes, mtime: float | No
     The first lists when and by which node each file was last changed. The others have paths below that of the database.
     """
     found = config_db.read_config_db(data, wal)
-    parts, limits = _read_files_of_database(path, found.files)
-    problems = (*found.problems, *limits)
+    parts = _read_files_of_database(path, found.files)
     files = sorted(found.files, key=lambda each: each.name)
     rows = tuple({"path": each.name, **_last_change(each), "size": str(len(each.data or b""))} for each in files)
-    fields = {"files": str(len(rows)), "frames": str(found.frames), "whole": "no" if problems else "yes"}
+    fields = {"files": str(len(rows)), "frames": str(found.frames), "whole": "no" if found.problems else "yes"}
     text, epoch = f"config.db with {len(rows)} files", None
     if head := found.head:
         fields |= _last_change(head)
@@ -63,33 +59,21 @@ def documents_of_config_db(path: str, data: bytes, wal: bytes, mtime: float | No
         "config_db", 1, text, epoch_us=epoch, fields=fields, rows=rows, derived_texts=frozenset({text})
     )
     own = replace(
-        _bare_document(path, DATABASE, data, mtime), lines=len(rows), snapshots=(snapshot,), problems=problems
+        _bare_document(path, DATABASE, data, mtime), lines=len(rows), snapshots=(snapshot,), problems=found.problems
     )
     return (own, *parts)
 
 
-def _read_files_of_database(path: str, files: Iterable[config_db.TreeRow]) -> tuple[list[Document], list[str]]:
-    """Return the documents of the recognized files in the order of their creation, and the limit that was reached."""
-    documents: dict[int, Document] = {}
-    others = []
-    for file in files:
+def _read_files_of_database(path: str, files: Iterable[config_db.TreeRow]) -> Iterator[Document]:
+    """Yield the documents of the recognized files in the order of their creation."""
+    for file in sorted(files, key=lambda file: file.inode):
         if file.name.startswith(config_db.LOST):
             continue
         known = find_known_path(f"etc/pve/{file.name}")
         if known and (document := known.read(f"{path}/{file.name}", file.data or b"")):
-            documents[file.inode] = replace(document, mtime=float(file.mtime))
-        else:
-            others.append(file)
-    others.sort(key=lambda file: (file.name.endswith((".cfg", "corosync.conf")), file.version), reverse=True)
-    for file in others[:MOST_OTHER_FILES]:
-        if document := read_document(f"{path}/{file.name}", file.data or b"", float(file.mtime)):
-            documents[file.inode] = document
-    limits = []
-    if len(others) > MOST_OTHER_FILES:
-        limits.append(
-            f"limit: only the guest configurations and {MOST_OTHER_FILES:,} other files of config.db were read"
-        )
-    return [documents[inode] for inode in sorted(documents)], limits
+            yield replace(document, mtime=float(file.mtime))
+        elif document := read_document(f"{path}/{file.name}", file.data or b"", float(file.mtime)):
+            yield document
 
 
 def _last_change(row: config_db.TreeRow) -> dict[str, str]:

@@ -163,11 +163,14 @@ def test_the_settings_and_the_newest_files_are_kept_of_too_many_rows(database, m
     assert found.problems[0].startswith("limit: config.db has more than 9 rows")
 
 
-def test_guests_do_not_count_toward_the_limit_of_other_files(database, monkeypatch):
-    monkeypatch.setattr("pveforensics.sources.documents.containers.MOST_OTHER_FILES", 0)
-    own, *parts = documents_of_config_db("config.db", *database, None)
-    assert len(parts) == 600
-    assert own.snapshots[0].fields["whole"] == "no"
+def test_thousands_of_other_files_reach_no_limit():
+    connection = sqlite3.connect(":memory:")
+    connection.execute(SCHEMA)
+    files = [(inode, f"{inode}.txt") for inode in range(1, 5_101)]
+    connection.executemany("INSERT INTO tree VALUES (?, 0, 1, 1, 1, 8, ?, NULL)", files)
+    own, *_ = documents_of_config_db("config.db", connection.serialize(), b"", None)
+    connection.close()
+    assert (own.lines, own.problems) == (len(files), ())
 
 
 def test_an_oversized_file_does_not_hide_the_others():
