@@ -23,12 +23,20 @@ _FIELDS_BEFORE_TIME = {"node": 2, "guest": 4, "storage": 0}
 """In `.rrd`, the uptime is the first of these fields."""
 
 
-class TextSeries(Struct, frozen=True):
+class TextSeries(Struct):
     """The rows of one subject in one file, one per line of `rows`, and their line numbers in the file."""
 
     subject: MetricSubject
     rows: bytes
     lines: Sequence[int]
+
+    def drop_oldest(self, share: float) -> int:
+        """Remove a share of the rows, but never the newest one, and return the number of bytes that this frees."""
+        count = min(math.ceil(share * len(self.lines)), len(self.lines) - 1)
+        size = len(self.rows)
+        self.rows = self.rows.split(b"\n", count)[-1]
+        self.lines = self.lines[count:]
+        return size - len(self.rows)
 
 
 class StatusLine(Struct, frozen=True):
@@ -40,7 +48,7 @@ class StatusLine(Struct, frozen=True):
     uptime_s: int | None
 
 
-def read_journal(chunks: Iterable[bytes]) -> tuple[list[TextSeries], int]:
+def read_journal(chunks: Iterable[bytes], skipped_lines: int = 0) -> tuple[list[TextSeries], int]:
     """Return the series in a journal, and the number of damaged lines.
 
     A cut first or last line is no damage, because rrdcached writes whole blocks and a copy may have only the end.
@@ -48,19 +56,19 @@ def read_journal(chunks: Iterable[bytes]) -> tuple[list[TextSeries], int]:
     blocks: defaultdict[MetricSubject, list[bytes]] = defaultdict(list)
     numbers: defaultdict[MetricSubject, array[int]] = defaultdict(lambda: array("I"))
     damaged = 0
-    for command, rows in _group_by_command(chunks):
+    for command, rows in _group_by_command(chunks, skipped_lines):
         subject = find_subject(command.decode("ascii", "replace")) if command.startswith(b"update ") else None
         intact = _intact_rows(subject.kind, rows) if subject else {}
-        damaged += len(rows.keys() - intact.keys() - {1})
+        damaged += len(rows.keys() - intact.keys() - {skipped_lines + 1})
         if subject and intact:
             blocks[subject].append(b"\n".join(intact.values()))
             numbers[subject].extend(intact)
     return [TextSeries(subject, b"\n".join(blocks.pop(subject)), lines) for subject, lines in numbers.items()], damaged
 
 
-def _group_by_command(chunks: Iterable[bytes]) -> Iterator[tuple[bytes, dict[int, bytes]]]:
+def _group_by_command(chunks: Iterable[bytes], skipped_lines: int) -> Iterator[tuple[bytes, dict[int, bytes]]]:
     """Yield each command of each chunk, such as `update PATH`, with its rows by line number."""
-    line_count = 0
+    line_count = skipped_lines
     unfinished = b""
     for chunk in chunks:
         *lines, unfinished = (unfinished[:_LONGEST_LINE] + chunk.replace(b"\r", b"")).split(b"\n")

@@ -1,5 +1,6 @@
 """Reads the files of rrdcached, which are recognized by their paths and are never searched for log messages."""
 
+from collections import deque
 from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
@@ -10,7 +11,7 @@ from pveforensics.metrics.columns import find_subject
 from pveforensics.metrics.rrd_files import RRD_MAGIC, RrdError, read_rrd
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.metrics.store import StoredSeries
-from pveforensics.metrics.text_files import read_journal, read_status
+from pveforensics.metrics.text_files import TIME_DIGITS, TextSeries, read_journal, read_status
 from pveforensics.model import LIMIT, NotRead
 from pveforensics.sources.documents.dumps import load_records
 from pveforensics.sources.member_reader import MemberReader, MemberReading
@@ -22,6 +23,7 @@ KIND = "metrics"
 MOST_BYTES = 256 << 20
 """This much of an archive is held in memory for each of journals, nodes, guests and storages."""
 
+_CHUNK = 1 << 20
 _LARGEST_STATUS = 8 << 20
 _JOURNAL = LazyPattern(r"(?:^|/)rrd\.journal\.\d[^/]*$")
 
@@ -47,6 +49,7 @@ class MetricFileReader:
     def __init__(self, text_reader: MemberReader) -> None:
         self._text_reader = text_reader
         self._free_bytes = dict.fromkeys(("journal", "node", "guest", "storage"), MOST_BYTES)
+        self._journals: list[list[TextSeries]] = []
 
     def read(self, member: TextMember) -> MemberReading:
         """Return a document with the undecoded series of a file, or the reason why it has none."""
@@ -74,22 +77,54 @@ class MetricFileReader:
         return _reading(member, load_records.KIND if subject.kind == "node" else KIND, [file], file.problems)
 
     def _read_journal(self, member: TextMember) -> MemberReading:
-        series, damaged = read_journal(self._journal_chunks(member))
+        if self._free_bytes["journal"] < 0:
+            return _skipped(member, _describe_limit())
+        series, damaged = read_journal(*_end_of_journal(member))
+        self._free_bytes["journal"] -= _size_of(series)
+        if series:
+            self._journals.append(series)
         problems = []
         if damaged:
             problems.append(f"the metrics journal has {damaged:,} unreadable {'line' if damaged == 1 else 'lines'}")
-        if self._free_bytes["journal"] < 0:
-            problems.append(_describe_limit())
+        if self._free_bytes["journal"] < 0 or member.size > MOST_BYTES + _CHUNK:
+            problems.append(
+                f"{LIMIT}the metrics journals exceed {size_words(MOST_BYTES)}, so the oldest samples were left out"
+            )
+            self._drop_oldest_samples()
         if not series:
             return _skipped(member, problems[-1] if problems else "no samples in the file", damage=bool(problems))
         return _reading(member, KIND, series, problems, lines=max(each.lines[-1] for each in series))
 
-    def _journal_chunks(self, member: TextMember) -> Iterator[bytes]:
-        while chunk := member.read(1 << 20):
-            self._free_bytes["journal"] -= len(chunk)
-            if self._free_bytes["journal"] < 0:
-                return
-            yield chunk
+    def _drop_oldest_samples(self) -> None:
+        """Shorten the series in place, also those of earlier documents, because journals can arrive in any order."""
+        self._journals.sort(key=lambda journal: journal[0].rows[:TIME_DIGITS], reverse=True)
+        # Freeing a little more keeps many small journals from causing a pass each.
+        reserve = MOST_BYTES // 16
+        while self._journals and self._free_bytes["journal"] < reserve:
+            oldest = self._journals[-1]
+            share = (reserve - self._free_bytes["journal"]) / _size_of(oldest)
+            freed = sum(series.drop_oldest(share) for series in oldest)
+            self._free_bytes["journal"] += freed
+            if not freed:
+                self._journals.pop()
+
+
+def _size_of(journal: Sequence[TextSeries]) -> int:
+    return sum(len(series.rows) for series in journal)
+
+
+def _end_of_journal(member: TextMember) -> tuple[Iterator[bytes], int]:
+    """Return the last chunks of a journal that fit into the limit, and the number of lines before them."""
+    chunks: deque[bytes] = deque()
+    size = skipped_lines = 0
+    while chunk := member.read(_CHUNK):
+        chunks.append(chunk)
+        size += len(chunk)
+        while size > MOST_BYTES + _CHUNK:
+            oldest = chunks.popleft()
+            size -= len(oldest)
+            skipped_lines += oldest.count(b"\n")
+    return (chunks.popleft() for _ in range(len(chunks))), skipped_lines
 
 
 def _describe_limit() -> str:

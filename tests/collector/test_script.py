@@ -266,6 +266,15 @@ def test_a_current_log_beyond_the_size_limit_keeps_its_newest_lines(make_node):
     assert manifest(files)["var/log/syslog"][0] == "cut"
 
 
+def test_the_newest_journal_beyond_the_size_limit_is_collected_as_text(make_node):
+    path = "var/log/journal/0/system.journal"
+    journalctl = '[ "$1" = --file ] && seq 200000'
+    node = make_node(files={path: bytes(3_000_000)}, stubs={"pvesr": None, "pvecm": None, "journalctl": journalctl})
+    files = members(node.bundle("alpha.tgz", "--max-size=1"))
+    assert files[f"alpha/{path}.txt"].endswith(b"\n200000\n")
+    assert manifest(files)[path][0] == "cut"
+
+
 def test_a_command_with_endless_output_is_stopped_at_the_size_limit(make_node):
     node = make_node(stubs={"pvesr": None, "pvecm": None, "dmesg": "head -c 40000000 /dev/zero; exec sleep 60"})
     files = members(node.bundle("alpha.tgz", "--command-limit=10"))

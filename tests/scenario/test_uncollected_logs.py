@@ -27,3 +27,12 @@ def test_the_report_names_the_logs_and_their_nodes(tmp_path):
         assert "The collection on alpha reached its size limit" in output
         assert "lacks the older lines of var/log/syslog, as well as var/log/syslog.1." in output
         assert "The logs of beta are incomplete" in output
+
+
+def test_a_report_without_the_newest_journal_is_incomplete(tmp_path):
+    rows = LEFT_OUT.replace("syslog.1", "journal/0/system.journal")
+    (tmp_path / "collect").mkdir()
+    (tmp_path / "collect/manifest.tsv").write_text(MANIFEST.format("alpha") + rows)
+    case = analyze([str(tmp_path)], load_pack(examples=False))
+    assert not case.complete
+    assert "the newest log, var/log/journal/0/system.journal, was not collected" in str(case.not_read)

@@ -490,20 +490,38 @@ add_in_place() {
     note taken "${1#./}" "$2 bytes"
 }
 
-# take_end ./PATH: Copy the newest lines of a current text log that exceeds the size limit. Fail for any other file.
+# take_end ./PATH: Copy the newest lines of a current text log or a system journal that exceeds the size limit. Fail for any other file.
 # They take half of what is left of the limit, so that the following logs still have room.
+# shellcheck disable=SC2016  # the inner shell expands them
 take_end() {
-    case $1 in */syslog | */messages | *.log) ;; *) return 1 ;; esac
+    case $1 in
+    */syslog | */messages | *.log) copy=$1 reader='tail -c "$0" "$1"' ;;
+    */system*.journal | */system*.journal~)
+        # The end of a binary journal is unreadable alone. Converting it is slow, so only the newest few are converted.
+        converted=$((${converted:-0} + 1))
+        [ "$converted" -le 3 ] || return
+        # Each line has more than 32 bytes, so only tail shortens the text.
+        copy=$1.txt reader='journalctl --file "$1" -o short-iso-precise --no-pager -n $(($0 / 32)) | sed "/^-- No entries/d" | tail -c "$0"'
+        ;;
+    *) return 1 ;;
+    esac
     kib=$(((most - taken) / 2))
     [ "$kib" -le "$LOG_END_KIB" ] || kib=$LOG_END_KIB
     free=$(free_kib "$work")
     [ -z "$free" ] || [ "$kib" -le $((free / 4)) ] || kib=$((free / 4))
     [ "$kib" -ge 16 ] || return
     mkdir -p "$base/${1%/*}"
-    # shellcheck disable=SC2016  # the inner shell expands them
-    bounded 30 "$work/end" /dev/null sh -c 'tail -c "$0" "$1" | tail -n +2' $((kib * 1024)) "$1"
-    [ "$code" = 0 ] && [ -s "$work/end" ] && mv "$work/end" "$base/$1" || return
-    touch -r "$1" "$base/$1"
+    bounded 30 "$work/end" /dev/null sh -c "$reader" $((kib * 1024)) "$1"
+    [ "$code" = 0 ] && [ -s "$work/end" ] || return
+    bytes=$(wc -c <"$work/end")
+    if [ "$bytes" -lt $((kib * 1024)) ]; then
+        mv "$work/end" "$base/$copy" && touch -r "$1" "$base/$copy" || return
+        taken=$((taken + bytes / 1024))
+        note taken "${copy#./}" "$bytes bytes"
+        return
+    fi
+    sed -i 1d "$work/end" && [ -s "$work/end" ] && mv "$work/end" "$base/$copy" || return
+    touch -r "$1" "$base/$copy"
     taken=$((taken + kib))
     note cut "${1#./}" "only the newest $kib KiB were collected because the size limit was reached (--max-size)"
 }
@@ -527,6 +545,8 @@ logs() {
     : >"$work/logs"
     choose sys/fs/pstore var/lib/systemd/pstore -size -1024k
     choose var/log/pve/tasks -maxdepth 1 \( -name index -o -name index.1 -o -name active \)
+    # The current journal comes before all that can be large, because it has the newest evidence.
+    choose run/log/journal var/log/journal -name system.journal -newermt "@$since"
     choose var/log/pve/replicate var/log/corosync
     choose var/log -maxdepth 1 \( -name wtmp -o -name wtmp.db -o -name 'dpkg.log' -o -name 'dpkg.log.1' \)
     choose var/log/apt \( -name history.log -o -name 'history.log.[12]*' -o -name term.log -o -name 'term.log.1*' \)
@@ -534,7 +554,7 @@ logs() {
     choose var/log/pve/tasks -mindepth 2 -newermt "@$since"
     choose var/log/vzdump -name '*.log' -newermt "@$since"
     choose var/crash -name 'dmesg.*' -size -10240k
-    choose run/log/journal var/log/journal \( -name '*.journal' -o -name '*.journal~' \) -newermt "@$since"
+    choose run/log/journal var/log/journal \( -name '*.journal' -o -name '*.journal~' \) ! -name system.journal -newermt "@$since"
     choose var/log -maxdepth 1 \( -name 'syslog*' -o -name 'messages*' -o -name 'daemon.log*' -o -name 'kern.log*' \
         -o -name 'user.log*' -o -name 'pve-firewall.log*' \) -newermt "@$since"
     # Ceph monitors log health changes here, not in the journal. ceph.audit.log stays on the node, because it can contain keys.
@@ -760,7 +780,7 @@ collect_node() {
     commands
     together mask_gathered logs_and_metrics
     printf '# ended %s\n' "$(stamp)" >>"$base/collect/manifest.tsv"
-    if grep -q 'var/log/.*(--max-size)$' "$base/collect/manifest.tsv"; then
+    if grep -q '/log/.*(--max-size)$' "$base/collect/manifest.tsv"; then
         say "Warning: Some logs were left out, because --max-size or the free space limits them to $((most / 1024)) MiB."
     fi
     require_space

@@ -107,6 +107,19 @@ def test_guests_beyond_the_memory_limit_are_named_and_do_not_displace_other_file
     assert (problem.path, problem.reason[:6]) == (f"a/{DB}/pve2-vm/101", "limit:")
 
 
+@pytest.mark.parametrize("starts", [(0, 1000, 2000), (2000, 0, 1000)])
+@pytest.mark.parametrize("limit", [2000, 9000])
+def test_journals_beyond_the_memory_limit_lose_their_oldest_samples(monkeypatch, starts, limit):
+    monkeypatch.setattr(metric_files, "MOST_BYTES", limit)
+    monkeypatch.setattr(metric_files, "_CHUNK", 500)
+    files = {f"a/{JOURNAL}{order}": running(*range(start, start + 1000, 10)) for order, start in enumerate(starts)}
+    samples = store_from(files).samples(GUEST)
+    assert times(samples)[0] > 0
+    assert times(samples)[-20:] == list(range(2800, 3000, 10))
+    assert samples[-1].line == 100
+    assert {problem.reason[:6] for problem in sources_from(files).not_read} == {"limit:"}
+
+
 def test_a_storage_that_only_a_damaged_file_names_is_redacted(tmp_path):
     bundle, report = tmp_path / "bundle.tgz", tmp_path / "report.json"
     bundle.write_bytes(tarball({f"alpha/{DB}/{VM}": RRD, f"alpha/{DB}/pve2-storage/alpha/zorgcorp": RRD[:99]}))

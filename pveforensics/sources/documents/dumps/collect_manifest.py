@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from pveforensics.bundle.names import printable
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.stored_formats import require_known_format, stated_schema
-from pveforensics.model import NOT_COLLECTED, join_names
+from pveforensics.model import LIMIT, NOT_COLLECTED, join_names
 from pveforensics.sources.documents.cut_lists import mark_cut
 from pveforensics.sources.documents.dumps.command_output import prompt_command
 from pveforensics.sources.documents.dumps.dates import WrittenDate, find_date
@@ -30,6 +30,7 @@ STORED = re.compile(r"collect/manifest\.tsv$")
 _TITLE = LazyPattern(r"# pveforensics collect (?P<version>\S+)(?: on (?P<node>\S+))?")
 _MOMENT = re.compile(r"# (began|ended) ")
 _ETC_PVE_TIMEOUT = LazyPattern(r"/etc/pve (?:does not respond|could not be read \(find exit status 1(?:24|37)\))")
+_CURRENT_LOG = LazyPattern(r"var/log/syslog|(?:var|run)/log/journal/\w+/system\.journal(?:\.txt)?")
 _MOST_NAMED_LOGS = 2
 _COLUMNS = "outcome\twhat\twhy"
 
@@ -65,7 +66,16 @@ def read(page: DocumentPage) -> DocumentReading:
         if began and epoch is not None
         else ()
     )
-    return DocumentReading(snapshots=(snapshot,), hints=hints, problems=_describe_missing_logs(rows))
+    problems = (*_describe_missing_end(rows), *_describe_missing_logs(rows))
+    return DocumentReading(snapshots=(snapshot,), hints=hints, problems=problems)
+
+
+def _describe_missing_end(rows: Iterable[Mapping[str, str]]) -> tuple[str, ...]:
+    """Return a problem if no current system log fit into the archive. The report may then miss the newest failure."""
+    current = [row for row in rows if _CURRENT_LOG.fullmatch(row["what"])]
+    if not current or not all(row["outcome"] == "left out" and _is_over_size_limit(row) for row in current):
+        return ()
+    return (f"{LIMIT}the newest log, {current[0]['what']}, was not collected because it exceeded --max-size",)
 
 
 def _is_over_size_limit(row: Mapping[str, str]) -> bool:

@@ -5,9 +5,11 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from pveforensics.bundle.limits import size_words
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.formats.recognize import FileKind
-from pveforensics.sources.logs.journal.carve import COMPACT, REGULAR, as_words, best_layout
+from pveforensics.sources.logs.journal.buffer import JournalBuffer
+from pveforensics.sources.logs.journal.carve import COMPACT, REGULAR, JournalObjects, as_words, best_layout
 from pveforensics.sources.logs.journal.entries import EntryColumns, JournalClockStep, read_columns, repair_times
 from pveforensics.sources.logs.journal.fields import JournalFields
 from pveforensics.sources.logs.journal.header import JournalHeader, read_header
@@ -17,7 +19,7 @@ from pveforensics.sources.logs.scan import scan_log
 from pveforensics.sources.readings import MatchedLine, ScannedLog, WrittenStamp
 
 MOST = 1 << 30
-"""The number of bytes of a journal that are read. journald starts a new file at 512 MiB at the latest."""
+"""The entries in this many bytes at the end of a journal are read. By default, journald starts a new file earlier."""
 
 _LEAST = 8
 MOST_CLOCK_STEPS = 200
@@ -31,31 +33,44 @@ def scan_journal(path: str, chunks: Iterable[bytes], index: SignatureIndex, **ho
     Entries count as lines, numbered from 1 in the order of writing. Memory use depends on the size of the file, not on
     its decompressed size. Damage is listed in `problems` and never raises an exception.
     """
-    size, data = 0, bytearray()
-    for chunk in chunks:
-        size += len(chunk)
-        data += chunk[: MOST - len(data)]
+    buffer = JournalBuffer(chunks, MOST)
+    size, data = buffer.size, buffer.data
     header, cells = read_header(bytes(data[:4096])), as_words(data)
     lines: Iterable[bytes] = ()
-    problems = [f"only the first {len(data):,} of {size:,} bytes were read"] if len(data) < size else []
+    problems = (
+        [f"only the first {len(data):,} of {size:,} bytes were read, because TMPDIR is full"]
+        if len(data) < size
+        else []
+    )
     steps: Iterable[MatchedLine] = ()
     if len(cells) > _LEAST:
         stated_layout = None
         if header is not None:
             stated_layout = COMPACT if header.compact else REGULAR
-        found = best_layout(cells, stated_layout)
+        every = best_layout(cells, stated_layout)
+        found = _with_newest_entries(every)
+        if older := len(every.entry) - len(found.entry):
+            problems.append(
+                f"limit: the journal exceeds {size_words(MOST)}, so its oldest {older:,} entries were not read"
+            )
         unpacker = FieldUnpacker(size)
         fields = JournalFields(found, data, unpacker)
         entries, stepped = repair_times(read_columns(found, fields))
-        problems += _problems(size, header, len(entries.at), len(found.entry), unpacker)
+        problems += _problems(size, header, older + len(entries.at), len(every.entry), unpacker)
         if len(stepped) > MOST_CLOCK_STEPS:
-            problems.append(f"limit: only the first {MOST_CLOCK_STEPS} of {len(stepped):,} clock steps were examined")
-        steps = _clock_step_records(entries, fields, stepped[:MOST_CLOCK_STEPS])
+            problems.append(f"limit: only the newest {MOST_CLOCK_STEPS} of {len(stepped):,} clock steps were examined")
+        steps = _clock_step_records(entries, fields, stepped[-MOST_CLOCK_STEPS:])
         lines = write_lines(entries, fields)
     name = f"journal-binary {header.features}".rstrip() if header is not None else "journal-binary"
     scan = scan_log(path, lines, index, recognition=FileKind((name,), 1.0, "journal"), **how)
     records = tuple(sorted((*steps, *scan.records), key=lambda record: record.line))
     return replace(scan, format=name, records=records, problems=(*problems, *scan.problems))
+
+
+def _with_newest_entries(found: JournalObjects) -> JournalObjects:
+    """Return the objects without the entries that are more than `MOST` bytes before the last one."""
+    first = found.entry.searchsorted(found.entry.max(initial=0) - MOST // found.cells.itemsize)
+    return found._replace(entry=found.entry[first:], entry_size=found.entry_size[first:])
 
 
 def _problems(

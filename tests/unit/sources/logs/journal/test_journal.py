@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 from journal_files import BOOT, INDEX, NEXT_BOOT, START, entry, export, needs_remote, real, story, written
 
 from pveforensics.sources.logs.journal import scan_journal
+from pveforensics.sources.logs.journal.buffer import JournalBuffer
 from pveforensics.sources.logs.scan import make_matcher, scan_log
 from pveforensics.sources.logs.scan.plain_matcher import PlainMatcher
 from pveforensics.sources.members import MadeMember
@@ -161,7 +162,7 @@ def test_clock_steps_beyond_the_limit_are_counted():
     entries = [entry(k, at=START + (k + k // 3 * 60) * SECOND, mono=(k + 5) * SECOND) for k in range(3 * 211)]
     made = scan(written(entries))
     assert len(made.records) == 200
-    assert made.problems == ("limit: only the first 200 of 210 clock steps were examined",)
+    assert made.problems == ("limit: only the newest 200 of 210 clock steps were examined",)
 
 
 @pytest.mark.parametrize("word", [3, 4])
@@ -228,11 +229,20 @@ def test_a_storm_is_counted_by_the_minute():
     assert [r.text for r in made.records if "status update" not in r.text] == []
 
 
-def test_only_the_beginning_of_an_endless_journal_is_read(monkeypatch):
+def test_only_the_newest_entries_of_an_endless_journal_are_read(monkeypatch):
     data = written(story(100))
+    whole = scan(data)
     monkeypatch.setattr("pveforensics.sources.logs.journal.MOST", 7500)
     made = scan(data)
-    assert made.problems[0].startswith(f"only the first 7,500 of {len(data):,} bytes")
+    (problem,) = made.problems
+    assert problem.endswith(f"its oldest {whole.lines - made.lines} entries were not read")
+    assert made.runs[-1].newest_text == whole.runs[-1].newest_text
+
+
+def test_the_beginning_of_a_large_journal_remains_without_temporary_space(monkeypatch, tmp_path):
+    monkeypatch.setattr("tempfile.tempdir", str(tmp_path / "missing"))
+    buffer = JournalBuffer([b"ab", b"cd", b"ef"], 3)
+    assert (buffer.data, buffer.size) == (b"abcd", 6)
 
 
 def test_the_file_state_is_reported_but_proves_nothing():
