@@ -8,7 +8,8 @@
 #   `job`, a `device` or `unit` of one node, a cited `line`, or nothing (`any`). With `other`, the effect must be on a node that the cause does not
 #   involve.
 # - `within`: The maximum time between the end of the cause and the start of the effect.
-# - `after_recovery`: How long a cause that is known to be over can still have this effect, up to `within`. The default is 0.
+# - `after_recovery`: How long a cause that is known to be over can still have this effect, up to `within`. The default is 0,
+#   or `within` in a file that never uses this key.
 # - `while_it_lasts`: The effect ends with its cause. `within` then applies only to a cause without a duration.
 # - `blocks_io`: The cause is a storage failure. Without a logged end, it lasts until the end of the logs. If it names guests, the effect must
 #   involve one of them. Catastrophic command output without a time explains an effect that has no other link and no end.

@@ -13,7 +13,7 @@ from pveforensics.authoring.step_fact_lint import step_fact_problems
 from pveforensics.authoring.story_lint import story_problems
 from pveforensics.authoring.verdict_lint import find_errors_without_rule, look_problems, verdict_problems
 from pveforensics.errors import RulePackError
-from pveforensics.rulepack import clauses, rule_folders
+from pveforensics.rulepack import clauses, find_unused_files, rule_folders
 from pveforensics.rulepack.clauses import BenignRule, Clause, KnownFault, Question, Rule, all_clauses
 from pveforensics.rulepack.load import (
     PARSERS,
@@ -121,6 +121,9 @@ def lint_pack(only: Sequence[str] = (), more: Sequence[str] = ()) -> list[LintPr
     except RulePackError as error:
         return [*problems, _problem_of_error(error)]
     found = [*_run_checks(pack, problems), *_check_templates(pack, (*procedures, *stories))]
+    unused = find_unused_files([folder for folder in own if folder.resolve() != every[0].resolve()])
+    message = "not used, because an additional pack cannot add repairs or stories"
+    found += [LintProblem(str(path), 1, message, advice=True) for path in unused]
     return sorted(found, key=lambda each: (each.path, each.line, each.message))
 
 

@@ -109,7 +109,7 @@ def analyze(
     )
     options = add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)
-    notices.warn_about_unknown_names(pack)
+    notices.warn_about_pack(pack)
     if collection:
         collecting.run_collection(collection, options, quiet=quiet)
     with redaction.reading(quiet=quiet) as progress:

@@ -115,7 +115,7 @@ def _compare_inputs(
     from pveforensics.rulepack import load_pack
 
     pack = load_pack(options.rules, examples=False)
-    notices.warn_about_unknown_names(pack)
+    notices.warn_about_pack(pack)
     if redaction.redactor:
         from pveforensics.cli.compare_redaction import read_redacted_pair
 

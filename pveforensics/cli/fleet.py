@@ -175,7 +175,7 @@ def _make_options(output: str, analysis: "Options", timeout: str) -> "RunOptions
     timeout_s = _parse_timeout(timeout)
     analysis = _with_absolute_paths(analysis)
     pack = load_pack(analysis.rules, examples=False)
-    notices.warn_about_unknown_names(pack)
+    notices.warn_about_pack(pack)
     accepted = "\n".join(repr((entry.rule, entry.subjects, entry.acceptance)) for entry in load_entries(analysis, pack))
     directory = normalize_location(outputs.home_of(output) or output)
     return RunOptions(directory, analysis, pack.sha256, timeout_s, accepted=accepted)

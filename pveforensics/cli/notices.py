@@ -2,6 +2,7 @@
 
 import warnings
 from collections.abc import Iterable
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from pveforensics.cli import outputs
@@ -21,8 +22,18 @@ def print_warnings_in_one_line() -> None:
     warnings.showwarning = lambda message, *_, **__: warn(str(message))
 
 
-def warn_about_unknown_names(pack: "RulePack") -> None:
-    """Warn about each name in a user's rules that nothing provides."""
+def warn_about_pack(pack: "RulePack") -> None:
+    """Warn about an outdated copy of the built-in rules, unused files, and each name that nothing provides."""
+    from pveforensics.rulepack import count_missing_files, find_unused_files
+
+    main, *added = map(Path, pack.folders)
+    if missing := count_missing_files(main):
+        warn(
+            f"{main} replaces the built-in rules, but this copy lacks {missing} of their files. Only missing repairs "
+            "and stories are taken from the built-in rules. Move your own rules into a separate pack."
+        )
+    for path in find_unused_files(added):
+        warn(f"{path} is not used, because an additional pack cannot add repairs or stories.")
     for each in pack.unknown_names:
         warn(f"{each}.")
 

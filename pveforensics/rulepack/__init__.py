@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from msgspec.structs import replace
 
@@ -32,6 +32,8 @@ from pveforensics.rulepack.taken_names import TakenNames, find_taken_names
 
 FOLDERS = ("events", "findings", "questions", "benign")
 """A pack must have at least one of these directories."""
+
+_Template = TypeVar("_Template", bound=Procedure | StoryTemplate)
 
 
 class UnknownName(NamedTuple):
@@ -131,8 +133,8 @@ def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
         taken=taken,
         error_structure=single_files.load_error_structure(folders[0]),
         folders=tuple(map(str, folders)),
-        procedures=procedure_files.load_procedures(folders[0]),
-        stories=story_files.load_stories(folders[0]),
+        procedures=_load_with_shipped(procedure_files.load_procedures, folders[0]),
+        stories=_load_with_shipped(story_files.load_stories, folders[0]),
     )
     # The first directory is the shipped pack. Only the entries of other packs need the remaining steps.
     added = [each for each in pack.entries if not Path(each.path).is_relative_to(folders[0])]
@@ -146,6 +148,15 @@ def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
     return pack._replace(
         rules=rules, signatures=_search_for_named_kinds(added, pack), unknown_names=_find_unknown_names(added, pack)
     )
+
+
+def _load_with_shipped(load: Callable[[Path], tuple[_Template, ...]], folder: Path) -> tuple[_Template, ...]:
+    """Return the repairs or stories of the shipped pack or of its copy. An older copy gets those that it lacks."""
+    own = load(folder)
+    if folder.resolve() == rules_folder().resolve():
+        return own
+    ids = {template.id for template in own}
+    return (*own, *(template for template in load(rules_folder()) if template.id not in ids))
 
 
 def _search_for_named_kinds(entries: Sequence[Rule | Question | BenignRule], pack: RulePack) -> tuple[Signature, ...]:
@@ -221,3 +232,17 @@ def is_shipped_pack(folder: Path) -> bool:
     """Return whether a directory is the shipped pack or an edited copy, which has most of the shipped files."""
     names = [path.relative_to(rules_folder()) for path in rules_folder().rglob("*.yaml")]
     return sum((folder / name).is_file() for name in names) * 2 > len(names)
+
+
+def count_missing_files(copy: Path) -> int:
+    """Return how many files of the shipped pack a copy of it lacks, usually because it is from an earlier release."""
+    if copy == rules_folder():
+        return 0
+    return sum(not (copy / path.relative_to(rules_folder())).is_file() for path in rules_folder().rglob("*.yaml"))
+
+
+def find_unused_files(added: Sequence[Path]) -> list[Path]:
+    """Return the repairs and stories of additional packs, which are not loaded."""
+    return [
+        path for folder in added for name in ("repairs", "stories") for path in sorted(folder.glob(f"{name}/**/*.yaml"))
+    ]

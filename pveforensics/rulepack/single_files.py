@@ -87,8 +87,16 @@ _CONSEQUENCE: Table = {
 
 def load_consequences(folders: Sequence[Path]) -> tuple[CausalPath, ...]:
     """Return the causal paths of all packs. Raises RulePackError with file, line and key."""
-    rows = (row for path in rule_files(folders, "consequences.yaml") for row in file_entries(path))
-    return tuple(CausalPath(**fields.parse_mapping(_CONSEQUENCE, data, origin)) for data, origin in rows)
+    return tuple(path for file in rule_files(folders, "consequences.yaml") for path in _read_causal_paths(file))
+
+
+def _read_causal_paths(file: Path) -> list[CausalPath]:
+    rows = [fields.parse_mapping(_CONSEQUENCE, data, origin) for data, origin in file_entries(file)]
+    paths = [CausalPath(**row) for row in rows]
+    if any("after_recovery" in row for row in rows):
+        return paths
+    # The file may be older than that key, when `within` also applied to a cause that had ended.
+    return [replace(path, after_recovery=path.within) for path in paths]
 
 
 def load_alarm_words(folders: Sequence[Path]) -> AlarmWords:

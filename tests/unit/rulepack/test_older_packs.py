@@ -7,12 +7,14 @@ from msgspec.structs import replace
 
 from pveforensics.authoring.lint import lint_pack
 from pveforensics.authoring.run_examples import case_of_example
-from pveforensics.cli.notices import warn_about_unknown_names
+from pveforensics.cli.notices import warn_about_pack
 from pveforensics.findings.older_fields import OlderFields
 from pveforensics.model import Cluster, Event, Evidence, Facts, History, Interval, Outcome
-from pveforensics.rulepack import load_pack
+from pveforensics.rulepack import _load_with_shipped, load_pack
 from pveforensics.rulepack.clauses import EventClause, all_clauses
 from pveforensics.rulepack.older_fields import older_fields
+from pveforensics.rulepack.procedure_files import load_procedures
+from pveforensics.rulepack.single_files import load_consequences
 from pveforensics.rulepack.vocabulary import vocabulary
 
 LOG = """\
@@ -62,7 +64,7 @@ def test_an_unknown_name_is_a_note_and_a_check_that_was_not_run(case):
 
 
 def test_the_terminal_warns_about_an_unknown_name(folder, capsys):
-    warn_about_unknown_names(load_pack([folder]))
+    warn_about_pack(load_pack([folder]))
     assert "warning: The rule my-typo" in capsys.readouterr().err
 
 
@@ -120,3 +122,27 @@ def test_readonly_follows_from_a_file_system_on_the_disk(disk, partition, value)
 def test_the_watchdog_lists_the_kinds_of_its_lines():
     events = [Event(kind="watchdog_expired", node="alpha", at=None, evidence=(LINE,))]
     assert derive("node.watchdog_expiring", {}, events=events)["said"] == "watchdog_expired"
+
+
+def test_a_causal_path_from_before_after_recovery_still_reaches_past_the_recovery(tmp_path):
+    path = "- {causes: quorum_loss, effects: task_failure, shared: same, because: it follows, within: 10m%s}\n"
+    (tmp_path / "consequences.yaml").write_text(path % "")
+    assert [path.after_recovery for path in load_consequences([tmp_path])] == [600]
+    (tmp_path / "consequences.yaml").write_text(path % "" + path % ", after_recovery: 1m")
+    assert [path.after_recovery for path in load_consequences([tmp_path])] == [0, 60]
+
+
+def test_a_copy_without_repairs_gets_the_shipped_ones(tmp_path):
+    shipped = {procedure.id for procedure in load_pack(examples=False).procedures}
+    assert {procedure.id for procedure in _load_with_shipped(load_procedures, tmp_path)} == shipped
+
+
+def test_an_outdated_copy_and_an_unused_repair_are_named(tmp_path, capsys):
+    (tmp_path / "own/repairs").mkdir(parents=True)
+    (tmp_path / "own/repairs/cooling.yaml").touch()
+    pack = load_pack(examples=False)
+    warn_about_pack(pack)
+    warn_about_pack(pack._replace(folders=(str(tmp_path / "copy"), str(tmp_path / "own"))))
+    outdated, unused = capsys.readouterr().err.splitlines()
+    assert "copy replaces the built-in rules" in outdated
+    assert "cooling.yaml is not used" in unused
