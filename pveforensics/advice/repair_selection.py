@@ -85,12 +85,13 @@ def list_repair_steps(repairs: Sequence[Repair]) -> list[AdvisedStep]:
     distinct: dict[tuple[str, str], AdvisedStep] = {}
     planned = (repair for repair in repairs if repair.alternative_to is None)
     for repair in sorted(planned, key=lambda repair: not repair.immediate):
-        for step in _as_advised_steps(repair):
+        for step in as_advised_steps(repair):
             distinct.setdefault((step.remedy.node, step.remedy.command or step.remedy.text), step)
     return list(distinct.values())
 
 
-def _as_advised_steps(repair: Repair) -> Iterator[AdvisedStep]:
+def as_advised_steps(repair: Repair) -> Iterator[AdvisedStep]:
+    """Yield all steps of one repair in the form of `steps`."""
     haste = _HASTES.get(repair.stage, "off")
     has_node_returned = False
     for position, step in enumerate(repair.steps):

@@ -260,6 +260,7 @@ class Remedy(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     caution: str = ""
     command: str = ""
     expect: str = ""
+    repair: str = ""
 
 
 class AdvisedStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -48,6 +48,8 @@ class Remedy(Struct, frozen=True, gc=False):
     """The step needs a node that an earlier step of its repair brings back."""
     standalone: str = ""
     """The text that replaces `text` on a node that belongs to no cluster."""
+    repair: str = ""
+    """In the remedies of a finding, the ID of the repair that the step was copied from."""
 
 
 class Precondition(Struct, frozen=True):

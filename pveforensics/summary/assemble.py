@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.advice.finding_remedies import add_repairs_to_findings
 from pveforensics.advice.pacemaker import drop_proxmox_steps
 from pveforensics.advice.prevention import choose_prevention
 from pveforensics.advice.repair_selection import select_repairs
@@ -84,7 +85,7 @@ def write_summary(
         case = planner.add_repairs(case, index, incidents)
     opening = choose(index, times, incidents)
     case = describe_incidents(case, index, incidents, opening, teller)
-    return write_first_screen(case, index, incidents, opening)
+    return add_repairs_to_findings(write_first_screen(case, index, incidents, opening))
 
 
 def describe_incidents(
