@@ -268,7 +268,7 @@ def test_a_current_log_beyond_the_size_limit_keeps_its_newest_lines(make_node):
 
 def test_the_newest_journal_beyond_the_size_limit_is_collected_as_text(make_node):
     path = "var/log/journal/0/system.journal"
-    journalctl = '[ "$1" = --file ] && seq 200000'
+    journalctl = """[ "$1" = --file ] && awk 'BEGIN { while (n++ < 200000) print n }'"""
     node = make_node(files={path: bytes(3_000_000)}, stubs={"pvesr": None, "pvecm": None, "journalctl": journalctl})
     files = members(node.bundle("alpha.tgz", "--max-size=1"))
     assert files[f"alpha/{path}.txt"].endswith(b"\n200000\n")

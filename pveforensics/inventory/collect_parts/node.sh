@@ -513,7 +513,7 @@ take_end() {
     mkdir -p "$base/${1%/*}"
     bounded 30 "$work/end" /dev/null sh -c "$reader" $((kib * 1024)) "$1"
     [ "$code" = 0 ] && [ -s "$work/end" ] || return
-    bytes=$(wc -c <"$work/end")
+    bytes=$(find "$work/end" -printf %s)
     if [ "$bytes" -lt $((kib * 1024)) ]; then
         mv "$work/end" "$base/$copy" && touch -r "$1" "$base/$copy" || return
         taken=$((taken + bytes / 1024))
