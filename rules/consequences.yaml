@@ -6,7 +6,8 @@
 # - `cause_units`, `effect_units`: Restricts the findings of one side that are about a service to these systemd units.
 # - `shared`: What the findings must have in common: a node (`same`), a `guest`, a `vmid` (also that of a subject), a `storage`, a replication
 #   `job`, a `device` or `unit` of one node, a cited `line`, or nothing (`any`). With `other`, the effect must be on a node that the cause does not
-#   involve.
+#   involve. `dependency` is like `same`, unless the configuration shows that the storage or file system of the effect does not use the NIC,
+#   bridge or disk of the cause. With `server`, two storages of a node have the same server.
 # - `within`: The maximum time between the end of the cause and the start of the effect.
 # - `after_recovery`: How long a cause that is known to be over can still have this effect, up to `within`. The default is 0,
 #   or `within` in a file that never uses this key.
@@ -123,7 +124,7 @@
   effects: storage_failure
   cause_rules: card-link-slow
   effect_rules: [slow-storage, storage-commands]
-  shared: same
+  shared: dependency
   within: 10m
   while_it_lasts: true
   because: a slow link delays any storage traffic that uses the NIC
@@ -171,7 +172,7 @@
   effects: [network_failure, quorum_loss, storage_failure]
   cause_rules: bond-without
   effect_rules: [cluster-split, flapping-link, lost-on, node-cut-off, one-end, lost-quorum, nas-, storage-offline, iscsi]
-  shared: same
+  shared: dependency
   within: 2m
   logged_late: 95s
   because: a bond without an LACP partner may carry no traffic, and the kernel reports this up to 90 s late
@@ -190,7 +191,7 @@
   effects: [network_failure, quorum_loss, storage_failure]
   cause_rules: [nic-name-changed, bridge-without-port]
   effect_rules: [corosync-finds-nobody, start-without, nas-, storage-offline, iscsi]
-  shared: same
+  shared: dependency
   within: 2m
   while_it_lasts: true
   because: a bridge without its port carries no traffic to other hosts
@@ -208,7 +209,7 @@
   effects: storage_failure
   cause_rules: [card-, nic-trouble, all-ports]
   effect_rules: [nas-, storage-offline, iscsi]
-  shared: same
+  shared: dependency
   within: 2m
   logged_late: 15s
   after_recovery: 1m
@@ -651,6 +652,15 @@
   because: the list of sessions shows the same loss of an iSCSI connection
 
 - causes: storage_failure
+  effects: storage_failure
+  cause_rules: [nas-not-responding, storage-offline, iscsi-lost]
+  effect_rules: [nas-not-responding, storage-offline, iscsi-lost]
+  shared: server
+  undated: true
+  only_related: true
+  because: both storages are on the same server
+
+- causes: storage_failure
   effects: [task_failure, replication_failure]
   shared: storage
   within: 5m
@@ -866,7 +876,7 @@
   except_rules:
     [nas-, iscsi, share-, backup-server, storage-refuses, thin-pool-fill, thin-pool-full, thin-pool-metadata,
      volume-group-full, volume-group-twice, device-without, snapshot-over, pool-of-another, ceph-told]
-  shared: same
+  shared: dependency
   within: 10m
   because: storage can fail or slow down when one of its disks or controllers fails
 

@@ -40,6 +40,7 @@ files:  # Display names of files, keyed by the type of command output or configu
   ha_groups: /etc/pve/ha/groups.cfg
   datacenter: /etc/pve/datacenter.cfg
   storage_cfg: /etc/pve/storage.cfg
+  vmlist: /etc/pve/.vmlist
   config_db: /var/lib/pve-cluster/config.db
   pvesm_status: 'output of `pvesm status`'
   storage_metrics: 'storage history in /var/lib/rrdcached'
@@ -113,7 +114,7 @@ states:
     quorate_apart: {fields: other votes expected other_votes other_expected, seen_by: any}
     short_of_votes: {fields: votes expected needed count, seen_by: any}
     unreachable: {fields: manner seen_by observers side meanwhile own_log closed_by, seen_by: any}
-    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps link_state redundancy quorum shape explained_by decided nic nic_fault bridge drops times peer_names own_log presence peers_off peer_may_be_down one_sided reporter_names several_links repeated closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
+    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps link_state redundancy quorum shape explained_by decided nic nic_fault bridge guests partly drops times peer_names own_log presence peers_off peer_may_be_down one_sided reporter_names several_links repeated closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
     join_aborted: {fields: ring, seen_by: any}
     key_refused: {fields: peer_names closed_by, seen_by: any}
     contact_lost: {seen_by: any}
@@ -202,6 +203,7 @@ states:
     listed: {fields: node status, seen_by: any}
     error: {fields: sid node source, seen_by: any}
     flagged: {fields: guest status, seen_by: any}
+    excluded: {fields: guest how rule is_group nodes why, seen_by: any}
     unplaced: {fields: sid node source, seen_by: any}
     incomplete_snapshot: {fields: guest snapshot lock, shown_by: guest_config}
     restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten blocked saved saved_in job_basis closed_by, seen_by: any}
@@ -210,12 +212,12 @@ states:
     failback: {fields: guest to by id, shown_by: ha_resources}
     doubled: {fields: guest vmid other by kept surplus rejoined forced basis wait, seen_by: any}
     unresponsive: {fields: guest sporadic backing_up count closed_by}
-    stuck: {fields: guest waiting missing closed_by ha node lacks_quorum watchdog, seen_by: any}
+    stuck: {fields: guest waiting missing closed_by ha mode node lacks_quorum watchdog, seen_by: any}
     unreplicated: {fields: guest basis may_be_shared, shown_by: pvesm_status}
     placement: {fields: guest vmid name home nodes suitable row about verdict never_copied moved_there missing why disk storage first lower, shown_by: ha_resources}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up guest_io lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up guest_io lost_server unrelated_nics other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
@@ -227,10 +229,11 @@ states:
     short: {fields: killed count closed_by has_zfs}
 
   bridge:
-    without_port: {fields: bridge port how unconfigured unused count closed_by}
+    without_port: {fields: bridge port how unconfigured unused guests partly count closed_by}
+    cuts_off_guests: {fields: bridge how port tag vlans guests, shown_by: ip_addresses}
 
   card:
-    hung: {fields: card driver pci interface how condition count closed_by has_gap intermittent}
+    hung: {fields: card driver pci interface how condition count closed_by has_gap intermittent guests partly}
     taken: {fields: card driver pci guest count closed_by}
     slowed: {fields: card speed before closed_by}
     cut_off: {fields: card ports number count closed_by}
@@ -281,6 +284,7 @@ states:
     copies: {fields: what present why path version newer_path newer, shown_by: totem}
     tree: {fields: what present why version newer other since behind missing, shown_by: config_db}
     network: {fields: what present why addresses network user, shown_by: interfaces}
+    ha_guests: {fields: what present why guest rules, shown_by: vmlist}
     paths: {fields: what present why addresses network interface, shown_by: interfaces}
     migration: {fields: what present why addresses network user, shown_by: datacenter}
     ceph: {fields: what present why addresses network user, shown_by: ceph_conf}

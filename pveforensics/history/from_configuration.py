@@ -12,6 +12,7 @@ from pveforensics.history.configuration import (
     address_conflicts,
     bridge_ports,
     bridge_uplinks,
+    cut_off_guests,
     diverged_replicas,
     dumped_states,
     failback,
@@ -28,10 +29,10 @@ from pveforensics.history.configuration import (
 from pveforensics.history.configuration.changes import changes, newest_changes
 from pveforensics.history.configuration.checked_scope import find_scope
 from pveforensics.history.configuration.node_tasks import find_good_backups
-from pveforensics.history.configuration.storage_servers import find_lost_servers
-from pveforensics.history.configuration.storage_uses import find_ceph_users, find_uses, storages_of
+from pveforensics.history.configuration.storage_servers import find_lost_servers, find_unrelated_nic_errors
+from pveforensics.history.configuration.storage_uses import find_ceph_users, find_uses
 from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.placement import GuestPlacement, move_stranded_guests_back, placements
+from pveforensics.history.placement import GuestPlacement, exclusions, move_stranded_guests_back, placements
 from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
 from pveforensics.history.risks import cluster, guests, storage_growth
 from pveforensics.history.timeline_index import TimelineIndex
@@ -69,6 +70,8 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     full_backup_storages.track,
     bridge_ports.track,
     bridge_uplinks.track,
+    cut_off_guests.track,
+    exclusions.track,
     listed_ha_guests.track,
     node_tasks.locked_guests,
     node_tasks.incomplete_snapshots,
@@ -113,6 +116,8 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         recovered_guests.find_data_ages,
         find_uses,
         find_lost_servers,
+        find_unrelated_nic_errors,
+        cut_off_guests.find_guests_behind_nics,
         find_ceph_users,
         replication_runs.find_refused_keys,
         replication_runs.find_recovered_jobs,
@@ -151,7 +156,7 @@ def _with_guests(view: TimelineIndex, history: History, configuration: Configura
         history,
         guest_names={**names_in_backup_logs(view), **listed_names(view), **configured},
         guest_nodes={guest.sid: guest.landed or guest.node for guest in known},
-        guest_storages={guest.sid: storages_of(guest) for guest in known},
+        guest_storages={guest.sid: guest.storages for guest in known},
         templates=frozenset(guest.sid for guest in known if guest.template),
         containers=container_numbers(view),
     )

@@ -279,6 +279,14 @@ class Dependencies:
                     pending.append(requirement.user)
         return pending[1 + len(also_failed) :]
 
+    def is_needed(self, resource: Resource) -> bool:
+        """Return whether anything is known to use a resource, if only as one of several redundant ones."""
+        return resource in self._requirements_by_resource
+
+    def __contains__(self, resource: Resource) -> bool:
+        """Return whether the configuration or the command output of its node names a resource."""
+        return resource in self._in_use
+
     @cached_property
     def _requirements_by_resource(self) -> Mapping[Resource, list[Requirement]]:
         requirements = (requirement for state in self._in_use.values() for requirement in state.requirements)

@@ -327,7 +327,8 @@ class CausalPath(Struct, frozen=True):
 
     `shared` says what cause and effect must have in common: `same` (a node), `guest`, `storage`, a replication `job`,
     a `device` of one node, or a cited `line`. With `other`, the effect is on a node that the cause is not about, and
-    `any` requires nothing.
+    `any` requires nothing. `dependency` is like `same`, unless the effect is known not to need what failed in the
+    cause. With `server`, two storages of a node have the same server.
     `cause_rules` and `effect_rules` limit the two sides to rules with these id prefixes, and `except_rules` excludes
     rules on both sides. `cause_units` and `effect_units` limit findings about a service to these units.
 

@@ -76,7 +76,22 @@ _CLASSES, _BEGINNINGS = (
 _CONSEQUENCE: Table = {
     **dict.fromkeys(("causes", "effects"), Required(_CLASSES)),
     "shared": Required(
-        fields.parse_one_of(("same", "other", "any", "guest", "vmid", "storage", "job", "device", "unit", "line"))
+        fields.parse_one_of(
+            (
+                "same",
+                "other",
+                "any",
+                "guest",
+                "vmid",
+                "storage",
+                "job",
+                "device",
+                "unit",
+                "line",
+                "dependency",
+                "server",
+            )
+        )
     ),
     "because": Required(fields.parse_text),
     **dict.fromkeys(("within", "logged_late", "lasted", "after_recovery"), fields.parse_duration),

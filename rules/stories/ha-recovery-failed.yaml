@@ -8,6 +8,8 @@ sentences:
     link: HA moved
   - text: "A recovery moves only the configuration, and {target} lacked a disk of the guest[[ on storage {local_storage}]]."
     when: [rule=started-without-its-disk, moved]
+  - text: "The replica is on {replica_nodes}, but HA does not consider disks when it chooses a node."
+    when: [rule=started-without-its-disk, moved]
   - role: effect
     text:
       - {text: "The start on {start_failed} failed {start_failed.at}[[ with {start_error}]].", when: moved}

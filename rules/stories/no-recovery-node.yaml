@@ -6,7 +6,9 @@ sentences:
   - role: effect
     text: "[[{failure.at}, ]]HA found no eligible node on which to recover {guests}."
     link: no eligible node
-  - text: "According to the HA configuration, {restriction}."
+  - text:
+      - "No node was left because {excluded.fields.why}."
+      - "According to the HA configuration, {restriction}."
   - text: "HA keeps retrying until a node that its groups or rules allow is online."
 examples:
   - name: no allowed node is online

@@ -12,7 +12,7 @@ from pveforensics.advice.states.storage_facts import (
     unguarded_storages,
     users_of_mount,
 )
-from pveforensics.history.block_devices import device_path
+from pveforensics.history.dependencies.disks import disk_resource
 from pveforensics.model import StepMatch
 from pveforensics.model.dependencies import ResourceKind
 
@@ -46,7 +46,9 @@ def find_read_only_file_systems(context: StateContext) -> Iterator[Need]:
 def _path_of(context: StateContext, fault: StepMatch) -> str:
     """Return the path of the device. The field `mount` is set only if command output is from the boot of the fault."""
     name = fault.fields["dev"]
-    return device_path(context.view, fault.node, name) if fault.fields.get("mount") else f"/dev/{name}"
+    if fault.fields.get("mount"):
+        name = disk_resource(context.view, fault.node, name).name
+    return f"/dev/{name}"
 
 
 def _mount_of(context: StateContext, node: str, device: str) -> Mapping[str, str]:

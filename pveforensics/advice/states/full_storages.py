@@ -8,7 +8,7 @@ from pveforensics.advice.states.storage_facts import guest_records, last_rows, n
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.configuration.full_backup_storages import NEARLY_FULL
-from pveforensics.history.configuration.thin_pools import name_thin_pool, parse_mib
+from pveforensics.history.dependencies.disks import name_thin_pool, parse_mib
 from pveforensics.model import Finding, StepMatch
 
 _CONTAINER_DATASET = LazyPattern(r"subvol-(?P<vmid>\d+)-disk-\d+$")
@@ -77,7 +77,7 @@ def _full_root(context: StateContext, node: str, findings: Sequence[Finding]) ->
 
 
 def _full_thin_pool(context: StateContext, fault: StepMatch, findings: tuple[Finding, ...]) -> Need:
-    pool = name_thin_pool(fault.fields, context.configuration, last_rows(context, fault.node, "lvs"))
+    pool = name_thin_pool(context.view, fault.node, fault.fields)
     group = pool.partition("/")[0]
     growth = _growth_mib(context, fault.node, pool)
     facts: RepairFacts = {

@@ -8,6 +8,7 @@ from pveforensics.advice.states.rejoining import rejoin_facts
 from pveforensics.advice.states.replicas import find_replica_needs
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.history.cluster_config.interfaces import network_of
 from pveforensics.incidents.failures import is_failure
 from pveforensics.model import NODE_ENDING_CLASSES, Cluster, Finding, GuestState, NodeAtEnd, NodeState
 from pveforensics.model.wording import sort_names
@@ -128,22 +129,15 @@ def find_lost_quorum(context: StateContext) -> Iterator[Need]:
         return
     cluster = context.case.history.cluster
     node = nodes[0]
+    addresses = (address for member in cluster.members if member.name == node for address in member.addresses)
     findings += [each for each in context.open_findings("node-cut-off") if node in each.nodes]
     facts: RepairFacts = {
         **rejoin_facts(context, node),
         "node": node,
         "nodes": nodes,
-        "links": _corosync_interfaces(context, node),
+        "links": network_of(context.view, node).interfaces_with(addresses),
         "may_be_back": context.nodes[node].state is NodeState.UNKNOWN,
         "are_peers_running": len(context.nodes) > 1 and not context.nodes_in(*_OFF, NodeState.UNKNOWN),
         "has_qdevice": cluster.qdevice,
     }
     yield Need("no-quorum", subject=node, facts=facts, findings=tuple(findings), nodes=tuple(nodes))
-
-
-def _corosync_interfaces(context: StateContext, node: str) -> list[str]:
-    """Return the interfaces that have one of the node's corosync addresses."""
-    members = context.case.history.cluster.members
-    addresses = {address for member in members if member.name == node for address in member.addresses}
-    rows = (row for dump in context.view.snapshots_of(node, "interfaces")[-1:] for row in dump.rows)
-    return [row["iface"] for row in rows if row.get("address", "").partition("/")[0] in addresses]

@@ -14,7 +14,6 @@ from pveforensics.advice.states.storage_facts import (
 )
 from pveforensics.history.cluster_config import Storage, split_words
 from pveforensics.history.configuration.storage_servers import server_of
-from pveforensics.history.trackers.storage.mount_tables import required_mount_point
 from pveforensics.model import Finding, StepMatch, join_names
 from pveforensics.model.dependencies import ResourceKind
 
@@ -51,7 +50,7 @@ def _lost_targets(context: StateContext) -> Iterator[Need]:
     """Yield a need for each lost iSCSI storage whose portal is known."""
     sessions = context.open_findings("iscsi-session-down")
     for outage, findings in open_faults(context, "iscsi-lost"):
-        if outage.fields["kind"] == "iscsi" and server_of(context.configuration, outage.fields["storage"]):
+        if outage.fields["kind"] == "iscsi" and server_of(context.view, outage.fields["storage"], outage.node):
             listed = (session for session in sessions if outage.node in session.nodes)
             yield _unavailable_share(context, outage, (*findings, *listed))
 
@@ -87,7 +86,7 @@ def _unavailable_share(context: StateContext, outage: StepMatch, findings: tuple
         "ids": ids,
         "kind": kind,
         "protocol": _PROTOCOLS.get(kind, ""),
-        "server": server_of(context.configuration, storage.id) if storage else _logged_server(outage),
+        "server": server_of(context.view, storage.id, outage.node) if storage else _logged_server(outage),
         "mount": _own_mount_point(storage) if fields["state"] == "offline" else "",
         "paused": guest_records(context, fields.get("paused", "").split()),
         "users": fields.get("guests", "").split(),
@@ -106,7 +105,7 @@ def _logged_server(outage: StepMatch) -> str:
 
 def _own_mount_point(storage: Storage | None) -> str:
     """Return the mount point of a directory storage, which Proxmox VE does not mount."""
-    return required_mount_point(storage.options) if storage else ""
+    return storage.required_mount_point if storage else ""
 
 
 def _stale_mount(context: StateContext, outage: StepMatch, findings: tuple[Finding, ...], running: set[str]) -> Need:

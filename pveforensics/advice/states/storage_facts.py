@@ -7,7 +7,6 @@ from pveforensics.advice.states.context import StateContext
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.trackers.guest.guest_listings import guests_listed_as_running
-from pveforensics.history.trackers.storage.mount_tables import required_mount_point
 from pveforensics.model import ClosedBy, Finding, GuestState, StepMatch
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.wording import sort_names
@@ -51,7 +50,7 @@ def unguarded_storages(context: StateContext, node: str, mount: str) -> list[str
     storages = map(context.configuration.storage, users_of_mount(context, node, mount, ResourceKind.STORAGE))
     directories = (storage for storage in storages if storage and storage.type == "dir")
     enabled = (storage for storage in directories if storage.options.get("disable", "0") == "0")
-    return [storage.id for storage in enabled if not required_mount_point(storage.options)]
+    return [storage.id for storage in enabled if not storage.required_mount_point]
 
 
 def last_rows(context: StateContext, node: str, kind: str) -> tuple[Mapping[str, str], ...]:

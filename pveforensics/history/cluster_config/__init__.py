@@ -113,6 +113,11 @@ class Guest(Struct, frozen=True):
     lxc_entries: tuple[LxcEntry, ...] = ()
 
     @property
+    def bridges(self) -> frozenset[str]:
+        """The bridges and VNets of the guest's network devices."""
+        return frozenset(bridge_of(value) for key, value in self.options.items() if key.startswith("net")) - {""}
+
+    @property
     def storages(self) -> tuple[str, ...]:
         """The storages that the running guest depends on."""
         return tuple(dict.fromkeys(disk.storage for disk in self.disks if disk.holds_data))
@@ -325,6 +330,8 @@ class Configuration(Struct, frozen=True, dict=True):
     groups: Mapping[str, AffinityRule] | None = None
     rules: tuple[AffinityRule, ...] | None = None
     apart: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    separations: tuple[AffinityRule, ...] = ()
+    """The negative resource affinity rules, from which `apart` follows."""
     together: Mapping[str, frozenset[str]] = field(default_factory=dict)
     ignored: tuple[tuple[AffinityRule, str], ...] = ()
     mappings: Collection[tuple[str, str, str]] | None = None
@@ -369,10 +376,28 @@ class Configuration(Struct, frozen=True, dict=True):
     def _syncs_by_vmid(self) -> Mapping[str, list[ReplicationState]]:
         return group_by_key((sync.vmid, sync) for sync in self.syncs)
 
+    @cached_property
+    def _guests_of_storages(self) -> Mapping[str, list[Guest]]:
+        return group_by_key((name, guest) for guest in self.guests.values() for name in guest.storages)
+
     def storage(self, name: str) -> Storage | None:
         """Return a storage by name. `local` exists even if undefined (pve-storage:src/PVE/Storage/Plugin.pm)."""
         found = (self.storages or {}).get(name)
         return found or (Storage("local", "dir", options={"path": "/var/lib/vz"}) if name == "local" else None)
+
+    def storages_on(self, node: str) -> list[Storage]:
+        """Return the storages that are neither disabled nor restricted to other nodes."""
+        return [
+            storage for storage in (self.storages or {}).values() if storage.is_usable_on(node) and not storage.disabled
+        ]
+
+    def storages_of_type(self, *types: str) -> list[Storage]:
+        """Return the storages of these types, enabled or not."""
+        return [storage for storage in (self.storages or {}).values() if storage.type in types]
+
+    def guests_on(self, *storages: str) -> dict[str, Guest]:
+        """Return the guests of all nodes that cannot run without one of these storages, by service ID."""
+        return {guest.sid: guest for name in storages for guest in self._guests_of_storages.get(name, ())}
 
     def guest_of(self, vmid: str) -> Guest | None:
         """Return the VM or container with this VMID, or None."""

@@ -34,6 +34,7 @@ from pveforensics.history.cluster_config.affinity import (
     priorities,
     read_affinity_rules,
 )
+from pveforensics.history.cluster_config.interfaces import network_of
 from pveforensics.history.cluster_config.replication_states import replication_states
 from pveforensics.history.copies_of_etc_pve import CopiesOfEtcPve
 from pveforensics.history.evidence import evidence_of_row, whole_number
@@ -78,14 +79,14 @@ def configuration_of_view(view: TimelineIndex) -> Configuration:
         rules=guests_bound_to_nodes(valid_rules) if rule_sections is not None else None,
         apart_rules=tuple(rule for rule in valid_rules if rule.kind == "apart"),
         apart=guests_kept_apart(valid_rules),
+        separations=tuple(rule for rule in valid_rules if rule.kind == "apart"),
         together=guests_kept_together(valid_rules),
         ignored=ignored,
         mappings=_resource_mappings(view),
         listings=_read_by_node(copies, "zfs_list", _merge_zfs_lists),
         volumes=_read_by_node(copies, "lvs", _logical_volumes),
         status=_read_by_node(copies, "pvesm_status", _storage_status),
-        # Only a network configuration that includes no other files proves that a bridge is missing.
-        bridges=_read_by_node(copies, "interfaces", _interface_names),
+        bridges=_bridges_by_node(view),
         devices=_read_by_node(copies, "lspci", _pci_devices),
         vnets=frozenset(row["_id"] for row, _ in _section_lines(copies, "sdn_vnets") or ()),
         syncs=replication_states(view, copies, jobs or ()),
@@ -363,8 +364,11 @@ def _storage_status(rows: Iterable[Row]) -> dict[str, tuple[str, str, Evidence |
     return {row["storage"]: (row["status"], row.get("total", ""), evidence_of_row(dump, row)) for dump, row in rows}
 
 
-def _interface_names(rows: Iterable[Row]) -> frozenset[str]:
-    return frozenset(row["iface"] for _, row in rows)
+def _bridges_by_node(view: TimelineIndex) -> dict[str, frozenset[str]]:
+    """Return the configured interfaces and running bridges of each node whose network configuration was read in full."""
+    nodes = dict.fromkeys(file.node for file in view.uncut_dumps("interfaces") if file.node not in ("", "unknown"))
+    networks = (network_of(view, node) for node in nodes)
+    return {network.node: frozenset((*network.stanzas, *network.bridges)) for network in networks}
 
 
 def _pci_devices(rows: Iterable[Row]) -> dict[str, str]:

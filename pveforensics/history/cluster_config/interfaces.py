@@ -190,6 +190,11 @@ class NodeNetwork(Struct, frozen=True, dict=True):
             return [live.parent]
         return self._uplinks_by_master.get(name, ())
 
+    def interfaces_with(self, addresses: Iterable[str]) -> list[str]:
+        """Return the interfaces that are configured with one of these addresses."""
+        ips = list(map(parse_ip, addresses))
+        return [name for name, stanza in self.stanzas.items() if any(map(stanza.has_address, ips))]
+
     def stanza_near(self, ip: IpAddress) -> tuple[Stanza, Subnet] | None:
         """Return the interface that has an address, or else the one with the smallest subnet around it."""
         matches = ((stanza, subnet) for stanza in self.stanzas.values() for subnet in stanza.subnets if ip in subnet)

@@ -5,16 +5,13 @@ A value of None means that the bundle does not say. The state is immutable, so a
 """
 
 from collections.abc import Mapping
-from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 
 from msgspec import Struct, field
 
 from pveforensics.history.cluster_config import Configuration
+from pveforensics.history.cluster_config.interfaces import IpAddress, Subnet
 from pveforensics.model import Cluster, Evidence, NodeState
 from pveforensics.timebase import Instant
-
-IpAddress = IPv4Address | IPv6Address
-Subnet = IPv4Network | IPv6Network
 
 _FEWEST_REDUNDANT_MONITORS = 3
 

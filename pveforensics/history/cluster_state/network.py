@@ -1,23 +1,15 @@
 """Finds the addresses of the corosync links, the QDevice and the storage servers."""
 
-import contextlib
-import ipaddress
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Sequence
 
 from pveforensics.history.cluster_config import Configuration, Storage, split_words
-from pveforensics.history.cluster_state import (
-    IpAddress,
-    LinkAddress,
-    NetworkAddress,
-    QDeviceSettings,
-    SharedStorage,
-    Subnet,
-)
+from pveforensics.history.cluster_config.interfaces import Subnet, network_of
+from pveforensics.history.cluster_state import LinkAddress, NetworkAddress, QDeviceSettings, SharedStorage
 from pveforensics.history.cluster_state.recency import first_line, newest_dump
 from pveforensics.history.cluster_state.settings import FileSettings
-from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.dependencies.network import resolve_host
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Evidence, Interval, Member, Snapshot
+from pveforensics.model import Evidence, Interval, Member
 
 _MOST_LINKS = 8  # Kronosnet supports the links 0 to 7.
 _RETRY_S = 30  # corosync-qdevice logs a failed connection every 8 s by default.
@@ -37,53 +29,21 @@ def links_of_member(view: TimelineIndex, corosync: FileSettings, member: Member)
 
 def subnets_of_node(view: TimelineIndex, node: str) -> tuple[Subnet, ...] | None:
     """Return the subnets of a node's interfaces, or None if the bundle lacks its network configuration."""
-    if not view.snapshots_of(node, "interfaces"):
-        return None
-    return tuple(dict.fromkeys(subnet for subnet, _, _ in _interfaces(view, node)))
-
-
-def _interfaces(view: TimelineIndex, node: str) -> Iterator[tuple[Subnet, Snapshot, Mapping[str, str]]]:
-    """Yield each subnet of a node with the file and the row of its interface."""
-    for dump in view.snapshots_of(node, "interfaces"):
-        for row in dump.rows:
-            for network in row.get("networks", "").split():
-                yield ipaddress.ip_network(network), dump, row
+    stanzas = network_of(view, node).stanzas.values()
+    return tuple(dict.fromkeys(subnet for stanza in stanzas for subnet in stanza.subnets)) if stanzas else None
 
 
 def _link_address(view: TimelineIndex, node: str, address: NetworkAddress) -> LinkAddress:
     """Add the subnet of the interface that has the address, or else of one whose subnet contains it."""
-    matches = [each for each in _interfaces(view, node) if address.ip is not None and address.ip in each[0]]
-    if not matches:
+    near = network_of(view, node).stanza_near(address.ip) if address.ip else None
+    if near is None:
         return LinkAddress(address)
-    subnet, dump, row = next((each for each in matches if address.ip in _addresses_of(each[2])), matches[0])
-    cited = {"line": row.get("_address_line", ""), "text": row.get("_address_text", "")}
-    return LinkAddress(address, subnet, row["iface"], first_line(lines_of_rows(dump, cited)))
-
-
-def _addresses_of(interface: Mapping[str, str]) -> set[IpAddress]:
-    parsed = (_parse_ip(each.partition("/")[0]) for each in interface.get("address", "").split())
-    return {ip for ip in parsed if ip is not None}
-
-
-def _parse_ip(host: str) -> IpAddress | None:
-    """Parse an address that may have a port, such as `10.0.0.1:6789` or `[fd00::1]:3260`. A name gives None."""
-    without_port = host[1:].partition("]")[0] if host.startswith("[") else host.partition(":")[0]
-    for candidate in (host, without_port):
-        with contextlib.suppress(ValueError):
-            return ipaddress.ip_address(candidate)
-    return None
+    stanza, subnet = near
+    return LinkAddress(address, subnet, stanza.name, stanza.line_of("address"))
 
 
 def _resolve(view: TimelineIndex, host: str, line: Evidence | None) -> NetworkAddress:
-    """Return a host with its IP address. A name is resolved only if the bundle gives it exactly one address."""
-    if (ip := _parse_ip(host)) is not None:
-        return NetworkAddress(host, ip, line)
-    short_name = host.partition(":")[0].partition(".")[0]
-    # The addresses of a node's other links are aliases of its name too, but the name does not resolve to them.
-    of_links = {address for member in view.cluster.members for address in member.addresses}
-    aliases = (alias for alias, name in view.naming.aliases.items() if name == short_name and alias not in of_links)
-    ips = {ip for ip in map(_parse_ip, aliases) if ip is not None}
-    return NetworkAddress(host, ips.pop() if len(ips) == 1 else None, line)
+    return NetworkAddress(host, resolve_host(view, host), line)
 
 
 def find_qdevice(view: TimelineIndex, corosync: FileSettings, intervals: Sequence[Interval]) -> QDeviceSettings | None:
@@ -131,7 +91,7 @@ def _shared_storage(
     view: TimelineIndex, configuration: Configuration, storage: Storage, intervals: Sequence[Interval]
 ) -> SharedStorage:
     """Return a storage with its own servers, or with those of the storage that it is built on."""
-    base = configuration.storage(storage.options.get("base", "").partition(":")[0])
+    base = configuration.storage(storage.base)
     provider = base or storage
     servers = tuple(_resolve(view, host, provider.evidence) for host in provider.servers)
     is_ceph = storage.type in ("rbd", "cephfs")
@@ -169,7 +129,7 @@ def _member_at(view: TimelineIndex, server: NetworkAddress) -> str:
     named = view.resolve(str(server.ip or server.written))
     if named and named in members:
         return named
-    owners = (node for node in members for _, _, row in _interfaces(view, node) if server.ip in _addresses_of(row))
+    owners = (node for node in members if server.ip and network_of(view, node).interfaces_with([str(server.ip)]))
     return next(owners, "")
 
 

@@ -1,19 +1,17 @@
 """Finds the guests that had lost their network before they went down, because their bridge had lost its only port."""
 
-import re
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
-from pveforensics.history.cluster_config import Configuration, Guest, bridge_of
+from pveforensics.history.cluster_config import Configuration, Guest
+from pveforensics.history.cluster_config.interfaces import GUEST_PORT, network_of
+from pveforensics.history.dependencies.network_users import networks_above
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.network.network_cards import bridges_behind
 from pveforensics.model import Event, Interval
 from pveforensics.timebase import Instant
-
-GUEST_PORT = re.compile(r"(?:tap|veth|fwpr|fwln)(?P<vmid>\d+)[ip]\d+", re.ASCII)
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
@@ -28,20 +26,14 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         sid = down.subject.removeprefix("guest:")
         guest = configuration.guests.get(sid)
         losses = _open_link_losses(view, node, down.start)
-        loss = next((loss for loss in losses if _is_only_uplink(view, node, loss.fields["ifname"], sid, guest)), None)
-        if loss is not None:
-            is_configured = guest is not None and guest.options and view.snapshots_of(node, "interfaces")
+        bridges = _bridges_of_guest(view, node, sid, guest) if losses else set()
+        loss = next((loss for loss in losses if bridges.issubset(_bridges_that_lose_uplink(view, loss))), None)
+        if bridges and loss is not None:
+            is_configured = guest is not None and guest.options and network_of(view, node).stanzas
             fields = {"guest": sid, "nic": loss.fields["ifname"], "basis": "configured" if is_configured else "logged"}
-            fields["bridges"] = " ".join(sorted(_bridges_of_guest(view, node, sid, guest)))
+            fields["bridges"] = " ".join(sorted(bridges))
             lines = distinct_lines(*loss.evidence, guest.evidence if guest else None)
             yield Interval(f"guest:{sid}@{node}", "no_network", loss.at, down.start, fields, lines)
-
-
-def _is_only_uplink(view: TimelineIndex, node: str, nic: str, sid: str, guest: Guest | None) -> bool:
-    """Return whether all network devices of a guest leave a node through one NIC."""
-    bridges = _bridges_of_guest(view, node, sid, guest)
-    find_bridges = bridges_behind if view.snapshots_of(node, "interfaces") else _logged_bridges_behind
-    return bool(bridges) and bridges.issubset(find_bridges(view, node, nic))
 
 
 def _logged_ports(view: TimelineIndex, node: str) -> set[tuple[str, str]]:
@@ -55,14 +47,17 @@ def _logged_ports(view: TimelineIndex, node: str) -> set[tuple[str, str]]:
 def _bridges_of_guest(view: TimelineIndex, node: str, sid: str, guest: Guest | None) -> set[str]:
     """Return the bridges in the configuration of a guest, or else those of its logged ports or the default one."""
     if guest is not None and guest.options:
-        return {bridge_of(device) for key, device in guest.options.items() if key.startswith("net")}
+        return set(guest.bridges)
     ports = ((bridge, GUEST_PORT.fullmatch(port)) for bridge, port in _logged_ports(view, node))
     return {bridge for bridge, port in ports if port and port["vmid"] == sid.partition(":")[2]} or {"vmbr0"}
 
 
-def _logged_bridges_behind(view: TimelineIndex, node: str, nic: str) -> list[str]:
-    """Return the bridges for which the kernel logged this NIC as a port, and no other uplink."""
-    uplinks = group_by_key(entry for entry in _logged_ports(view, node) if not GUEST_PORT.fullmatch(entry[1]))
+def _bridges_that_lose_uplink(view: TimelineIndex, loss: Event) -> list[str]:
+    """Return the bridges whose only uplink lost its link. Without a configuration, the logged ports show them."""
+    nic = loss.fields["ifname"]
+    if network_of(view, loss.node).stanzas:
+        return networks_above(view, loss.node, nic)
+    uplinks = group_by_key(entry for entry in _logged_ports(view, loss.node) if not GUEST_PORT.fullmatch(entry[1]))
     return [bridge for bridge, ports in uplinks.items() if set(ports) == {nic}]
 
 

@@ -1,32 +1,38 @@
-"""Relates the outages of storages that are on the same server."""
+"""Relates the outage of a storage to its server and to the network path that leads there."""
 
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.by_node import first_field
 from pveforensics.history.cluster_config import Configuration
+from pveforensics.history.cluster_config.interfaces import network_of
+from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Interval, join_names
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.timebase import MINUTE
+
+_NIC_ERRORS = ("nic_link_down", "net.nic_reset", "net.nic_error", "nic_tx_hang")
+_BEFORE_US = 5 * MINUTE
+_AFTER_US = 2 * MINUTE
+"""The rules weigh these errors as the cause of an outage if they are this close to its start."""
 
 
-def server_of(configuration: Configuration, name: str) -> str:
-    """Return the host of a storage's file server or iSCSI portal, or the empty text. LVM has that of its base."""
-    storage = configuration.storage(name)
-    if storage is not None and "base" in storage.options:
-        storage = configuration.storage(storage.options["base"].partition(":")[0])
-    options = storage.options if storage else {}
-    address = options.get("server") or options.get("portal", "")
-    if address.startswith("["):
-        return address[1:].partition("]")[0]
-    return address.partition(":")[0] if address.count(":") == 1 else address
+def server_of(view: TimelineIndex, storage: str, node: str) -> str:
+    """Return the host of a storage's only file server or iSCSI portal, or the empty text."""
+    parts = dependencies_of_view(view).needs_of(Resource(ResourceKind.STORAGE, storage, node))
+    servers = [part.name for part in parts if part.kind is ResourceKind.SERVER]
+    return servers[0] if len(servers) == 1 else ""
 
 
 def find_lost_servers(
-    _: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+    view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]
 ) -> Iterator[tuple[int, dict[str, str]]]:
     """Yield `lost_server` and the `other_storages` for the open outages of a node that share a server, by index."""
     outages = {index: outage for index, outage in enumerate(intervals) if _is_open_outage(outage)}
     by_server = group_by_key(
-        ((outage.node, server_of(configuration, outage.fields["storage"])), index) for index, outage in outages.items()
+        ((outage.node, server_of(view, outage.fields["storage"], outage.node)), index)
+        for index, outage in outages.items()
     )
     for (_node, server), indexes in by_server.items():
         names = {outages[index].fields["storage"] for index in indexes}
@@ -42,3 +48,22 @@ def _is_open_outage(interval: Interval) -> bool:
     is_outage = interval.subject.startswith("storage:") and interval.state == "offline"
     is_open = interval.end is None and LAPSED_AT not in interval.fields
     return is_outage and is_open and not interval.fields.get("refused")
+
+
+def find_unrelated_nic_errors(
+    view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield `unrelated_nics` for each outage whose storages use none of the NICs that had errors at that time."""
+    dependencies = dependencies_of_view(view)
+    for index, outage in enumerate(intervals):
+        if outage.state != "offline" or outage.start is None or not outage.fields.get("ids"):
+            continue
+        errors = view.events_between(
+            outage.node, outage.start.us - _BEFORE_US, outage.start.us + _AFTER_US, *_NIC_ERRORS
+        )
+        names = sorted({first_field(error, "ifname", "iface", "ifname2") for _at, error in errors})
+        nics = [network_of(view, outage.node).resource(name) for name in names]
+        storages = [Resource(ResourceKind.STORAGE, name, outage.node) for name in outage.fields["ids"].split()]
+        uses = {dependencies.depends_on(storage, nic, outage.start) for storage in storages for nic in nics}
+        if uses == {False} and all(nic in dependencies for nic in nics):
+            yield index, {"unrelated_nics": join_names(names)}

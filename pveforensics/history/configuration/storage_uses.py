@@ -1,12 +1,12 @@
 """Determines what a failed storage holds: guest disks, backups and their jobs, ISO images and templates."""
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.block_devices import mount_points_of, storages_on_device
 from pveforensics.history.by_node import remembered
 from pveforensics.history.cluster_config import Configuration, Guest, Storage, name_guests, split_words
+from pveforensics.history.dependencies.build import dependencies_of_view
+from pveforensics.history.dependencies.disks import disk_resource
 from pveforensics.history.guests import GuestRecord, location_records
 from pveforensics.history.options import is_set
 from pveforensics.history.timeline_index import TimelineIndex
@@ -14,10 +14,8 @@ from pveforensics.history.trackers.episodes import boot_end_after
 from pveforensics.history.trackers.storage.disks import count_failed_writes
 from pveforensics.history.trackers.storage.storages import SURE_SOURCES
 from pveforensics.model import Interval, join_names
+from pveforensics.model.dependencies import ResourceKind
 from pveforensics.timebase import HOUR, MINUTE
-
-USED = frozenset({"disk", "efi", "tpm", "rootfs", "mount", "vmstate"})
-"""The kinds of disks that a running guest depends on. A CD/DVD image is not one of them."""
 
 _IO_OF_FILE_SYSTEM = {"readonly": "unwritable", "stopped": "blocked"}
 _BLOCKING_KINDS = frozenset({"nfs", "cifs", "iscsi", "multipath", "fc", "raid"})
@@ -34,7 +32,6 @@ def find_uses(
     jobs get the `sid` of their guest.
     """
     backup_targets = _backup_targets(view)
-    users = _guests_by_storage(configuration)
     shutdowns = _planned_shutdowns(intervals)
     homes = {guest.sid: guest.landed or guest.node for guest in configuration.guests.values()}
     records = location_records(intervals, homes)
@@ -42,36 +39,16 @@ def find_uses(
         if each.subject.startswith("job:") and (replicated := configuration.guest_of(each.fields.get("guest", ""))):
             yield index, {"sid": replicated.sid}
         elif each.subject.startswith("storage:"):
-            for fields in _impact_of_outage(view, configuration, each, users, records, shutdowns, backup_targets):
+            for fields in _impact_of_outage(view, configuration, each, records, shutdowns, backup_targets):
                 yield index, fields
         elif (each.subject.partition(":")[0], each.state) in (("filesystem", "damaged"), ("disk", "failing")):
-            yield index, _impact_of_device(view, configuration, each, users, records)
-
-
-def storages_of(guest: Guest) -> tuple[str, ...]:
-    """Return the storages that a running guest depends on."""
-    return tuple(dict.fromkeys(disk.storage for disk in guest.disks if disk.kind in USED and disk.storage))
+            yield index, _impact_of_device(view, configuration, each, records)
 
 
 def _backup_targets(view: TimelineIndex) -> dict[str, str]:
     """Return the target storage of each enabled backup job."""
     jobs = [row for dump in view.uncut_dumps("jobs_cfg") for row in dump.rows if row["_type"] == "vzdump"]
     return {job["_id"]: job.get("storage", "") for job in jobs if is_set({"enabled": "1", **job}, "enabled")}
-
-
-def _guests_by_storage(configuration: Configuration) -> dict[str, dict[str, Guest]]:
-    """Return the guests that depend on each storage, by service ID. Other storages are added when looked up."""
-    users: dict[str, dict[str, Guest]] = defaultdict(dict)
-    for guest in configuration.guests.values():
-        for disk in guest.disks:
-            if disk.kind in USED:
-                users[disk.storage][guest.sid] = guest
-    return users
-
-
-def _users_of(storage_ids: Iterable[str], users: Mapping[str, Mapping[str, Guest]]) -> dict[str, Guest]:
-    """Return the guests that depend on any of the storages, by service ID."""
-    return {sid: guest for name in storage_ids for sid, guest in users[name].items()}
 
 
 def _planned_shutdowns(intervals: Sequence[Interval]) -> Mapping[str, Sequence[Interval]]:
@@ -84,24 +61,27 @@ def _impact_of_outage(
     view: TimelineIndex,
     configuration: Configuration,
     outage: Interval,
-    users: Mapping[str, Mapping[str, Guest]],
     records: Mapping[str, GuestRecord],
     shutdowns: Mapping[str, Sequence[Interval]],
     backup_targets: Mapping[str, str],
 ) -> Iterator[dict[str, str]]:
     """Yield the fields that name the guests and other content on a failed storage, and the guest that serves it.
 
-    `users` maps each storage to the guests with disks on it, `shutdowns` maps each guest to its planned downtimes, and
-    `backup_targets` maps each backup job to its storage. Up to three sets of fields are yielded: the affected guests,
+    `shutdowns` maps each guest to its planned downtimes, and `backup_targets` maps each backup job to its storage.
+    Up to three sets of fields are yielded: the affected guests,
     other content such as backups (`serves`), and the guest that provides the storage if its node was down.
     """
     names = outage.fields.get("ids", "").split() or [outage.fields.get("storage", "")]
     defined = list(filter(None, map(configuration.storage, names)))
     enabled = [storage for storage in defined if not storage.disabled]
     # Without storage.cfg, the disks in the guest configurations still name their storage.
-    ids = sorted({storage.id for storage in enabled}) if defined else [name for name in names if name in users]
+    ids = (
+        sorted({storage.id for storage in enabled})
+        if defined
+        else [name for name in names if configuration.guests_on(name)]
+    )
     if ids and configuration.guests:
-        guests = _users_of(ids, users)
+        guests = configuration.guests_on(*ids)
         off = {sid: since for sid in guests if (since := _off_since(shutdowns.get(sid, ()), outage))}
         yield _guests_on_storages(configuration, guests, records, outage, off) | {"guest_io": _io_on_storage(outage)}
     if serves := _other_uses(enabled, backup_targets):
@@ -127,7 +107,7 @@ def find_ceph_users(
         if health.subject.startswith("ceph:health@") and delays_io:
             storages = filter(None, map(configuration.storage, health.fields["ids"].split()))
             ids = {storage.id for storage in storages if _is_blocked_by(health, storage)}
-            users = [guest for guest in configuration.guests.values() if _has_disk_on(guest, ids)]
+            users = list(configuration.guests_on(*sorted(ids)).values())
             sids = " ".join(guest.sid for guest in users)
             yield index, {"guests": sids, "lying": name_guests(users, 9), "storages": min(ids) if len(ids) == 1 else ""}
             if _stops_all_writes(health, ids):
@@ -150,10 +130,6 @@ def _is_blocked_by(health: Interval, storage: Storage) -> bool:
     """
     is_external = bool(storage.options.get("monhost"))
     return not is_external and health.fields["quota_pool"] in ("", storage.options.get("pool", "rbd"))
-
-
-def _has_disk_on(guest: Guest, storages: set[str]) -> bool:
-    return any(disk.kind in USED and disk.storage in storages for disk in guest.disks)
 
 
 def _server_that_was_off(
@@ -192,7 +168,6 @@ def _impact_of_device(
     view: TimelineIndex,
     configuration: Configuration,
     fault: Interval,
-    users: Mapping[str, Mapping[str, Guest]],
     records: Mapping[str, GuestRecord],
 ) -> dict[str, str]:
     """Return the fields that name the mount point, storages and guests on a failing disk or damaged file system."""
@@ -201,11 +176,14 @@ def _impact_of_device(
     is_current = boot_end_after(view, fault.node, fault.start) is None
     if not is_current and fault.fields.get("how") not in _IO_OF_FILE_SYSTEM:
         return {}
-    ids = storages_on_device(view, fault.node, device, (configuration.storages or {}).values())
-    guests = _guests_of_node(_users_of(ids, users), records, fault)
+    users = dependencies_of_view(view).users_of(disk_resource(view, fault.node, device))
+    if any(user.kind is ResourceKind.POOL for user in users):
+        users = []  # ZFS reports the state of its pools itself.
+    ids = [user.name for user in users if user.kind is ResourceKind.STORAGE]
+    guests = _guests_of_node(configuration.guests_on(*ids), records, fault)
     if not is_current:
         return guests
-    mounts = mount_points_of(view, fault.node, device)
+    mounts = [user.name for user in users if user.kind is ResourceKind.MOUNT]
     return guests | {
         "mount": min(mounts, key=len, default=""),
         "storages": f"{'storage' if len(ids) == 1 else 'storages'} {join_names(sorted(ids), 3)}" if ids else "",

@@ -85,10 +85,8 @@ def _configured_users(view: TimelineIndex) -> Iterator[Resource]:
     configuration = configuration_of_view(view)
     for guest in configuration.guests.values():
         yield Resource(ResourceKind.GUEST, guest.sid, guest.node)
-    for section in (configuration.storages or {}).values():
-        for node in dict.fromkeys((*configuration.nodes, *view.nodes)):
-            if section.is_usable_on(node) and not section.disabled:
-                yield Resource(ResourceKind.STORAGE, section.id, node)
+    for node in dict.fromkeys((*configuration.nodes, *view.nodes)):
+        yield from (Resource(ResourceKind.STORAGE, section.id, node) for section in configuration.storages_on(node))
 
 
 def _parts_of_nodes(view: TimelineIndex) -> Iterator[Resource]:

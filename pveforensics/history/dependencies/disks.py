@@ -36,6 +36,8 @@ _DEFECT_BY_THIN_FAULT = {
     "readonly": DefectKind.READ_ONLY,
     "damaged": DefectKind.FAILED,
 }
+_SIZE = LazyPattern(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
+_MIB_PER_UNIT = {"": 0, "m": 1, "g": 1024, "t": 1024**2}
 _HEALTH = slice(8, 9)  # This is the position of the health in the attributes that `lvs` prints.
 
 
@@ -161,6 +163,23 @@ def thin_pool_fault(row: Mapping[str, str]) -> str:
     if data_percent.startswith("100"):
         return "full"
     return {"D": "full", "M": "readonly", "F": "damaged"}.get(row["attr"][_HEALTH], "")
+
+
+def name_thin_pool(view: TimelineIndex, node: str, fault: Mapping[str, str]) -> str:
+    """Return a name such as `pve/data` for the fields of a fault, or nothing. The kernel logs only a device number."""
+    if "/" in fault.get("pool", ""):
+        return fault["pool"]
+    storage = configuration_of_view(view).storage(fault.get("storage", ""))
+    if storage is not None and storage.thin_pool:
+        return storage.thin_pool
+    pools = list(_thin_pools(view, node))
+    return pools[0] if len(pools) == 1 else ""
+
+
+def parse_mib(size: str) -> int:
+    """Return a size such as `1.50g` in MiB, or 0 if it has another form."""
+    found = _SIZE.fullmatch(size)
+    return int(float(found["number"].replace(",", ".")) * _MIB_PER_UNIT[found["unit"]]) if found else 0
 
 
 def _thin_pools(view: TimelineIndex, node: str) -> Iterator[str]:

@@ -9,6 +9,7 @@ from msgspec import Struct
 from pveforensics.history.by_node import remembered
 from pveforensics.history.cluster_config.build import copies_of_view
 from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.setting_lines import lines_of_options
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.model.dependencies import Defect, DefectKind
@@ -117,19 +118,4 @@ def last_change_of(view: TimelineIndex, node: str, path: str) -> Instant | None:
 
 def option_line(view: TimelineIndex, section: Evidence | None, key: str) -> Evidence | None:
     """Return the line of an option below the heading of a section, or else that heading."""
-    if section is None:
-        return None
-    return _option_lines(view, section.path).get((section.line, key), section)
-
-
-@remembered
-def _option_lines(view: TimelineIndex, path: str) -> Mapping[tuple[int, str], Evidence]:
-    """Return the lines of a section file by the line number of their heading and by their option."""
-    settings = (setting for setting in view.timeline.settings if setting.evidence and setting.evidence[0].path == path)
-    lines = {setting.subject: setting.evidence[0] for setting in settings}
-    found = {}
-    for subject, line in lines.items():
-        section, _, key = subject.rpartition(".")
-        if section in lines:
-            found[lines[section].line, key] = line
-    return found
+    return next(iter(lines_of_options(view, section, key)), None)

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
-from pveforensics.history.cluster_config import split_words
+from pveforensics.history.cluster_config import Configuration, split_words
 from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.cluster_config.interfaces import (
     IpAddress,
@@ -133,6 +133,13 @@ def _unconfigured_nics(network: NodeNetwork) -> Iterator[str]:
             yield name
 
 
+def lacks_bridge(configuration: Configuration, name: str, node: str, home: str) -> bool:
+    """Return whether a node lacks a bridge of the node `home`. One that both lack may be in a file that was left out."""
+    if node not in configuration.bridges or name in configuration.vnets:
+        return False
+    return name in configuration.bridges.get(home, ()) and name not in configuration.bridges[node]
+
+
 def guest_network(view: TimelineIndex, name: str, node: str) -> Resource:
     """Return the bridge or SDN VNet that a `bridge` option names."""
     is_vnet = name in configuration_of_view(view).vnets
@@ -246,6 +253,9 @@ def _routes(view: TimelineIndex, node: str) -> Sequence[tuple[Subnet, ListedRow]
 
 def _lack_of_route(view: TimelineIndex, node: str, ip: IpAddress) -> Defect | None:
     """Return the defect of an address without a route, if the whole table of its IP version is in the bundle."""
-    tables = (row.source for subnet, row in _routes(view, node) if subnet.version == ip.version)
+    # `ip route get` prints only the route to one host.
+    tables = (
+        row.source for subnet, row in _routes(view, node) if subnet.version == ip.version and subnet.num_addresses > 1
+    )
     table = next(tables, None)
     return missing(str(ip), (), table.evidence[:1]) if table and is_whole_output(view, table) else None

@@ -1,6 +1,5 @@
 """The decision table for a guest's disks, devices, bridges, scripts and locks on a node that HA may choose."""
 
-import re
 from collections.abc import Hashable, Iterable, Iterator
 from enum import IntEnum
 from typing import Any, NamedTuple
@@ -15,29 +14,21 @@ from pveforensics.history.cluster_config import (
     ReplicationJob,
     ReplicationState,
     Storage,
-    bridge_of,
 )
+from pveforensics.history.dependencies.devices import is_mapped, pci_ids_at
+from pveforensics.history.dependencies.network import lacks_bridge
+from pveforensics.history.dependencies.references import GuestReference, option_references
+from pveforensics.history.dependencies.storage import storage_defect
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.model import Evidence
+from pveforensics.model.dependencies import Defect, DefectKind, ResourceKind
 from pveforensics.timebase import SECOND, Instant, duration_words
 
 ORDER = ("ok", "stale", "unknown", "start_fails", "wrong_data")
 """The verdicts from best to worst. A guest gets the worst verdict of its disks and devices."""
 
 
-_PCI = re.compile(
-    r"^(?:host=)?(?:0000:)?(?P<address>(?:[0-9a-fA-F]{4}:)?[0-9a-fA-F]{2}:[0-9a-fA-F]{2}(?:\.[0-7])?)", re.ASCII
-)
-_VOLUME = re.compile(r"(?P<storage>[A-Za-z][\w.-]*):(?P<file>\S+)", re.ASCII)
-
 _MOST_FAILURES = 3  # After more consecutive failures of its job, a replica no longer counts as current.
-
-_RESOURCE_MAPPING_OPTIONS = {
-    "hostpci": ("pci", re.compile(r"(?:^|,)mapping=(?P<name>[\w.-]+)")),
-    "usb": ("usb", re.compile(r"(?:^|,)mapping=(?P<name>[\w.-]+)")),
-    "virtiofs": ("directory", re.compile(r"^(?:dirid=)?(?P<name>[\w.-]+)")),
-}
-"""The options that can refer to a resource mapping, with the mapping type and a pattern for its name."""
 
 
 class PlacementRow(IntEnum):
@@ -138,7 +129,7 @@ def is_portable(configuration: Configuration, guest: Guest) -> bool:
         storage = configuration.storage(disk.storage)
         if storage is not None and not storage.shared and disk.kind not in ("cdrom", "cloudinit"):
             return False
-    return not any(key.startswith(tuple(_RESOURCE_MAPPING_OPTIONS)) for key in guest.options)
+    return not any(key.startswith(("hostpci", "usb", "virtiofs")) for key in guest.options)
 
 
 def decisive_check(verdicts: Iterable[PlacementCheck]) -> PlacementCheck | None:
@@ -200,21 +191,10 @@ def _check_disk(
             f"storage.cfg is not in the bundle, so the type of storage {disk.storage} is unknown",
         )
     storage = configuration.storage(disk.storage)
-    if storage is None or storage.disabled:
-        how, line = ("disabled", storage.evidence) if storage is not None else ("not defined", None)
-        return _check_result(
-            disk,
-            PlacementRow.STORAGE_UNDEFINED,
-            "start_fails",
-            f"storage {disk.storage} of {disk.key} is {how}",
-            disk.evidence,
-            line,
-        )
+    defect = storage_defect(configuration, disk.storage, node)
+    if storage is None or (defect is not None and defect.kind is not DefectKind.INACTIVE):
+        return _on_unusable_storage(disk, storage, defect)
     lines = (disk.evidence, storage.evidence)
-    if not storage.is_usable_on(node):
-        row = _row_of_restricted(storage)
-        why = f"storage {storage.id} of {disk.key} is restricted to {', '.join(sorted(storage.nodes or ()))}"
-        return _check_result(disk, row, "start_fails", why, *lines)
     if disk.kind == "cloudinit":
         return _check_result(
             disk, PlacementRow.CLOUD_INIT, "ok", "the cloud-init image is regenerated at each start", disk.evidence
@@ -240,6 +220,15 @@ def _check_disk(
         return _on_local_storage(configuration, guest, disk, storage, node)
     why = f"it is unknown whether all nodes share storage {storage.id} of type {storage.type}"
     return _check_result(disk, PlacementRow.UNDETERMINED, "unknown", why, storage.evidence)
+
+
+def _on_unusable_storage(disk: Disk, storage: Storage | None, defect: Defect | None) -> PlacementCheck:
+    """Return the result for a disk whose storage is not defined, disabled or restricted to other nodes."""
+    row, how = PlacementRow.STORAGE_UNDEFINED, "disabled" if storage else "not defined"
+    if storage is not None and defect is not None and defect.kind is DefectKind.RESTRICTED:
+        row, how = _row_of_restricted(storage), f"restricted to {defect.actual}"
+    why = f"storage {disk.storage} of {disk.key} is {how}"
+    return _check_result(disk, row, "start_fails", why, disk.evidence, storage.evidence if storage else None)
 
 
 def _row_of_restricted(storage: Storage) -> PlacementRow:
@@ -443,11 +432,13 @@ def _age_of_replica(last_sync: Instant | None, now: Instant | None) -> tuple[flo
 
 def _check_options(configuration: Configuration, guest: Guest, node: str) -> Iterator[PlacementCheck]:
     """Check the guest's devices, bridges, snippets, host paths and lock."""
-    for key, value in guest.options.items():
-        if key in ("hookscript", "cicustom"):
-            yield from _snippets(configuration, guest, key, value, node)
-        elif found := _check_option(configuration, guest, key, value, node):
-            yield _check_result(key, found.row, found.verdict, found.why, guest.lines.get(key), missing=found.missing)
+    for reference in option_references(guest):
+        if reference.kind is ResourceKind.VOLUME:
+            yield from _check_snippet(configuration, reference, node)
+        elif found := _judge_reference(configuration, guest, reference, node):
+            yield _check_result(
+                reference.key, found.row, found.verdict, found.why, reference.evidence, missing=found.missing
+            )
     for disk in guest.disks:
         if disk.kind in ("bind", "device") and guest.sid.startswith("ct:"):
             how = (
@@ -468,88 +459,60 @@ def _check_options(configuration: Configuration, guest: Guest, node: str) -> Ite
         )
 
 
-def _snippets(configuration: Configuration, guest: Guest, key: str, value: str, node: str) -> Iterator[PlacementCheck]:
-    """Yield a failed check for each hook script or cloud-init snippet that is not on storage shared with the node."""
-    for found in _VOLUME.finditer(value.replace("=", " ").replace(",", " ")):
-        storage = configuration.storage(found["storage"]) if configuration.storages is not None else None
-        if storage is not None and not (storage.shared and storage.is_usable_on(node)):
-            why = f"{key} {found['storage']}:{found['file']} is on local storage, and the guest cannot start on a node that lacks the file"
-            yield _check_result(
-                Disk(key, "", storage.id),
-                PlacementRow.LOCAL_SNIPPET,
-                "start_fails",
-                why,
-                guest.lines.get(key),
-                storage.evidence,
-                sure=0.7,
-            )
+def _check_snippet(configuration: Configuration, snippet: GuestReference, node: str) -> Iterator[PlacementCheck]:
+    """Yield a failed check for a hook script or cloud-init snippet that is not on storage shared with the node."""
+    storage = configuration.storage(snippet.name.partition(":")[0]) if configuration.storages is not None else None
+    if storage is not None and not (storage.shared and storage.is_usable_on(node)):
+        why = f"{snippet.key} {snippet.name} is on local storage, and the guest cannot start on a node that lacks the file"
+        lines = distinct_lines(snippet.evidence, storage.evidence)
+        yield PlacementCheck(PlacementRow.LOCAL_SNIPPET, "start_fails", why, lines, snippet.key, storage.id, sure=0.7)
 
 
-def _check_option(configuration: Configuration, guest: Guest, key: str, value: str, node: str) -> _OptionVerdict | None:
-    """Check an option that may depend on the host, such as `net0` or `usb1`. Return None if there is no dependency."""
-    kind = key.rstrip("0123456789")
-    if kind in ("serial", "parallel") and value.startswith("/dev/"):
-        why = f"{key} is the host device {value}, and the guest cannot start on a node that lacks it"
-        return _OptionVerdict(PlacementRow.HOST_PORT, "unknown", why)
-    if kind == key:
-        return None  # All remaining host-dependent options are numbered.
-    if kind == "net":
-        return _check_bridge(configuration, guest, key, value, node)
-    if kind == "dev":
-        why = f"{key} passes through a host device, and the container cannot start on a node that lacks it"
-        return _OptionVerdict(PlacementRow.HOST_PATH, "unknown", why)
-    if kind not in _RESOURCE_MAPPING_OPTIONS:
-        return None
-    if mapping := resource_mapping_of(key, value):
-        return _check_mapping(configuration, key, *mapping, node)
-    if kind == "hostpci":
-        return _check_pci_device(configuration, guest, key, value, node)
-    if "host=" in value:
-        why = f"{key} passes through a USB device, and the guest starts without it on a node where it is not plugged in"
-        return _OptionVerdict(PlacementRow.USB_DEVICE, "unknown", why)
+def _judge_reference(
+    configuration: Configuration, guest: Guest, reference: GuestReference, node: str
+) -> _OptionVerdict | None:
+    """Return the row for the bridge or device that an option names, or None if there is nothing to say."""
+    key, name = reference.key, reference.name
+    match reference.kind:
+        case ResourceKind.BRIDGE if lacks_bridge(configuration, name, node, home=guest.node):
+            why = f"{key} needs bridge {name}, which {node} does not have"
+            return _OptionVerdict(PlacementRow.BRIDGE_MISSING, "start_fails", why, f"bridge {name}")
+        case ResourceKind.MAPPING:
+            return _judge_mapping(configuration, reference, node)
+        case ResourceKind.PCI_DEVICE:
+            return _judge_pci_device(configuration, guest, reference, node)
+        case ResourceKind.USB_DEVICE:
+            why = f"{key} passes through a USB device, and the guest starts without it on a node where it is not plugged in"
+            return _OptionVerdict(PlacementRow.USB_DEVICE, "unknown", why)
+        case ResourceKind.DEVICE if key.startswith("dev"):
+            why = f"{key} passes through a host device, and the container cannot start on a node that lacks it"
+            return _OptionVerdict(PlacementRow.HOST_PATH, "unknown", why)
+        case ResourceKind.DEVICE:
+            why = f"{key} is the host device {name}, and the guest cannot start on a node that lacks it"
+            return _OptionVerdict(PlacementRow.HOST_PORT, "unknown", why)
     return None
 
 
-def resource_mapping_of(key: str, value: str) -> tuple[str, str] | None:
-    """Return the type and the name of the resource mapping that an option uses, or None if it uses none."""
-    mapping_type, pattern = _RESOURCE_MAPPING_OPTIONS[key.rstrip("0123456789")]
-    found = pattern.search(value)
-    return (mapping_type, found["name"]) if found else None
-
-
-def _check_bridge(configuration: Configuration, guest: Guest, key: str, value: str, node: str) -> _OptionVerdict | None:
-    """Report a bridge that the guest's own node defines and the target does not. SDN networks are cluster-wide."""
-    bridge = bridge_of(value)
-    if not bridge or node not in configuration.bridges:
-        return None
-    missing = configuration.bridges.get(guest.node, frozenset()) - configuration.bridges[node] - configuration.vnets
-    if bridge not in missing:
-        return None
-    why = f"{key} needs bridge {bridge}, which {node} does not have"
-    return _OptionVerdict(PlacementRow.BRIDGE_MISSING, "start_fails", why, f"bridge {bridge}")
-
-
-def _check_mapping(configuration: Configuration, key: str, mapping_type: str, name: str, node: str) -> _OptionVerdict:
-    """Check whether a resource mapping has an entry for the node."""
-    entries = configuration.mappings or ()
-    if not any(entry_type == mapping_type for entry_type, _, _ in entries):
-        why = f"{key} uses the mapping {name}, but the resource mappings are not in the bundle"
+def _judge_mapping(configuration: Configuration, mapping: GuestReference, node: str) -> _OptionVerdict:
+    name = mapping.name.partition("/")[2]
+    has_entry = is_mapped(configuration, mapping.name, node)
+    if has_entry is None:
+        why = f"{mapping.key} uses the mapping {name}, but the resource mappings are not in the bundle"
         return _OptionVerdict(PlacementRow.RESOURCE_MAPPING, "unknown", why)
-    if (mapping_type, name, node) not in entries:
-        why = f"the mapping {name} of {key} has no entry for {node}"
+    if not has_entry:
+        why = f"the mapping {name} of {mapping.key} has no entry for {node}"
         return _OptionVerdict(PlacementRow.RESOURCE_MAPPING, "start_fails", why, f"resource mapping {name}")
     return _OptionVerdict(PlacementRow.RESOURCE_MAPPING, "ok", f"the mapping {name} has an entry for {node}")
 
 
-def _check_pci_device(configuration: Configuration, guest: Guest, key: str, value: str, node: str) -> _OptionVerdict:
+def _judge_pci_device(configuration: Configuration, guest: Guest, device: GuestReference, node: str) -> _OptionVerdict:
     """Check whether the node has the same device as the guest's own node at a passed-through PCI address."""
+    key, address = device.key, device.name
     unlisted = f"{key} passes through a PCI device by address, and the bundle does not show the device at that address"
-    found = _PCI.match(value)
-    if not found or node not in configuration.devices:
+    at_home = pci_ids_at(configuration, address, guest.node)
+    at_target = pci_ids_at(configuration, address, node)
+    if at_target is None:
         return _OptionVerdict(PlacementRow.PCI_DEVICE, "unknown", f"{unlisted} on {node}")
-    address = found["address"]
-    at_home = _pci_device_at(configuration, guest.node, address)
-    at_target = _pci_device_at(configuration, node, address)
     if not at_target:
         why = f"{node} has no device at {address} for {key}"
         return _OptionVerdict(PlacementRow.PCI_DEVICE, "start_fails", why, f"PCI device {address}")
@@ -559,9 +522,3 @@ def _check_pci_device(configuration: Configuration, guest: Guest, key: str, valu
         why = f"{node} has a different device ({at_target}) at {address}"
         return _OptionVerdict(PlacementRow.OTHER_PCI_DEVICE, "wrong_data", why)
     return _OptionVerdict(PlacementRow.PCI_DEVICE, "ok", f"{node} has the same device at {address}")
-
-
-def _pci_device_at(configuration: Configuration, node: str, address: str) -> str | None:
-    """Return the IDs of the device at an address. An address without a function number means function 0."""
-    devices = configuration.devices.get(node, {})
-    return devices.get(address) or devices.get(f"{address}.0")

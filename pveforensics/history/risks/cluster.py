@@ -10,10 +10,12 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_config import SERVER_OPTIONS, Configuration, Storage, split_words
+from pveforensics.history.cluster_config.interfaces import Stanza, network_of
+from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows, whole_number
 from pveforensics.history.quorum_votes import options_against_qdevice, options_that_stop_corosync
 from pveforensics.history.risks import make_risk
-from pveforensics.history.risks.setting_lines import lines_of_options, lines_of_settings, value_of_setting
+from pveforensics.history.setting_lines import lines_of_options, lines_of_settings, value_of_setting
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.totem_timeouts import (
     CONSENSUS_PER_TOKEN,
@@ -23,6 +25,7 @@ from pveforensics.history.totem_timeouts import (
     totem_timeouts,
 )
 from pveforensics.model import Cluster, Evidence, Interval, Member, Snapshot, join_names
+from pveforensics.model.dependencies import ResourceKind
 from pveforensics.timebase import SECOND, Instant, duration_words
 
 SMALL_TOKEN_MS, SMALL_STEP_MS = 1000, 100
@@ -58,7 +61,8 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
                 yield make_risk(topic, member.name, what, cited, **facts)
         yield from _decisive_nodes(view)
         yield from _shared_networks(view, configuration, cluster)
-        yield from _unknown_ha_nodes(view, configuration)
+        yield from _unknown_ha_nodes(view)
+    yield from _missing_ha_guests(view)
     yield from _faults_in_status(view)
     yield from _outdated_corosync_confs(view)
     yield from _old_copies_of_etc_pve(view)
@@ -66,13 +70,25 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
     yield from _faults_of_ha_rules(view, configuration)
 
 
-def _unknown_ha_nodes(view: TimelineIndex, configuration: Configuration) -> Iterator[Interval]:
+def _unknown_ha_nodes(view: TimelineIndex) -> Iterator[Interval]:
     """Yield the groups and rules that list nodes outside the cluster, which HA skips silently."""
-    members = {member.name for member in view.cluster.members}
-    for each in (*(configuration.groups or {}).values(), *(configuration.rules or ())):
-        if strangers := sorted(set(each.nodes) - members):
-            lines = lines_of_options(view, each.evidence, "nodes")
-            yield make_risk("groups", "", each.id, lines, strangers=", ".join(strangers))
+    of_rules = dependencies_of_view(view).all_unmet(ResourceKind.HA_GROUP, ResourceKind.HA_RULE)
+    by_rule = group_by_key((unmet.user, unmet) for unmet in of_rules if unmet.resource.kind is ResourceKind.NODE)
+    for rule, entries in by_rule.items():
+        strangers = ", ".join(sorted(entry.resource.name for entry in entries))
+        yield make_risk("groups", "", rule.name, entries[0].evidence, strangers=strangers)
+
+
+def _missing_ha_guests(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield the guests that an HA resource or rule names although they do not exist."""
+    of_ha = dependencies_of_view(view).all_unmet(ResourceKind.HA_RESOURCE, ResourceKind.HA_RULE)
+    by_guest = group_by_key(
+        (unmet.resource.name, unmet) for unmet in of_ha if unmet.resource.kind is ResourceKind.GUEST
+    )
+    for guest, entries in by_guest.items():
+        rules = ", ".join(entry.user.name for entry in entries if entry.user.kind is ResourceKind.HA_RULE)
+        lines = distinct_lines(*(line for entry in entries for line in entry.evidence))
+        yield make_risk("ha_guests", "", guest, lines, guest=guest, rules=rules)
 
 
 def _faults_of_ha_rules(view: TimelineIndex, configuration: Configuration) -> Iterator[Interval]:
@@ -386,15 +402,13 @@ def _packages_with_mixed_versions(view: TimelineIndex) -> Iterator[tuple[str, di
 
 def _shared_networks(view: TimelineIndex, configuration: Configuration, cluster: Cluster) -> Iterator[Interval]:
     """Yield the corosync links that share a network with storage, migration, Ceph or another link."""
-    members = {member.name: member for member in cluster.members}
-    for dump in view.dumps("interfaces"):
-        if dump.node not in members:
-            continue
-        if configuration.storages is None:
+    for member in cluster.members:
+        stanzas = network_of(view, member.name).stanzas.values()
+        if stanzas and configuration.storages is None:
             why = "storage.cfg is not in the bundle"
-            yield make_risk("network", dump.node, "all_links", (), present="unknown", why=why)
-        for row in dump.rows:
-            yield from _networks_of_interface(view, configuration, members[dump.node], dump, row)
+            yield make_risk("network", member.name, "all_links", (), present="unknown", why=why)
+        for stanza in stanzas:
+            yield from _networks_of_interface(view, configuration, member, stanza)
     for topic, cidr, user, lines in _networks_with_bulk_traffic(view):
         with contextlib.suppress(ValueError):
             network = ipaddress.ip_network(cidr.strip(), strict=False)
@@ -403,14 +417,14 @@ def _shared_networks(view: TimelineIndex, configuration: Configuration, cluster:
 
 
 def _networks_of_interface(
-    view: TimelineIndex, configuration: Configuration, member: Member, dump: Snapshot, row: Mapping[str, str]
+    view: TimelineIndex, configuration: Configuration, member: Member, stanza: Stanza
 ) -> Iterator[Interval]:
     """Yield the links that share a network of one interface with each other or with a storage server."""
-    address = lines_of_rows(dump, {"line": row.get("_address_line", ""), "text": row.get("_address_text", "")})
-    for network in map(ipaddress.ip_network, row.get("networks", "").split()):
+    address = distinct_lines(stanza.line_of("address"))
+    for network in stanza.subnets:
         links = _addresses_in(member.addresses, network)
         if len(links) > 1:
-            facts = {"addresses": ", ".join(links), "network": network, "interface": row["iface"]}
+            facts = {"addresses": ", ".join(links), "network": network, "interface": stanza.name}
             yield make_risk("paths", member.name, "one_network", (*_lines_of_links(view, links), *address), **facts)
         storages = [
             each for each in (configuration.storages or {}).values() if _addresses_in(_servers_of(each), network)

@@ -10,7 +10,7 @@ from pveforensics.history.cluster_config import Configuration, Guest, name_guest
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
 from pveforensics.history.options import is_set
 from pveforensics.history.risks import make_risk
-from pveforensics.history.risks.setting_lines import lines_of_options, lines_of_settings
+from pveforensics.history.setting_lines import lines_of_options, lines_of_settings
 from pveforensics.history.standalone import is_standalone
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
@@ -130,15 +130,11 @@ def _full_storages(view: TimelineIndex, configuration: Configuration) -> Iterato
                 continue
             if (configured := configuration.storage(storage)) and configured.shared:
                 reported_shares.add(storage)
-            guests = sum(guest.node == dump.node and _uses(guest, storage) for guest in configuration.guests.values())
+            guests = sum(guest.node == dump.node for guest in configuration.guests_on(storage).values())
             lines = lines_of_rows(dump, row)
             yield make_risk(
                 "capacity", dump.node, "storage", lines, storage=storage, percent=percent, guests=guests or ""
             )
-
-
-def _uses(guest: Guest, storage: str) -> bool:
-    return any(disk.storage == storage for disk in guest.disks)
 
 
 def _full_zfs_pools(view: TimelineIndex) -> Iterator[Interval]:

@@ -27,8 +27,8 @@ def order_incidents(findings: Sequence[Finding], history: History, paths: Sequen
 def _make_incidents(findings: tuple[Finding, ...], paths: Sequence[CausalPath], history: History) -> list[Incident]:
     """Return the incidents of findings that are in order of time, without their guests and backups."""
     periods = CausePeriods(history.intervals, history.node_periods)
-    related = related_pairs(findings, paths, history.intervals, periods)
-    links = find_links(findings, paths, history.intervals, periods)
+    related = related_pairs(findings, paths, history, periods)
+    links = find_links(findings, paths, history, periods)
     links_to: dict[str, list[Link]] = defaultdict(list)
     for link in links:
         links_to[link.effect].append(link)

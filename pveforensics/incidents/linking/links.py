@@ -4,7 +4,7 @@ import math
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import accumulate, pairwise, product
+from itertools import accumulate, product
 from typing import Any
 
 from msgspec.structs import replace
@@ -14,6 +14,7 @@ from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.findings.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
+from pveforensics.incidents.linking.resources import may_depend_on, share_a_server
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     POSSIBLE,
@@ -22,9 +23,11 @@ from pveforensics.model import (
     Ending,
     Evidence,
     Finding,
+    History,
     Interval,
     Link,
 )
+from pveforensics.model.dependencies import Dependencies
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.timebase import SECOND, Instant
@@ -40,6 +43,7 @@ SAME_CLOCK_S = 1.0
 MOST_DOUBT_S = 60.0
 """No order is claimed within the errors of two clocks. Larger errors than this do not widen the range of a link."""
 
+
 HA_CLASSES = ("ha_failure", "ha_replication_mismatch")
 _REJOIN_S = 180.0  # HA has recovered the guests of a lost node, or the node has rejoined, this long after its boot.
 
@@ -50,14 +54,14 @@ _LEAD_UP_CLASSES = ("hardware_error", "replication_failure")  # These can persis
 
 
 def find_links(
-    findings: Sequence[Finding], paths: Sequence[CausalPath], intervals: Iterable[Interval], periods: CausePeriods
+    findings: Sequence[Finding], paths: Sequence[CausalPath], history: History, periods: CausePeriods
 ) -> list[Link]:
     """Return the links that times and nodes allow, without cycles.
 
-    The downtimes among `intervals` show which guests the loss of a node did not affect.
+    The downtimes in the history show which guests the loss of a node did not affect.
     """
-    states = list(intervals)
-    links = _links(findings, [leads for leads in paths if not leads.only_related], periods)
+    states = history.intervals
+    links = _links(findings, [leads for leads in paths if not leads.only_related], periods, history.dependencies)
     plausible = _without_disproved(links, findings, states)
     plausible += _links_from_full_datastores(findings, states)
     plausible += _links_from_blocked_storage(findings, paths, plausible)
@@ -196,31 +200,21 @@ def _overlapping(states: SpanIndex[Interval], finding: Finding, late_s: float = 
 
 
 def related_pairs(
-    findings: Sequence[Finding], paths: Sequence[CausalPath], intervals: Iterable[Interval], periods: CausePeriods
+    findings: Sequence[Finding], paths: Sequence[CausalPath], history: History, periods: CausePeriods
 ) -> list[tuple[str, str]]:
     """Return the pairs of findings that belong to one incident although neither is said to have led to the other."""
     related = [leads for leads in paths if leads.only_related]
     if any(finding.rule.startswith(UNRECOGNIZED_RULES) for finding in findings):
         general = (leads for leads in paths if UNRECOGNIZED_RULES.startswith(leads.cause_rules))
         related += (replace(leads, only_related=True, cause_rules=(UNRECOGNIZED_RULES,)) for leads in general)
-    states = list(intervals)
-    links = _links(findings, related, periods)
-    pairs = [(link.cause, link.effect) for link in _without_disproved(links, findings, states)]
-    return [*pairs, *_pairs_on_one_server(findings, states)]
+    states = history.intervals
+    links = _links(findings, related, periods, history.dependencies)
+    return [(link.cause, link.effect) for link in _without_disproved(links, findings, states)]
 
 
-def _pairs_on_one_server(findings: Sequence[Finding], states: Sequence[Interval]) -> Iterator[tuple[str, str]]:
-    """Yield the open failures of storages on one server, unless they are known to have begun far apart."""
-    servers = {state.subject: server for state in states if (server := state.fields.get("lost_server"))}
-    failures = (finding for finding in findings if finding.subject in servers and finding.course is Course.OUTAGE)
-    by_server = group_by_key((servers[failure.subject], failure) for failure in failures if failure.end is None)
-    for members in by_server.values():
-        for one, other in pairwise(members):
-            if one.start is None or other.start is None or abs(other.start.seconds_since(one.start)) <= OPEN_S:
-                yield one.id, other.id
-
-
-def _links(findings: Sequence[Finding], paths: Sequence[CausalPath], periods: CausePeriods) -> list[Link]:
+def _links(
+    findings: Sequence[Finding], paths: Sequence[CausalPath], periods: CausePeriods, dependencies: Dependencies
+) -> list[Link]:
     """Return the links that the paths allow by time, then those from task logs and those to undated statuses.
 
     A link that would close a cycle is skipped.
@@ -238,10 +232,10 @@ def _links(findings: Sequence[Finding], paths: Sequence[CausalPath], periods: Ca
             if not effect.rule.startswith(leads.effect_rules):
                 continue
             for cause in _possible_causes(leads, by_class, effect, periods):
-                if effect.id not in reach(cause.id, causes_of):
+                if _fits_model(leads, cause, effect, dependencies) and effect.id not in reach(cause.id, causes_of):
                     causes_of[effect.id].add(cause.id)
                     links.append(Link(cause.id, effect.id, _link_reason(leads, cause, effect)))
-    for link in (*_links_by_lines(findings), *_links_to_statuses(findings, paths, periods)):
+    for link in (*_links_by_lines(findings), *_links_to_statuses(findings, paths, periods, dependencies)):
         if link.effect not in reach(link.cause, causes_of):
             causes_of[link.effect].add(link.cause)
             links.append(link)
@@ -258,7 +252,7 @@ def _possible_causes(
 
 
 def _links_to_statuses(
-    findings: Sequence[Finding], paths: Sequence[CausalPath], periods: CausePeriods
+    findings: Sequence[Finding], paths: Sequence[CausalPath], periods: CausePeriods, dependencies: Dependencies
 ) -> Iterator[Link]:
     """Yield a link to each undated finding from its latest possible cause for which the logs show no recovery.
 
@@ -268,7 +262,8 @@ def _links_to_statuses(
     for leads in (each for each in paths if each.undated):
         causes = [each for each in findings if each.class_ in leads.causes and _may_persist(each, periods)]
         for effect in _statuses(findings, leads):
-            latest = next((cause for cause in reversed(causes) if _matches_path(leads, cause, effect)), None)
+            matching = (cause for cause in reversed(causes) if _matches_path(leads, cause, effect))
+            latest = next((cause for cause in matching if _fits_model(leads, cause, effect, dependencies)), None)
             if latest is not None:
                 yield Link(latest.id, effect.id, leads.because)
 
@@ -431,12 +426,19 @@ def _matches_path(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
     # What an unrecognized error means is unknown, so a common node and time do not make it a cause.
     if (
         cause.rule.startswith(UNRECOGNIZED_RULES)
-        and leads.shared in ("same", "other", "any")
+        and leads.shared in ("same", "dependency", "other", "any")
         and not leads.only_related
     ):
         return False
     is_excepted = cause.rule.startswith(leads.except_rules) or effect.rule.startswith(leads.except_rules)
     return not is_excepted and _is_same_subject(leads.shared, cause, effect)
+
+
+def _fits_model(leads: CausalPath, cause: Finding, effect: Finding, dependencies: Dependencies) -> bool:
+    """Return whether the resources of two findings are connected in the way that a path claims."""
+    if leads.shared == "server":
+        return share_a_server(dependencies, cause, effect)
+    return leads.shared != "dependency" or may_depend_on(dependencies, effect, cause)
 
 
 def units_of(finding: Finding) -> set[str]:
@@ -493,6 +495,8 @@ def _is_same_subject(what: str, cause: Finding, effect: Finding) -> bool:
     `any` requires nothing, and `other` requires that the effect has a node that the cause does not. The remaining
     values require a common node (`same`), guest, VMID, storage, job, device or line.
     """
+    if what in ("dependency", "server"):  # The dependency model narrows these down.
+        return _is_same_subject("same", cause, effect)
     if what == "device":  # Names such as `sdb` are unique only per node.
         return _is_same_subject("same", cause, effect) and not set(cause.devices).isdisjoint(effect.devices)
     if what == "unit":

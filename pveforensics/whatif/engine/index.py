@@ -12,8 +12,6 @@ from pveforensics.history.placement.selection import NodeChoice
 from pveforensics.whatif.engine.service import ManagedService, ServiceState
 from pveforensics.whatif.outcome import StartAttempt
 
-_DISKS_IN_USE = frozenset({"disk", "efi", "tpm", "rootfs", "mount"})
-
 
 class ClusterIndex:
     """The guests of a cluster by node, with their HA resources, their rules and the checks of their starts."""
@@ -80,7 +78,7 @@ class ClusterIndex:
 
     def storages_of(self, sid: str) -> set[str]:
         """Return the storages without which a running guest hangs. A CD image is not needed for that long."""
-        return {disk.storage for disk in self.state.configuration.guests[sid].disks if disk.kind in _DISKS_IN_USE}
+        return set(self.state.configuration.guests[sid].storages)
 
     @cached_property
     def guests_by_storage(self) -> Mapping[str, Sequence[str]]:

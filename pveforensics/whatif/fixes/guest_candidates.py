@@ -10,11 +10,11 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_config import AffinityRule, Guest, Storage, bridge_of, split_words
 from pveforensics.history.cluster_config.affinity import affinity_of
 from pveforensics.history.cluster_state import ClusterState
+from pveforensics.history.dependencies.references import option_references
 from pveforensics.history.placement.checks import (
     PlacementCheck,
     PlacementRow,
     check_guest,
-    resource_mapping_of,
 )
 from pveforensics.whatif.fixes.draft import ConfigurationChange
 from pveforensics.whatif.fixes.guest_changes import (
@@ -86,7 +86,9 @@ class GuestCandidates:
             self._repair_targets,
             self._repair_and_bind,
             # A storage that the guest already depends on adds no risk, and neither does a replica.
-            lambda trouble: self._move_disks(trouble, lambda storage: storage.shared and _uses(trouble.guest, storage)),
+            lambda trouble: self._move_disks(
+                trouble, lambda storage: storage.shared and storage.id in trouble.guest.storages
+            ),
             lambda trouble: self._move_disks(trouble, lambda storage: storage.type == "zfspool"),
             lambda trouble: self._move_disks(trouble, lambda storage: storage.shared),
         ]
@@ -225,7 +227,7 @@ class GuestCandidates:
         ]
         if not storages:
             return ()
-        storage = min(storages, key=lambda storage: (self._is_doubtful(storage), not _uses(guest, storage)))
+        storage = min(storages, key=lambda storage: (self._is_doubtful(storage), storage.id not in guest.storages))
         if trouble.lacks_node:
             changes = self._repair_and_bind(trouble, storage)
         else:
@@ -281,8 +283,9 @@ class GuestCandidates:
             case PlacementRow.BRIDGE_MISSING:
                 return (BridgeAddition(node, bridge_of(guest.options[check.subject])),)
             case PlacementRow.RESOURCE_MAPPING:
-                mapping = resource_mapping_of(check.subject, guest.options[check.subject])
-                return (MappingAddition(node, *mapping),) if mapping else None
+                mapping = next(reference for reference in option_references(guest) if reference.key == check.subject)
+                mapping_type, _, name = mapping.name.partition("/")
+                return (MappingAddition(node, mapping_type, name),)
             case PlacementRow.LOCK_SURVIVES_RECOVERY:
                 return (LockRemoval(guest.sid),)
         return None
@@ -297,10 +300,6 @@ class GuestCandidates:
             yield DatasetRename(guest.sid, node, self._configuration.dataset(disk))
         if not disk.replicated:
             yield DiskInclusion(guest.sid, disk.key)
-
-
-def _uses(guest: Guest, storage: Storage) -> bool:
-    return any(disk.storage == storage.id for disk in guest.disks)
 
 
 def _accepts(storage: Storage, content: str, nodes: Iterable[str]) -> bool:

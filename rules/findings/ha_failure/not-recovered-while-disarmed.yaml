@@ -1,7 +1,7 @@
 id: not-recovered-while-disarmed
 class: ha_failure
 title: "HA {stuck.fields.waiting} disarmed and did not recover {guests} from {node}"
-summary: "{node} {stuck.fields.missing}, and HA {stuck.fields.waiting} disarmed. In that state, HA does not fence {node} or start {guests} on another node."
+summary: "{node} {stuck.fields.missing}, and HA {stuck.fields.waiting} disarmed[[ in the resource mode {stuck.fields.mode}]]. In that state, HA does not fence {node} or start {guests} on another node."
 headline:
   subject: "{guests}"
   says: "was not recovered because HA {stuck.fields.waiting} disarmed"
@@ -10,6 +10,7 @@ headline:
   since_many: "have not been recovered by the disarmed HA stack"
   now: "cannot be recovered while HA is disarmed"
   now_many: "cannot be recovered while HA is disarmed"
+  lead: "[[HA is disarmed in the resource mode {stuck.fields.mode}, which rules out a recovery on every node.]]"
   # The loss of the node leads, and this follows as its consequence.
   weight: -30
 phrases:

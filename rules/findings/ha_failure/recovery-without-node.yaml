@@ -1,12 +1,19 @@
 id: recovery-without-node
 class: ha_failure
 title: "HA found no recovery node for {guests}"
-summary: "The HA manager tried to recover {guests}[[ from {failed.fields.node}]] and found no eligible node.[[ According to the HA configuration, {limit.fields.why}.]][[ The problem was detected at {failed.at}.]]"
+summary: "The HA manager tried to recover {guests}[[ from {failed.fields.node}]] and found no eligible node.[[ The reason is that {excluded.fields.why}.]][[ The problem was detected at {failed.at}.]]"
 headline:
   subject: "{guests}"
   says: "could not be recovered by HA"
-  because: "no eligible node was available"
+  because: "{excluded.fields.how}"
   reason: "HA found no recovery node"
+phrases:
+  excluded.fields.how:
+    apart: "rule {excluded.fields.rule} excludes {excluded.fields.nodes}"
+    strict: "its node affinity ({excluded.fields.rule}) excludes {excluded.fields.nodes}"
+    maintenance: "maintenance mode excluded {excluded.fields.nodes}"
+    "": "no eligible node was available"
+    "*": "no eligible node was available"
 check: "HA recoveries without a target node"
 component: ha
 course: event
@@ -19,13 +26,18 @@ merge: {within: 10m, on: any}
 find:
   - {as: failed, event: ha_service_recovery_failed, on: same}
   - {as: limit, state: guest.placement, where: {about: nodes, guest: "{failed.fields.sid}"}, on: any, optional: true}
+  - {as: excluded, state: guest.excluded, where: {guest: "{failed.fields.sid}"}, on: any, between: [failed.at, failed.at], optional: true}
 guests: "{failed.fields.sid}"
 causes:
   - name: rules
     cause: configuration
     prior: 1.0
     for:
-      - {weight: 3.0, because: "the HA configuration leaves the guest no other node", state: guest.placement, where: {about: nodes, guest: "{failed.fields.sid}"}, on: any}
+      - weight: 3.0
+        because: "the HA configuration leaves the guest no other node"
+        any:
+          - {state: guest.excluded, where: {guest: "{failed.fields.sid}", rule: {not: ""}}, on: any, between: [failed.at, failed.at]}
+          - {state: guest.placement, where: {about: nodes, guest: "{failed.fields.sid}"}, on: any}
       - {weight: 1.0, because: "another node's HA manager was on standby", state: crm.slave, on: any, between: [failed.at - 10m, failed.at]}
     decided_by: "the nodes that /etc/pve/ha/groups.cfg or rules.cfg allows for the guest"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the files in /etc/pve/ha/ and the nodes that were online at that time"}

@@ -2,7 +2,7 @@ id: bridge-without-port
 class: network_failure
 check: "Bridge ports"
 title: "Bridge {loss.fields.bridge}[[ on {node}]] lacked its port {loss.fields.port}"
-summary: "Bridge {loss.fields.bridge}[[ on {node}]] had no uplink because its port {loss.fields.port} {loss.fields.how}.[[ The node has {loss.fields.unconfigured}, which the network configuration does not list.]][[ The bridge had an uplink again by {loss.end}.]]"
+summary: "Bridge {loss.fields.bridge}[[ on {node}]] had no uplink because its port {loss.fields.port} {loss.fields.how}.[[ The node has {loss.fields.unconfigured}, which the network configuration does not list.]][[ The bridge had an uplink again by {loss.end}.]][[ One of several networks of {loss.fields.partly} was affected.]]"
 headline:
   subject: "Bridge {loss.fields.bridge}[[ on {node}]]"
   says: "had no network uplink"
@@ -21,6 +21,8 @@ criticality_when:
 confidence: 0.95
 course: fault
 per: node
+guests: "{loss.fields.guests}"
+impact: {effect: unreachable, text: "Cut off behind bridge {loss.fields.bridge}"}
 find:
   - {as: loss, state: bridge.without_port, on: same}
   - as: before

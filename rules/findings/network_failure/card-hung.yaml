@@ -2,7 +2,7 @@ id: card-hung
 class: network_failure
 check: "NIC hangs and resets"
 title: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {node}]] {hung.fields.condition}"
-summary: "NIC[[ {hung.fields.card}]][[ on {node}]] {hung.fields.how}.[[ The first message about this fault in the logs is from {hung.start}: “{hung.quote}”.]]"
+summary: "NIC[[ {hung.fields.card}]][[ on {node}]] {hung.fields.how}.[[ The first message about this fault in the logs is from {hung.start}: “{hung.quote}”.]][[ One of several networks of {hung.fields.partly} was affected.]]"
 headline:
   subject: "NIC[[ {hung.fields.card}]][[ ({hung.fields.driver})]][[ on {node}]]"
   says: "was {hung.fields.condition}"
@@ -18,6 +18,8 @@ course: outage
 intermittent: {intermittent: "yes"}
 per: node
 merge: 1h
+guests: "{hung.fields.guests}"
+impact: {effect: unreachable, text: "Cut off behind NIC {hung.fields.card}"}
 find:
   - {as: hung, state: card.hung, on: same}
 phrases:

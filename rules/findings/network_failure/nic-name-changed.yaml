@@ -2,7 +2,7 @@ id: nic-name-changed
 class: network_failure
 check: "NIC names after a boot"
 title: "NIC {port.fields.port} on {node} came up as {renamed.fields.new}, which left {port.fields.iface} without its port"
-summary: "The NIC at PCI address {renamed.fields.pci} on {node} was named {port.fields.port} before the boot and {renamed.fields.new} after it. The network configuration still used the old name, so the NIC was not added to {port.fields.iface}.[[ The bridge had its port again at {back.start}.]]"
+summary: "The NIC at PCI address {renamed.fields.pci} on {node} was named {port.fields.port} before the boot and {renamed.fields.new} after it. The network configuration still used the old name, so the NIC was not added to {port.fields.iface}.[[ The bridge had its port again at {back.start}.]][[ One of several networks of {loss.fields.partly} was affected.]]"
 headline:
   subject: "Bridge {port.fields.iface} on {node}"
   says: "came up without its port"
@@ -17,6 +17,8 @@ severity_reason: "the node and its guests cannot reach the network through a bri
 confidence: 0.97
 course: outage
 per: node
+guests: "{loss.fields.guests}"
+impact: {effect: unreachable, text: "Cut off behind bridge {port.fields.iface}"}
 find:
   - {as: port, event: net.ifreload_error, where: {port: {not: ""}}, on: same}
   # The PCI address shows that the old and the new name belong to the same NIC.
@@ -26,6 +28,7 @@ find:
       - {event: change.iface_renamed, where: {new: "{port.fields.port}"}, on: same, between: [port.start - 90d, port.start], pick: last}
   - {as: renamed, event: change.iface_renamed, where: {pci: "{before.fields.pci}", new: {not: "{port.fields.port}"}}, on: same, between: [port.start - 10m, port.start], pick: last}
   - {as: back, event: bridge_port_state, where: {bridge: "{port.fields.iface}", ifname: ["{renamed.fields.new}", "{port.fields.port}"], state: forwarding}, on: same, between: [port.start, port.start + 90d], optional: true}
+  - {as: loss, state: bridge.without_port, where: {bridge: "{port.fields.iface}"}, on: same, between: [port.start, port.start], optional: true}
 end: back.start
 proof: [renamed, port, before]
 diagnose:

@@ -2,7 +2,7 @@ id: nic-trouble
 class: network_failure
 check: "NIC link losses that affected corosync"
 title: "NIC[[ {trouble.fields.nic}]][[ on {node}]] lost its link"
-summary: "The kernel[[ on {node}]] reported that NIC[[ {trouble.fields.nic}]] lost its link[[ {trouble.fields.times}]].[[ The problem was detected at {trouble.start}.]][[ {trouble.fields.closed_by}]]"
+summary: "The kernel[[ on {node}]] reported that NIC[[ {trouble.fields.nic}]] lost its link[[ {trouble.fields.times}]].[[ The problem was detected at {trouble.start}.]][[ {trouble.fields.closed_by}]][[ One of several networks of {trouble.fields.partly} was affected.]]"
 phrases:
   trouble.fields.closed_by:
     up: "The link was up again at {trouble.end}."
@@ -31,6 +31,8 @@ confidence: 0.92
 course: outage
 intermittent: {drops: {above: 1}}
 per: node
+guests: "{trouble.fields.guests}"
+impact: {effect: unreachable, text: "Cut off behind NIC {trouble.fields.nic}"}
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: nic, explained_by: ""}, on: same}
   - {as: alone, absence: {state: node.switch_lost, on: same, between: [trouble.start - 2s, trouble.start + 2s]}, coverage: best_effort}

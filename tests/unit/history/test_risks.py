@@ -21,6 +21,7 @@ RULE_OF_RISK = {
     "HA without shared storage": "no-disk-on-candidate",
     "HA with nowhere to go": "ha-without-another-node",
     "HA rule that contradicts another": "ha-rule-ignored",
+    "HA resource of a guest that is gone": "ha-names-missing-guest",
     "HA group of nodes that are gone": "ha-names-strangers",
     "HA with priorities that block": "higher-class-blocks",
     "guests not under HA": "guests-not-under-ha",

@@ -1,5 +1,6 @@
 """Finds the periods in which HA was disarmed, from the messages of both HA daemons and from `ha-manager status`."""
 
+import re
 from collections.abc import Iterator
 
 from pveforensics.history.by_node import remembered
@@ -27,6 +28,14 @@ def times_disarmed(view: TimelineIndex) -> tuple[Interval, ...]:
 def still_disarmed(view: TimelineIndex) -> Interval | None:
     """Return the period of disarmed HA that lasts to the end of the logs, if there is one."""
     return next((period for period in times_disarmed(view) if period.end is None), None)
+
+
+def resource_mode(view: TimelineIndex) -> str:
+    """Return `freeze` or `ignore` if `ha-manager status` shows how disarmed HA treats its resources."""
+    modes = (
+        re.search(r"resource mode: (freeze|ignore)", dump.fields.get("fencing", "")) for dump in view.dumps("ha_status")
+    )
+    return next((mode[1] for mode in modes if mode), "")
 
 
 def _signs_in_status(view: TimelineIndex, dump: Snapshot) -> Iterator[tuple[Instant, tuple[Evidence, ...]]]:

@@ -11,7 +11,7 @@ from pveforensics.history.outdated_copies import has_ended_without_quorum, is_ou
 from pveforensics.history.row_times import row_time
 from pveforensics.history.sorted_times import SortedSpans
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.cluster.disarmed_ha import still_disarmed, times_disarmed
+from pveforensics.history.trackers.cluster.disarmed_ha import resource_mode, still_disarmed, times_disarmed
 from pveforensics.history.trackers.cluster.ha_daemons import watchdog_armed_at
 from pveforensics.history.trackers.cluster.membership import unreachable_nodes
 from pveforensics.history.trackers.guest.guest_changes import (
@@ -124,10 +124,18 @@ def _left_by_disarmed_ha(
 ) -> Iterator[Interval]:
     """Yield the services on the `missing` nodes that armed HA would recover. `states` has their last logged states."""
     homes = nodes_of_services(view)
+    mode = resource_mode(view)
     logged = {sid: last.evidence for sid, last in states.items() if last.to not in _NOT_TO_RUN}
     for sid, lines in sorted((logged | _services_listed_to_run(view)).items()):
         if lost := missing.get(homes.get(sid, "")):
-            fields = {"guest": sid, "ha": "disarmed", "node": lost.node, "waiting": "yes", "missing": "yes"}
+            fields = {
+                "guest": sid,
+                "ha": "disarmed",
+                "mode": mode,
+                "node": lost.node,
+                "waiting": "yes",
+                "missing": "yes",
+            }
             yield Interval(f"guest:{sid}@{lost.node}", "stuck", lost.start, None, fields, (*disarmed.evidence, *lines))
 
 

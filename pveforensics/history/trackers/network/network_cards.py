@@ -13,6 +13,7 @@ from pveforensics.history.by_node import (
     remembered,
     sort_times_by_name,
 )
+from pveforensics.history.dependencies.network_users import is_spare_interface
 from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import (
@@ -221,7 +222,7 @@ def explain_lost_link(view: TimelineIndex, node: str, event: Event) -> str:
     uptime, at = uptime_us(event), event.at
     if uptime is not None and uptime <= CARDS_START_US:
         return "startup"
-    if _interface_of(event) in _unused_cards(view, node):
+    if is_spare_interface(view, node, _interface_of(event)):
         return "unused"
     if at is None:
         return ""
@@ -281,25 +282,6 @@ def _ends_at_restarted_node(view: TimelineIndex, node: str, event: Event, lost_u
             if _interface_of(event) in interfaces:
                 return True
     return False
-
-
-@remembered
-def _unused_cards(view: TimelineIndex, node: str) -> frozenset[str]:
-    """Return the interfaces that are configured without an address and that no bridge, bond or VLAN uses."""
-    rows = [row for dump in view.snapshots_of(node, "interfaces") for row in dump.rows]
-    settings = (text for row in rows for key, text in row.items() if key[0] != "_" and key != "iface")
-    mentioned = {word.partition(".")[0] for text in settings for word in text.split()}
-    vlan_parents = {row["iface"].partition(".")[0] for row in rows if "." in row["iface"]}
-    without_address = frozenset(row["iface"] for row in rows if "address" not in row and "method" not in row)
-    return without_address - mentioned - vlan_parents
-
-
-def bridges_behind(view: TimelineIndex, node: str, card: str) -> list[str]:
-    """Return the configured bridges whose only uplink is this NIC, directly or through a VLAN or bond."""
-    rows = [row for dump in view.snapshots_of(node, "interfaces") for row in dump.rows]
-    uplinks = {card, *(row["iface"] for row in rows if row.get("bond-slaves", "").split() == [card])}
-    ports_of = {row["iface"]: (row.get("bridge-ports") or row.get("bridge_ports", "")).split() for row in rows}
-    return [bridge for bridge, ports in ports_of.items() if len(ports) == 1 and ports[0].partition(".")[0] in uplinks]
 
 
 @remembered

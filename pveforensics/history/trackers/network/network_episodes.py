@@ -14,6 +14,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
 from pveforensics.history.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
+from pveforensics.history.dependencies.network_users import networks_above
 from pveforensics.history.nodes import NodeCondition, corosync_at, state_at
 from pveforensics.history.power_states import powered_off
 from pveforensics.history.rings import ring_memberships
@@ -28,7 +29,7 @@ from pveforensics.history.trackers.network.connectivity import (
 )
 from pveforensics.history.trackers.network.links import ALL as ALL_LINKS
 from pveforensics.history.trackers.network.mirrored_losses import mark_mirrors
-from pveforensics.history.trackers.network.network_cards import HANGS, LOST, bridges_behind
+from pveforensics.history.trackers.network.network_cards import HANGS, LOST
 from pveforensics.history.trackers.network.network_outages import count_outages, find_end, links_that_failed_apart
 from pveforensics.history.trackers.network.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
 from pveforensics.model import ClosedBy, Evidence, Interval, is_id_name, join_names
@@ -392,7 +393,7 @@ def _describe_nic(view: TimelineIndex, episode: _NetworkEpisode) -> dict[str, st
     if first is None:
         return {"nic": "", "nic_fault": "", "bridge": ""}
     fault = "hang" if first.mark in HANGS else "link" if first.mark == LOST else "other"
-    bridges = bridges_behind(view, episode.node, first.card)
+    bridges = networks_above(view, episode.node, first.card)
     return {"nic": first.card, "nic_fault": fault, "bridge": bridges[0] if bridges else ""}
 
 

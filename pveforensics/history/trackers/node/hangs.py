@@ -9,11 +9,12 @@ from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import for_every_node, remembered
+from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.dependencies.service_table import ServiceRole, units_with
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
 from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.storage.storages import configured_storages, guest_in_backup
+from pveforensics.history.trackers.storage.storages import guest_in_backup
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import Instant
 
@@ -220,5 +221,7 @@ def _only_storage(view: TimelineIndex, node: str, layer: str) -> str:
     paths = [mount for mount in mounts if not _SYSTEM_MOUNT.match(mount)]
     if len(paths) != 1:
         return ""
-    storages = configured_storages(view).items()
-    return next((name for name, keys in storages if keys.get("path", f"/mnt/pve/{name}") == paths[0]), "")
+    storages = configuration_of_view(view).storages or {}
+    return next(
+        (name for name, storage in storages.items() if storage.options.get("path", f"/mnt/pve/{name}") == paths[0]), ""
+    )

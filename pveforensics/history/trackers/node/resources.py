@@ -7,11 +7,11 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import for_every_node
+from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.sorted_times import line_times_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.guest.tasks import PURPOSES, tasks_of_node
-from pveforensics.history.trackers.storage.storages import configured_storages
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
@@ -61,7 +61,7 @@ def track(view: TimelineIndex, node: str) -> Iterable[Interval]:
 
 def _has_zfs(view: TimelineIndex, node: str) -> bool:
     """Return whether the bundle shows a ZFS pool, whose ARC competes with the guests for memory."""
-    is_configured = any(options["type"] == "zfspool" for options in configured_storages(view).values())
+    is_configured = bool(configuration_of_view(view).storages_of_type("zfspool"))
     return is_configured or any(dump.fields.get("pool") for dump in view.snapshots_of(node, "zpool_status"))
 
 

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import group_neighbours
+from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
@@ -20,7 +21,6 @@ from pveforensics.history.trackers.storage.ceph_absences import (
 from pveforensics.history.trackers.storage.ceph_accounts import WORST_FIRST, HealthAccount, reconcile_accounts
 from pveforensics.history.trackers.storage.ceph_flags import find_noout_holders
 from pveforensics.history.trackers.storage.ceph_maintenance import find_maintenance
-from pveforensics.history.trackers.storage.storages import configured_storages
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
@@ -402,7 +402,7 @@ def _describe_complaints(view: TimelineIndex, kinds: Mapping[str, str]) -> dict[
         **_read_counts("; ".join(kinds)),
         "lost": ", ".join(lost_osds),
         "flags": next((found[1] for found in map(_FLAGS.search, kinds) if found), ""),
-        "ids": " ".join(name for name, keys in configured_storages(view).items() if keys["type"] in ("rbd", "cephfs")),
+        "ids": " ".join(storage.id for storage in configuration_of_view(view).storages_of_type("rbd", "cephfs")),
     }
 
 

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import first_lines, for_every_node, group_neighbours, last_end, remembered
+from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.sorted_times import SortedTimes
@@ -23,6 +24,7 @@ from pveforensics.history.trackers.node.usb_hubs import losses_by_hub
 from pveforensics.history.trackers.storage.damaged_data import damage_of_all_copies
 from pveforensics.history.trackers.undated_lines import uptime_us
 from pveforensics.model import ClosedBy, Event, Interval, Snapshot, join_names
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 KINDS = (
@@ -305,7 +307,9 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
             "phase": "starting" if is_starting(view, node, at) else "",
         }
         fields = episodes.add(at, event, f"disk:{dev}@{node}", "failing", initial).fields
-        if _has_time_near(remote_outages, at, before_us=NEAR_US, after_us=NEAR_US):
+        # Neither NFS nor Ceph provides a disk that is known to be local.
+        is_local = dependencies_of_view(view).state_of(Resource(ResourceKind.DISK, dev, node)).is_complete
+        if _has_time_near(san_outages if is_local else remote_outages, at, before_us=NEAR_US, after_us=NEAR_US):
             fields["remote"] = "yes"
         if _is_own_fault(event, explaining_outages):
             with_own_fault.append(fields)

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import first_field
+from pveforensics.history.dependencies.disks import thin_pool_fault
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows
 from pveforensics.history.meanings import meaning_of
 from pveforensics.history.timeline_index import TimelineIndex
@@ -325,8 +326,8 @@ _FULL_BY_NATURE = LazyPattern(
     r"/dev/(?:loop|sr)\d|(?:tmpfs|overlay|squashfs|iso9660|efivarfs|udev|none)\b|\S+ /(?:snap|media/cdrom|run|sys|proc|dev)\b"
 )
 """Matches file systems that are read-only or hold no data, and so always look full."""
-_ACTIVE, _HEALTH = 4, 8
-"""The positions of the state and the health in the attributes that `lvs` prints (lvs(8))."""
+_ACTIVE = 4
+"""The position of the state in the attributes that `lvs` prints (lvs(8))."""
 
 
 def read_storage_reports(view: TimelineIndex, node: str) -> Iterator[Report]:
@@ -566,12 +567,7 @@ def _thin_pools_of_dump(dump: Snapshot) -> Iterator[Report]:
         # In the attributes of `lvs`, the type `t` marks a thin pool.
         if not attributes.startswith("t"):
             continue
-        data, metadata, *_ = (*row.get("rest", "").split(), "", "")  # These are the usage in percent.
-        health = attributes[_HEALTH : _HEALTH + 1]
-        by_health = {"D": "full", "M": "readonly", "F": "damaged"}.get(health, "")
-        how = "full" if data.startswith("100") else by_health
-        if metadata.startswith("100"):
-            how = "metadata"
+        how = thin_pool_fault(row)
         if not how and attributes[_ACTIVE : _ACTIVE + 1] == "-" and row["vg"] in active:
             how = "inactive"
         if how:

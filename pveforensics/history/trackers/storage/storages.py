@@ -4,7 +4,7 @@ The sources are the kernel, the storage services, pvestatd and command output su
 """
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from itertools import filterfalse, islice
 
@@ -12,6 +12,9 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import for_every_node, remembered
+from pveforensics.history.cluster_config import Storage
+from pveforensics.history.cluster_config.build import configuration_of_view
+from pveforensics.history.dependencies.mounts import is_unmounted, mount_table
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import (
@@ -22,7 +25,7 @@ from pveforensics.history.trackers.episodes import (
     is_stopping,
 )
 from pveforensics.history.trackers.storage.disks import is_checksum_error, name_pool_member
-from pveforensics.history.trackers.storage.mount_tables import is_unmounted, mount_table, required_mount_point
+from pveforensics.history.trackers.storage.named_storages import storages_of_sign
 from pveforensics.history.trackers.storage.pool_repairs import PoolRepairs, is_repaired_pool
 from pveforensics.history.trackers.storage.scheduled_runs import ScheduledRuns
 from pveforensics.history.trackers.storage.storage_signs import (
@@ -48,21 +51,10 @@ TELLS_ITS_END = frozenset(
 SURE_SOURCES = frozenset({"kernel", "zed"})
 """The sources that report what failed. pvestatd reports only that a storage is unavailable."""
 
-_Storages = Mapping[str, Mapping[str, str]]
-"""The properties of each storage in storage.cfg, by its ID."""
-
 
 _LONGEST_BACKUP_US = 12 * HOUR
 _BACKUP_EVENTS = ("backup.guest_start", "backup.guest_end", "backup.guest_failed", "backup.job_end")
 
-_TARGETS = ("iscsi", "iscsidirect")
-_NAMED_BY = {
-    "server": ("server", "portal", "monhost"),
-    "pool": ("pool",),
-    "vg": ("vgname",),
-    "thin": ("thinpool", "vgname"),
-}
-"""The storage.cfg properties that may hold the name in a sign, by what that name refers to."""
 
 _PLACEHOLDERS = {"vg": ("LVM",), "thin": ("LVM",), "server": ("ceph", "rbd", "iscsi", "backup-server")}
 """The generic names that a sign gets if its line has none, by what the name refers to."""
@@ -132,11 +124,11 @@ def _unmounted_storages(view: TimelineIndex, node: str) -> Iterator[Interval]:
     table = mount_table(view, node)
     if table is None:
         return
-    for name, options in _enabled_storages(view, node).items():
-        if is_unmounted(view, table, required_mount_point(options)):
-            sign = StorageSign(name=name, by="id", kind=options["type"], state="offline", source="dump")
+    for storage in configuration_of_view(view).storages_on(node):
+        if is_unmounted(view, node, storage.required_mount_point):
+            sign = StorageSign(name=storage.id, by="id", kind=storage.type, state="offline", source="dump")
             fields = {**_describe_trouble(view, node, sign), "count": "1", "closed_by": ""}
-            yield Interval(f"storage:{name}@{node}", "offline", None, None, fields, table.evidence)
+            yield Interval(f"storage:{storage.id}@{node}", "offline", None, None, fields, table.evidence)
 
 
 def _end_outages_when_mounted(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:
@@ -145,13 +137,13 @@ def _end_outages_when_mounted(view: TimelineIndex, node: str, episodes: NodeEpis
     if table is None or table.saved is None:
         return
     mounted = {row["mount"] for row in table.rows if row["type"] != "autofs"}
-    for name, options in _enabled_storages(view, node).items():
-        episode = episodes.going_on.get(key := (f"storage:{name}@{node}", "offline", "dated"))
+    for storage in configuration_of_view(view).storages_on(node):
+        episode = episodes.going_on.get(key := (f"storage:{storage.id}@{node}", "offline", "dated"))
         if episode is None or episode.last is None or episode.last.us >= table.saved.us:
             continue
         # A share that hangs is in the table too.
         lacked_only_mount = all("but is not mounted" in line.text for line in episode.evidence)
-        if lacked_only_mount and required_mount_point(options) in mounted:
+        if lacked_only_mount and storage.required_mount_point in mounted:
             episodes.end(key, episode.last, ClosedBy.QUIET)
 
 
@@ -299,14 +291,15 @@ def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign) -> dict
     configured storage matches, its ID is used. If several do, `also` lists them. The last four fields are defaults for
     later steps to fill in.
     """
-    storages, ids = configured_storages(view), _ids_of_storages(view, node, sign)
+    storages = configuration_of_view(view).storages or {}
+    ids = storages_of_sign(view, node, sign)
     known = [storages[name] for name in ids if name in storages]
     # A fault in a layer below the storage, such as a path or a RAID volume, keeps the kind of that layer.
     is_below_storage = sign.kind == "multipath" or sign.by in ("session", "volume")
     missing_part = "vg" if sign.by == "vg" else ""
     return {
         "storage": ids[0] if len(ids) == 1 else sign.name,
-        "kind": known[0]["type"] if known and not is_below_storage else sign.kind,
+        "kind": known[0].type if known and not is_below_storage else sign.kind,
         "source": sign.source,
         "pool": sign.name,
         **_describe_name(sign, ids),
@@ -327,9 +320,9 @@ def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign) -> dict
     }
 
 
-def _most_important_content(storages: Iterable[Mapping[str, str]]) -> str:
+def _most_important_content(storages: Iterable[Storage]) -> str:
     """Return `guests` (their disks), `backups` or `images` (such as ISO files), or the empty text if unknown."""
-    content = {word for keys in storages for word in keys.get("content", "").split(",")} - {""}
+    content = {word for storage in storages for word in storage.options.get("content", "").split(",")} - {""}
     if content & {"images", "rootdir"}:
         return "guests"
     if "backup" in content:
@@ -337,7 +330,7 @@ def _most_important_content(storages: Iterable[Mapping[str, str]]) -> str:
     return "images" if content else ""
 
 
-def _describe_name(sign: StorageSign, ids: list[str]) -> dict[str, str]:
+def _describe_name(sign: StorageSign, ids: Sequence[str]) -> dict[str, str]:
     """Return the `name` of a storage, or mark it as `unnamed` if the line shows only its type."""
     if len(ids) == 1:
         return {"name": ids[0], "unnamed": ""}
@@ -350,91 +343,6 @@ def _add_mount_error(outage: Interval) -> Interval:
     """Add the error that says that a storage is not mounted or its server is down. Others only repeat the outage."""
     errors = (found[0] for line in outage.evidence if (found := _NOT_MOUNTED.search(line.text)))
     return replace(outage, fields={**outage.fields, "mount_error": next(errors, "")})
-
-
-def _ids_of_storages(view: TimelineIndex, node: str, sign: StorageSign) -> list[str]:
-    """Return the IDs of the node's storages that a sign is about, as far as storage.cfg shows them.
-
-    A sign without a usable name, such as an iSCSI session number, is matched only if a single storage fits.
-    """
-    if sign.by == "id":
-        return [sign.name]
-    storages = _enabled_storages(view, node)
-    is_device_number = sign.by == "thin" and re.fullmatch(r"\d+:\d+", sign.name)
-    if sign.name == WINDOWS_SHARE or is_device_number:
-        return _only_storage_of_type(storages, sign.kind)
-    if sign.kind == "multipath":
-        return _storage_on_multipath(view, node, storages)
-    if sign.by == "volume":
-        # A RAID volume that has a name is usually named after the volume group on it.
-        sign = sign._replace(name=_name_of_raid_volume(view, node, sign.name), by="vg")
-    named = _only_storage_of_type(storages, *_TARGETS) if sign.by == "session" else _storages_named(storages, sign)
-    if len(named) == 1 and storages[named[0]]["type"] in _TARGETS:
-        return _storage_on_target(storages, named[0])
-    return named
-
-
-def _enabled_storages(view: TimelineIndex, node: str) -> _Storages:
-    """Return the storages that are neither disabled nor restricted to other nodes."""
-    enabled = {}
-    for name, keys in configured_storages(view).items():
-        nodes = re.split(r"[,;\s]+", keys["nodes"]) if keys.get("nodes") else [node]
-        if node in nodes and keys.get("disable", "0") in ("0", "no", ""):
-            enabled[name] = keys
-    return enabled
-
-
-def _only_storage_of_type(storages: _Storages, *types: str) -> list[str]:
-    """Return the ID of the storage of these types if there is exactly one, and otherwise an empty list."""
-    ids = [name for name, keys in storages.items() if keys["type"] in types]
-    return ids if len(ids) == 1 else []
-
-
-def _storage_on_multipath(view: TimelineIndex, node: str, storages: _Storages) -> list[str]:
-    """Return the only shared LVM storage if there is also only one multipath device. No line links the two."""
-    shared = [name for name, keys in storages.items() if keys["type"] == "lvm" and keys.get("shared") == "1"]
-    return shared if len(shared) == len(_multipath_maps(view, node)) == 1 else []
-
-
-@remembered
-def _multipath_maps(view: TimelineIndex, node: str) -> frozenset[str]:
-    return frozenset(event.fields["map"] for event in view.events_of(node, "storage.paths_remaining"))
-
-
-def _name_of_raid_volume(view: TimelineIndex, node: str, label: str) -> str:
-    """Return the name that the RAID controller lists for a label such as `volume 1/1`, or the empty text."""
-    rows = (row for dump in view.snapshots_of(node, "raid_volumes") for row in dump.rows)
-    return next((row["name"] for row in rows if f"volume {row['volume']}" == label), "")
-
-
-def _storages_named(storages: _Storages, sign: StorageSign) -> list[str]:
-    """Return the storages whose server, pool or volume group is the one that the sign names."""
-    named = []
-    for name, keys in storages.items():
-        if any(_means_storage(keys.get(key, ""), sign) for key in _NAMED_BY.get(sign.by, ())):
-            named.append(name)
-    return named
-
-
-def _storage_on_target(storages: _Storages, target: str) -> list[str]:
-    """Return the only LVM storage on an iSCSI target, since it holds the guest disks, or else the target itself."""
-    groups = [name for name, keys in storages.items() if keys.get("base", "").startswith(f"{target}:")]
-    return groups if len(groups) == 1 else [target]
-
-
-def _means_storage(value: str, sign: StorageSign) -> bool:
-    """Return whether a value from storage.cfg, such as `10.0.0.5:3260` or `tank/vms`, holds the name in the sign."""
-    if sign.by == "thin" or not value:
-        return bool(value) and value in sign.name.split("/")
-    names = {*re.split(r"[ ,;]", value), value.partition("/")[0], value.partition(":")[0]}
-    # A portal without a port uses the iSCSI default, 3260.
-    return not names.isdisjoint((sign.name, sign.name.removesuffix(":3260")))
-
-
-@remembered
-def configured_storages(view: TimelineIndex) -> Mapping[str, Mapping[str, str]]:
-    """Return the properties of each storage by its ID. storage.cfg is cluster-wide, so any node's copy counts."""
-    return {row["_id"]: {**row, "type": row["_type"]} for dump in view.dumps("storage_cfg") for row in dump.rows}
 
 
 def _refine_with_sign(episode: Episode, sign: StorageSign) -> None:

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from pveforensics.model import Finding, Interval
+from pveforensics.model import Finding, Interval, join_names
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.summary.stories.general import QUOTED_WORDS
@@ -15,6 +15,7 @@ FACTS = {
     "start_failed": "The node and the time of the first failed start.",
     "start_error": "The error of that start in quotation marks.",
     "local_storage": "The storage of a disk that the configuration shows to be unavailable on other nodes.",
+    "replica_nodes": "The other nodes that have a replica of the guest's disks.",
     "gave_up": "The time at which HA put the guest into the error state.",
     "restriction": "Why the HA configuration allows no other node, as a clause.",
 }
@@ -33,6 +34,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
         **_find_move(context, guest, start),
         **_find_first_start(context, guest, start),
         **_find_obstacles(context, guest),
+        "replica_nodes": _find_replicas(context, guest),
         "gave_up": _find_error_state(context, guest, start),
     }
 
@@ -88,6 +90,21 @@ def _find_obstacles(context: StoryContext, guest: str) -> StoryFacts:
             elif fields.get("about") == "disk" and risks:
                 facts["local_storage"] = StoryFact(fields.get("storage", ""), placement.evidence, findings=risks)
     return facts
+
+
+def _find_replicas(context: StoryContext, sid: str) -> StoryFact | None:
+    """Return the replication targets that list all disks of a guest, if its own node still lacks them."""
+    configuration = context.configuration
+    guest = configuration.guests.get(sid)
+    if guest is None:
+        return None
+    disks = [disk for disk in guest.disks if disk.holds_data and configuration.holds(guest.node, disk) is False]
+    if not disks:
+        return None
+    targets = (job.target for job in configuration.jobs_of(guest.vmid))
+    nodes = sorted(node for node in targets if all(configuration.holds(node, disk) for disk in disks))
+    lines = (configuration.listing(node).evidence.get(configuration.dataset(disks[0])) for node in nodes)
+    return StoryFact(join_names(nodes), tuple(filter(None, lines))) if nodes else None
 
 
 def _find_error_state(context: StoryContext, guest: str, start: Instant) -> StoryFact | None:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from pveforensics.bundle.limits import MIB, size_words
-from pveforensics.history.configuration.thin_pools import name_thin_pool, parse_mib
+from pveforensics.history.dependencies.disks import name_thin_pool, parse_mib
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.model import Snapshot
 from pveforensics.model.wording import count_words
@@ -48,7 +48,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
     listings = context.view.snapshots_of(node, "lvs")
     if not listings or context.finding.id not in context.index.ongoing:
         return times
-    pool = name_thin_pool(context.fields_of("store"), context.configuration, listings[-1].rows)
+    pool = name_thin_pool(context.view, listings[-1].node, context.fields_of("store"))
     return {**times, **_measure_pool(context, listings[-1], pool), "group_free": _free_space(context, node, pool)}
 
 

@@ -54,6 +54,11 @@ def lines_of_options(view: TimelineIndex, head: Evidence | None, *options: str) 
     if head is None:
         return ()
     settings = _settings_beside(view, head)
-    section = next((key for key, setting in settings.items() if setting.evidence[0].line == head.line), "")
+    section = _keys_by_line(view, head.path).get(head.line, "")
     found = [settings[key] for option in options if (key := f"{section}.{option}") in settings]
     return (*(replace(setting.evidence[0], node=head.node) for setting in found), head)
+
+
+@remembered
+def _keys_by_line(view: TimelineIndex, path: str) -> Mapping[int, str]:
+    return {setting.evidence[0].line: key for key, setting in _settings_by_file(view).get(path, {}).items()}

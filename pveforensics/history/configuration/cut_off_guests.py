@@ -1,0 +1,177 @@
+"""Finds the running guests that a failed NIC, a bridge without an uplink or a filtered VLAN cut off."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.by_node import remembered
+from pveforensics.history.cluster_config import Configuration, Guest, bridge_of, name_guests
+from pveforensics.history.cluster_config.build import configuration_of_view
+from pveforensics.history.cluster_config.interfaces import network_of
+from pveforensics.history.dependencies.build import dependencies_of_view
+from pveforensics.history.dependencies.guest_networks import has_live_port
+from pveforensics.history.dependencies.listings import listing_of
+from pveforensics.history.dependencies.network_users import networks_above
+from pveforensics.history.dependencies.references import parse_properties
+from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.guests import GuestRecord, guest_records
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import History, Interval
+from pveforensics.model.dependencies import DefectKind, RequirementPurpose, ResourceKind, UnmetRequirement
+
+_MOST_NAMED = 9
+_MOST_LINES = 12
+
+
+class GuestsBehindPorts:
+    """Answers which guests were running behind an interface while it failed."""
+
+    def __init__(self, view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> None:
+        self._view = view
+        self._configuration = configuration
+        self._intervals = intervals
+
+    @cached_property
+    def _records(self) -> Mapping[str, GuestRecord]:
+        homes = {guest.sid: guest.landed or guest.node for guest in self._configuration.guests.values()}
+        return guest_records(History(self._view.cluster, tuple(self._intervals), guest_nodes=homes))
+
+    @cached_property
+    def _guests_by_node(self) -> Mapping[str, Sequence[Guest]]:
+        """The guests that each node has had at any time."""
+        return group_by_key(
+            (node, guest)
+            for sid, guest in self._configuration.guests.items()
+            for node in {self._records[sid].configured_on, *_nodes_of_stays(self._records[sid])}
+        )
+
+    def fields_of(self, fault: Interval, interface: str) -> dict[str, str]:
+        """Return the `guests` that lost every uplink, and the names of those that lost it only `partly`."""
+        # A fault that lasts affects the guests according to the collected configuration.
+        dead = set(networks_above(self._view, fault.node, interface, fault.start if fault.end else None))
+        if not dead:
+            return {}
+        network = network_of(self._view, fault.node)
+        internal = {name for name in network.bridges if network.option(name, "bridge-ports") == "none"}
+        attached = (guest for guest in self._guests_by_node.get(fault.node, ()) if guest.bridges & dead)
+        by_loss = group_by_key(
+            (guest.bridges <= dead | internal, guest) for guest in attached if self._ran_during(guest, fault)
+        )
+        return {
+            "guests": " ".join(guest.sid for guest in by_loss[True]),
+            "partly": name_guests(by_loss[False], _MOST_NAMED),
+        }
+
+    def _ran_during(self, guest: Guest, fault: Interval) -> bool:
+        record = self._records[guest.sid]
+        if not record.was_exposed_to(fault):
+            return False
+        if any(edge and record.was_running_at(edge) for edge in (fault.start, fault.end)):
+            return True
+        if fault.start is not None and fault.end is not None:
+            # A guest that is running now has been all along, unless the logs show a start or have a gap.
+            log_end = self._view.last_sign(fault.node)
+            if record.last_change and record.last_change.fields.get("basis") != "listed":
+                return False
+            if log_end is None or not self._view.covered(fault.node, fault.start, log_end):
+                return False
+        elif fault.start is None and fault.state != "without_port":
+            return False  # An undated message may be months old.
+        return _is_running(self._view, guest, fault.node)
+
+
+def _nodes_of_stays(record: GuestRecord) -> Iterator[str]:
+    return (stay.fields[key] for stay in record.stays for key in ("node", "came_from"))
+
+
+def _network_devices(guest: Guest) -> list[str]:
+    return [key for key, value in guest.options.items() if key.startswith("net") and bridge_of(value)]
+
+
+def _is_running(view: TimelineIndex, guest: Guest, node: str) -> bool:
+    """Return whether the list of guests or of interfaces shows a guest running on a node."""
+    row = listing_of(view, node, "qm_list" if guest.sid.startswith("vm:") else "pct_list", "vmid").rows.get(guest.vmid)
+    if row is not None:
+        return row["status"] == "running"
+    return any(has_live_port(network_of(view, node), guest, key) for key in _network_devices(guest))
+
+
+def _failed_nic(interval: Interval) -> str:
+    """Return the NIC that hung or lost its link in an interval, or the empty text."""
+    if interval.state == "network_trouble" and not interval.fields.get("explained_by"):
+        return interval.fields.get("nic", "")
+    return interval.fields.get("interface", "") if interval.state == "hung" else ""
+
+
+def find_guests_behind_nics(
+    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the guests that each failure of a NIC cut off, with the index of its interval."""
+    guests = GuestsBehindPorts(view, configuration, intervals)
+    for index, interval in enumerate(intervals):
+        if nic := _failed_nic(interval):
+            yield index, guests.fields_of(interval, nic)
+
+
+def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield the `cuts_off_guests` state of `bridge:<name>@<node>` for the faults that only command output shows.
+
+    `how` is `no_link`, `port_down`, `unplugged` (the guests are not attached) or `vlan`.
+    """
+    logged = {(interval.node, _failed_nic(interval)) for interval in intervals if interval.end is None}
+    faults = (
+        ((unmet.user.node, bridge_of(guest.options[unmet.key]), how, unmet.defect.expected), unmet)
+        for unmet in dependencies_of_view(view).all_unmet(ResourceKind.GUEST)
+        if (how := _how_cut_off(unmet))
+        and _is_running(view, guest := configuration.guests[unmet.user.name], unmet.user.node)
+    )
+    for (node, bridge, how, _), chains in group_by_key(faults).items():
+        is_logged = any((node, resource.name) in logged for unmet in chains for resource in unmet.resources[2:])
+        if not is_logged and (how == "unplugged" or not _may_be_internal(view, chains)):
+            yield _cut_off_interval(bridge, how, chains)
+
+
+def _how_cut_off(unmet: UnmetRequirement) -> str:
+    """Return the kind of a network fault, or the empty text. A missing or detached uplink has its own state."""
+    if unmet.purpose is not RequirementPurpose.REACH or not unmet.key.startswith("net"):
+        return ""
+    if unmet.resource.kind is ResourceKind.VLAN_TAG:
+        return "vlan"
+    if unmet.defect.kind is DefectKind.DOWN:
+        return "no_link" if unmet.defect.actual == "NO-CARRIER" else "port_down"
+    return "unplugged" if unmet.defect.kind is DefectKind.DETACHED and len(unmet.chain) == 1 else ""
+
+
+def _may_be_internal(view: TimelineIndex, chains: Sequence[UnmetRequirement]) -> bool:
+    """Return whether a network may need no uplink, because the node or a guest can route for it."""
+    first = chains[0]
+    node = first.user.node
+    own = network_of(view, node).stanzas.get(first.resources[1].name)
+    if own is not None and own.is_addressed:
+        return not own.gateway and own.options.get("method") != "dhcp"
+    device = parse_properties(configuration_of_view(view).guests[first.user.name].options[first.key])
+    tags = _tags_of_routers(view).get((node, device.get("bridge")), ())
+    if first.resource.kind is ResourceKind.VLAN_TAG:
+        return "" in tags or device["tag"] in tags  # A device without a tag receives all VLANs.
+    return bool(tags)
+
+
+@remembered
+def _tags_of_routers(view: TimelineIndex) -> Mapping[tuple[str, str | None], Sequence[str]]:
+    """Return the VLAN tags of the guests with several network devices, by node and bridge."""
+    routers = (guest for guest in configuration_of_view(view).guests.values() if len(_network_devices(guest)) > 1)
+    devices = (
+        (guest.node, parse_properties(guest.options[key])) for guest in routers for key in _network_devices(guest)
+    )
+    return group_by_key(((node, device.get("bridge")), device.get("tag", "")) for node, device in devices)
+
+
+def _cut_off_interval(bridge: str, how: str, chains: Sequence[UnmetRequirement]) -> Interval:
+    first = chains[0]
+    fields = {"bridge": bridge, "how": how, "guests": " ".join(dict.fromkeys(unmet.user.name for unmet in chains))}
+    if how == "vlan":
+        fields |= {"tag": first.defect.expected, "vlans": first.defect.actual}
+    elif how != "unplugged":
+        fields["port"] = first.resource.name
+    lines = distinct_lines(*first.defect.evidence, *(line for unmet in chains for line in unmet.evidence))
+    return Interval(f"bridge:{bridge}@{first.user.node}", "cuts_off_guests", None, None, fields, lines[:_MOST_LINES])

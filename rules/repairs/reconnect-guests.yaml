@@ -1,0 +1,57 @@
+id: reconnect-guests
+rules: guests-without-network
+subject: "{cut.fields.bridge}[[.{cut.fields.tag}]][[ ({cut.fields.port})]] on {node}"
+starts: included
+stage: services
+goal: Reconnect the guests on bridge {cut.fields.bridge}[[ of {node}]].
+steps:
+  - role: change
+    when: cut.fields.how=no_link
+    text: Reconnect or replace the cable of {cut.fields.port}, and make sure that its switch port is enabled.
+    on: "{node}"
+  - role: change
+    when: cut.fields.how=port_down
+    text: Bring the port {cut.fields.port} up, unless it was disabled deliberately.
+    on: "{node}"
+    command: ip link set {cut.fields.port} up
+  - role: verify
+    when: cut.fields.port
+    text: Verify the link.
+    on: "{node}"
+    command: ip -br link show {cut.fields.port}
+    expect: the state is `UP`.
+  - role: change
+    when: cut.fields.how=vlan
+    text: >-
+      Add {cut.fields.tag} to `bridge-vids` of {cut.fields.bridge} in /etc/network/interfaces, and run `ifreload -a` on the console.
+      If the VLAN tag is a mistake, correct it in the network device of {guests} instead.
+    on: "{node}"
+  - role: verify
+    when: cut.fields.how=vlan
+    text: Verify the VLANs of the ports.
+    on: "{node}"
+    command: bridge -compressvlans vlan show
+    expect: the uplink has the VLAN of each guest port.
+  - role: change
+    when: cut.fields.how=unplugged
+    each: guest_records
+    text: Reboot {label}, which attaches it to the bridge with its VLAN and firewall settings.
+    on: "{node}"
+    command: "{tool} reboot {vmid}"
+  - role: verify
+    when: cut.fields.how=unplugged
+    text: Verify the ports of the bridges.
+    on: "{node}"
+    command: bridge link show
+    expect: each running guest has a `tap` or `veth` port.
+examples:
+  - name: the networking service was restarted
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        net0: virtio=BC:24:11:00:01:00,bridge=vmbr0
+      alpha/ip-address.txt: |
+        1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN group default qlen 1000
+        2: eno1: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc mq master vmbr0 state UP group default qlen 1000
+        4: tap100i0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UNKNOWN group default qlen 1000
+        5: vmbr0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP group default qlen 1000
+    expect: {commands: [qm reboot 100, bridge link show], never: [ip link set]}
