@@ -135,6 +135,13 @@ def _read_bundles(
         )
     if redactor:
         redactor.learn_sources(sources)
+    if options.baseline is None:
+        return sources
+    from pveforensics.compare.baselines import add_baseline  # noqa: PLC0415 - Few runs have a baseline.
+
+    sources, earlier = add_baseline(sources, options.baseline, limits)
+    if redactor and earlier:
+        redactor.learn_sources(earlier)
     return sources
 
 

@@ -35,6 +35,7 @@ def analyze(
     redact_map: AnyPath | None = None,
     guest: str | int | None = None,
     accept: AnyPath | None = None,
+    baseline: AnyPath | None = None,
     timezones: Mapping[str, str] | None = None,
     clock_offsets: Mapping[str, float | timedelta | str] | None = None,
     now: str | datetime | None = None,
@@ -61,6 +62,7 @@ def analyze(
         jobs=arguments.worker_count(jobs),
         guest=None if guest is None else str(guest),
         accept=None if accept is None else arguments.path_text(accept),
+        baseline=None if baseline is None else arguments.path_text(baseline),
         timezones=dict(timezones or {}),
         clock_offsets={node: arguments.offset_seconds(offset) for node, offset in (clock_offsets or {}).items()},
         logs=logs,
@@ -123,7 +125,7 @@ def _finish_redaction(redactor: Redactor, document: bytes, map_path: AnyPath | N
 
 def _input_paths(bundles: Sequence[str], options: Options) -> tuple[str, ...]:
     """Return what no output may replace. The paths are absolute, because the working directory can change."""
-    return tuple(map(realpath, [*bundles, options.accept] if options.accept else bundles))
+    return tuple(map(realpath, [*bundles, *filter(None, [options.accept, options.baseline])]))
 
 
 def load(path: AnyPath) -> LoadedCase:

@@ -273,6 +273,8 @@ def _generator(case: model.Case) -> schema.Generator:
         chosen["guest"] = options.guest
     if options.at is not None:
         chosen["at"] = options.at
+    if options.baseline is not None:
+        chosen["baseline"] = True
     chosen.update(options.manual_clocks())
     # Only the directory name of a rule pack is recorded, because its path would identify the analyst's machine.
     rules = [re.split(r"[/\\]", path.rstrip("/\\"))[-1] for path in options.rules]

@@ -224,6 +224,17 @@ class Change(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     old: str = ""
     new: str = ""
     actor: str | None = None
+    subject: str = ""
+    key: str = ""
+    file: str = ""
+    old_source: str = ""
+    is_time_exact: bool = True
+    after: Time = None
+    reverted_at: Time = None
+    is_pending: bool = False
+    open_logins: list[str] = []
+    incident: str | None = None
+    role: str = ""
 
 
 class Reason(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -42,6 +42,7 @@ def analyze(
     year: arguments.Year = None,
     rules: arguments.RuleFolders = None,
     guest: arguments.Guest = None,
+    baseline: arguments.Baseline = None,
     fail_on: arguments.FailOn = None,
     accept: arguments.Accept = None,
     write_accept: accepting.WriteAccept = None,
@@ -90,7 +91,7 @@ def analyze(
     redaction = Redaction(bundles, redact_map, output, redact=redact, verbose=verbose)
     reports.reject_json_report(bundles)
     report = output or reports.default_report(bundles[0], is_redacted=is_redacted)
-    inputs = [*bundles, *filter(None, [accept])]
+    inputs = [*bundles, *filter(None, [accept, baseline])]
     accepting.check_accept_output(write_accept, is_redacted=is_redacted)
     paths = (output, json, *texts, timeline, write_accept)
     check_outputs([*paths, redaction.map_path], inputs, default=None if output else report)
@@ -105,6 +106,7 @@ def analyze(
         jobs=jobs or cores(),
         guest=guest,
         accept=accept,
+        baseline=baseline,
         logs=not no_logs,
     )
     options = add_clock_options(options, timezone, clock_offset, redaction)

@@ -213,6 +213,10 @@ Accept = Annotated[
         help="Accept the known findings that FILE lists. They stay in the output, but do not count for --fail-on.",
     ),
 ]
+Baseline = Annotated[
+    str | None,
+    typer.Option("--baseline", metavar="BUNDLE", help="Compare the configuration with that of an earlier bundle."),
+]
 RuleFolders = Annotated[
     list[str] | None,
     typer.Option("--rules", metavar="DIR", help="Load an additional rule pack. This option can be repeated."),

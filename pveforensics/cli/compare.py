@@ -126,6 +126,7 @@ def _compare_inputs(
 
 
 def _read_pair(inputs: list[str], pack: "RulePack", options: "Options", *, quiet: bool) -> list["ComparedReport"]:
+    from pveforensics.case.recognize import is_json_report
     from pveforensics.compare.reports import ComparedReport
     from pveforensics.pipeline import load_or_analyze
 
@@ -133,7 +134,8 @@ def _read_pair(inputs: list[str], pack: "RulePack", options: "Options", *, quiet
     for path, name in zip(inputs, _short_names(inputs), strict=True):
         with show_progress(quiet=quiet, shows_paths=True) as progress:
             document = load_or_analyze(path, pack, options, progress.show_path, progress.show_bytes)
-        compared.append(ComparedReport(document, name))
+        can_be_reread = Path(path).is_dir() or (Path(path).is_file() and not is_json_report(Path(path)))
+        compared.append(ComparedReport(document, name, bundle=path if can_be_reread else ""))
     return compared
 
 

@@ -72,6 +72,11 @@ def holds_user_text(key: str) -> bool:
     return listed in _FREE_TEXT_KEYS or listed in _COMMAND_KEYS
 
 
+def is_listed_key(key: str) -> bool:
+    """Return whether a word is known as the key of a setting."""
+    return bool(_listed_key(key))
+
+
 def _listed_key(key: str) -> str:
     """Return the longest end of a dotted key that the table lists, or an empty string."""
     parts = _NUMBER.sub("#", key.lower().replace("_", "-")).split(".")[-_MOST_KEY_PARTS:]

@@ -3,11 +3,15 @@
 import posixpath
 from collections.abc import Iterator
 
+from pveforensics import model
 from pveforensics.case.schema import Change, Cluster, Node
 from pveforensics.common.grouping import group_by_key
+from pveforensics.compare.baselines import compare_configurations
 from pveforensics.compare.reports import ComparedReport, moment_of
 from pveforensics.compare.schema import Difference
 from pveforensics.compare.visibility import GUEST_CONFIGURATION, is_shared
+from pveforensics.history.changes.settings import COROSYNC_CONF
+from pveforensics.model.change_wording import name_subject
 from pveforensics.model.wording import sort_names, with_actor
 
 _COMPONENT_NAMES = {
@@ -20,6 +24,7 @@ _COMPONENT_NAMES = {
 }
 _NOT_CHANGES = frozenset({"login", "routine"})
 _HASH_DIGITS = 8
+_NOT_SET = "not set"
 
 
 def find_changes(old: ComparedReport, new: ComparedReport) -> tuple[list[Difference], list[str]]:
@@ -28,7 +33,11 @@ def find_changes(old: ComparedReport, new: ComparedReport) -> tuple[list[Differe
     An item that only one report knows is in neither list.
     """
     logged = _logged_after(old, new)
-    items = [*_cluster_items(old, new), *_file_items(old, new)]
+    edits = _edits_between(old, new)
+    compared = {(edit.subject, edit.key) for edit in edits}
+    logged = [change for change in logged if change.is_time_exact or (change.subject, change.key) not in compared]
+    edited_files = {posixpath.basename(edit.file) for edit in edits}
+    items = [*_cluster_items(old, new), *_file_items(old, new, edited_files), *_setting_items(edits, logged, new)]
     for name in sort_names(old.nodes.keys() & new.nodes.keys()):
         items += _node_items(old.nodes[name], new.nodes[name])
         items += _version_items(old.nodes[name], new.nodes[name], new, logged)
@@ -38,6 +47,28 @@ def find_changes(old: ComparedReport, new: ComparedReport) -> tuple[list[Differe
     changed = {item.what for item in differences}
     unchanged = list(dict.fromkeys(item.what for item in known if item.what not in changed))
     return [*differences, *_other_logged_changes(logged, differences, new)], unchanged
+
+
+def _edits_between(old: ComparedReport, new: ComparedReport) -> list[model.Change]:
+    """Return the settings that differ, as `--baseline` finds them. A JSON report does not hold the configuration."""
+    edits = compare_configurations(old.bundle, new.bundle) if old.bundle and new.bundle else []
+    return [edit for edit in edits if edit.file != COROSYNC_CONF]  # The items of the cluster cover this file.
+
+
+def _setting_items(edits: list[model.Change], logged: list[Change], report: ComparedReport) -> Iterator[Difference]:
+    """Yield each edit, with the time, node and user of the line that made it."""
+    by_outcome = {(change.subject, change.key, change.new): change for change in logged if change.is_time_exact}
+    for edit in edits:
+        source = by_outcome.get((edit.subject, edit.key, edit.new), Change(node=edit.node))
+        yield Difference(
+            what=with_actor(f"Option {edit.key} of {name_subject(edit.subject)}", source.actor),
+            node=source.node,
+            old=edit.old or _NOT_SET,
+            new=edit.new or _NOT_SET,
+            at=source.at,
+            kind="setting",
+            evidence=report.lines(source.evidence[:1]),
+        )
 
 
 def _other_logged_changes(logged: list[Change], differences: list[Difference], new: ComparedReport) -> list[Difference]:
@@ -52,7 +83,7 @@ def _other_logged_changes(logged: list[Change], differences: list[Difference], n
             evidence=new.lines(each.evidence[:1]),
         )
         for each in logged
-        if (each.node, each.at, each.new) not in dated
+        if (each.node, each.at, each.new or _NOT_SET) not in dated
     ]
 
 
@@ -102,10 +133,10 @@ def _describe_cluster(cluster: Cluster) -> dict[str, str]:
     }
 
 
-def _file_items(old: ComparedReport, new: ComparedReport) -> Iterator[Difference]:
-    """Yield the checksums of the cluster's configuration files, whose content a report does not hold."""
+def _file_items(old: ComparedReport, new: ComparedReport, compared: set[str]) -> Iterator[Difference]:
+    """Yield the checksums of the cluster's configuration files, apart from those whose content was `compared`."""
     before, after = _checksums(old), _checksums(new)
-    for name in sort_names(before.keys() & after.keys()):
+    for name in sort_names((before.keys() & after.keys()) - compared):
         yield Difference(what=f"Checksum of {name}", old=before[name], new=after[name], kind="setting")
 
 

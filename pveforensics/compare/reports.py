@@ -28,9 +28,13 @@ def seconds_in(spans: Spans, after: Instant | None = None) -> float:
 
 
 class ComparedReport:
-    """A report with the file name that the user gave for it. `has_map_of_run` is True if this run redacted it."""
+    """A report with the file name that the user gave for it. `has_map_of_run` is True if this run redacted it.
 
-    def __init__(self, document: schema.Document, name: str, *, has_map_of_run: bool = False) -> None:
+    `bundle` is the path of its bundle, if the configuration can be read from there.
+    """
+
+    def __init__(self, document: schema.Document, name: str, *, has_map_of_run: bool = False, bundle: str = "") -> None:
+        self.bundle = bundle
         self.has_map_of_run = has_map_of_run
         self.document = document
         self.name = name

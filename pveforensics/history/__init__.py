@@ -22,7 +22,7 @@ from pveforensics.model import Belief, Cluster, History, Interval, Partition, Ti
 from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import FOREVER_US
 
-__all__ = ["Reconstruction", "reconstruct", "reconstruct_boots", "reconstruct_with_state"]
+__all__ = ["Reconstruction", "index_configuration", "reconstruct", "reconstruct_boots", "reconstruct_with_state"]
 
 
 class Reconstruction(Struct, frozen=True):
@@ -41,6 +41,12 @@ def reconstruct_boots(timeline: Timeline, naming: NodeNames) -> History:
     notes: list[str] = []
     view = _view_with_boots(timeline, naming, notes)
     return History(view.cluster, boots=view.boots, notes=tuple(notes))
+
+
+def index_configuration(timeline: Timeline, naming: NodeNames) -> TimelineIndex:
+    """Return the indexed timeline with all that is needed to choose among the copies of /etc/pve."""
+    view = _view_with_boots(timeline, naming, [])
+    return replace(view, outdated_nodes=attempt([], view.outdated_nodes, find_outdated_nodes, view))
 
 
 def _view_with_boots(timeline: Timeline, naming: NodeNames, notes: list[str]) -> TimelineIndex:

@@ -6,6 +6,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.history.bundle_time import newest_time
+from pveforensics.history.changes.assemble import find_changes, newest_changes
+from pveforensics.history.changes.baselines import find_guest_starts_us
 from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.configuration import (
@@ -26,7 +28,6 @@ from pveforensics.history.configuration import (
     unused_replicas,
     working_things,
 )
-from pveforensics.history.configuration.changes import changes, newest_changes
 from pveforensics.history.configuration.checked_scope import find_scope
 from pveforensics.history.configuration.node_tasks import find_good_backups
 from pveforensics.history.configuration.storage_servers import find_lost_servers, find_unrelated_nic_errors
@@ -127,7 +128,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
             intervals[position] = replace(intervals[position], fields={**intervals[position].fields, **fields})
     intervals = [replication_runs.end_at_last_failure(each) for each in intervals]
     rows = tuple(map(_table_row, guest_placements[:MOST_PLACEMENTS]))
-    every_change: tuple[Change, ...] = attempt(notes, (), changes, view, history.intervals)
+    every_change: tuple[Change, ...] = attempt(notes, (), find_changes, view, history.intervals)
     changed = newest_changes(every_change)
     list_sizes = (
         ("rows of the placement table", len(rows), placement_count),
@@ -142,6 +143,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         intervals=(*intervals, *new_intervals),
         placement=rows,
         changes=changed,
+        guest_starts_us=attempt(notes, history.guest_starts_us, find_guest_starts_us, view),
         backups=backups,
         scope=attempt(notes, history.scope, find_scope, view, configuration),
         limits=limits,

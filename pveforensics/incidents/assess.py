@@ -85,7 +85,9 @@ def assess_incident(
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),
         similar_tasks=find_similar_tasks(index, view, cause.finding),
-        changes=index.changes.candidates_for(_first_faults(view, cause.finding)),
+        changes=index.changes.candidates_for(
+            _first_faults(view, cause.finding), view.findings, index.outages_in(view.incident.id)
+        ),
         recurrence=find_recurrence(index, view.findings),
     )
 

@@ -1,108 +1,234 @@
-"""Finds the changes that touch what failed next. `candidate_changes.toml` says what each change touches."""
+"""Finds the changes on which a failed thing depends, and which took effect after it last worked."""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Literal, NamedTuple
-
-from msgspec import Struct, convert
+from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
-from pveforensics.incidents.linking.links import units_of
-from pveforensics.model import Change, Finding, History
-from pveforensics.resources import read_table
-from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
+from pveforensics.incidents.change_reach import PARTS, Footing, footing_of_fault, footing_of_need, thing_of
+from pveforensics.model import Change, Finding, GuestOutage, History, RequirementRow
+from pveforensics.model.changes import ChangeRole
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
-_LOOKED_BACK = 64  # At most this many changes of one entry, the latest ones, are considered for a failure.
+_LOOKED_BACK = 64  # At most this many changes of one thing, the latest ones, are considered for a failure.
+_SETTLING_US = 5 * MINUTE
+"""What is in constant use fails this soon after a harmful setting takes effect. Until then, it had worked."""
+_LATENT_US = 7 * DAY
+"""A bug in new software can wait this long for the load that triggers it."""
 
-
-class _ChangeReach(Struct, frozen=True, forbid_unknown_fields=True):
-    """One entry of the table, whose heading describes the keys."""
-
-    changes: tuple[str, ...]
-    failures: tuple[str, ...]
-    shared: Literal["node", "guest", "unit", "cluster"]
-    minutes: int
-    units: tuple[str, ...] = ()
-    read_at_boot: bool = False
-    is_latent: bool = False
-
-    def covers(self, failure: Finding) -> bool:
-        """Return whether a failure is of a kind that these changes can cause."""
-        is_listed = f"{failure.class_}/{failure.rule}".startswith(self.failures)
-        # A file or an upgrade can make a service fail, but it does not explain why a user stopped one.
-        was_requested = bool(failure.causes) and failure.causes[0].cause == "operator"
-        return is_listed or (not was_requested and not units_of(failure).isdisjoint(self.units))
-
-    def connects(self, change: Change, failure: Finding) -> bool:
-        """Return whether a change and a failure have the required thing in common."""
-        if self.shared == "guest":
-            return change.guest in failure.guests
-        if self.shared == "unit" and change.subject.removeprefix("service:") not in units_of(failure):
-            return False
-        return self.shared == "cluster" or change.node in failure.nodes
-
-
-_REACHES = convert(read_table(__file__, "candidate_changes.toml")["touches"], list[_ChangeReach])
+_ONLY_AT_BOOT = ("package:kernel", "package:pve-firmware", "package:intel-micro", "package:amd64-micro")
+_ALSO_AT_BOOT = ("file:", "package:", "apt:", "interface:", "host:", "storage:", "dataset:")
+_NETWORK_FILE = ("file:/etc/network/interfaces", "interface:")
+_NETWORK_RELOAD = ("service:networking", "command:ifreload")
+_ANY_NETWORK_EDIT = "network"
 
 
 class CandidateChange(NamedTuple):
-    """A change, its time, and the failure that it may have caused."""
+    """A change, its time, and the failure that it may have caused, with the unmet `need` behind that if it is known."""
 
     at: Instant
     change: Change
     failure: Finding
+    role: ChangeRole = ChangeRole.CANDIDATE
+    need: RequirementRow | None = None
+    boot: Instant | None = None
+    """The later boot at which it took effect."""
+
+
+_Dated = tuple[Instant, Change]
 
 
 class ChangeIndex:
     """The dated changes of a case by what they touch."""
 
-    def __init__(self, history: History, findings: Iterable[Finding]) -> None:
-        dated = sorted(((change.at, change) for change in history.changes if change.at), key=lambda pair: pair[0].us)
-        self._by_reach = group_by_key(
-            (reach, (at, change))
-            for at, change in dated
-            for reach in _REACHES
-            if change.subject.startswith(reach.changes)
-        )
+    def __init__(self, history: History, findings: Iterable[Finding], needs: Iterable[RequirementRow] = ()) -> None:
+        self._history = history
+        significant = (change for change in history.changes if change.subject and change.topic != "routine")
+        dated = sorted(((change.at, change) for change in significant if change.at), key=_earliest_us)
+        self._by_key = group_by_key((key, pair) for pair in dated for key in _keys_of(pair[1]))
+        self._needs = group_by_key((need.finding, need) for need in needs)
         self._boots_us = group_by_key(sorted((boot.node, boot.start.us) for boot in history.boots if boot.start))
+        reloads = ((change.node, at.us) for at, change in dated if change.subject.startswith(_NETWORK_RELOAD))
+        self._reloads_us = group_by_key(reloads)
         newest_first = sorted((finding for finding in findings if finding.start), key=start_us, reverse=True)
         self._first_seen_us = {(finding.rule, finding.subject): start_us(finding) for finding in newest_first}
 
-    def candidates_for(self, faults: Iterable[Finding]) -> list[CandidateChange]:
-        """Return the changes that may have caused one of these faults, each once and the newest first."""
-        by_change: dict[Change, CandidateChange] = {}
-        for fault in faults:
-            for candidate in self._preceding(fault):
-                by_change.setdefault(candidate.change, candidate)
-        return sorted(by_change.values(), key=lambda candidate: -candidate.at.us)
+    def candidates_for(
+        self, faults: Sequence[Finding], findings: Iterable[Finding] = (), outages: Iterable[GuestOutage] = ()
+    ) -> list[CandidateChange]:
+        """Return the relevant changes of an incident, each once: the causes first, and then the newest.
 
-    def _preceding(self, fault: Finding) -> Iterator[CandidateChange]:
-        """Yield the changes that touch a fault and took effect shortly before it."""
-        for reach, changes in self._by_reach.items():
-            if not reach.covers(fault):
+        `faults` are its failures that no other one explains, and `findings` all that it has.
+        """
+        if not self._by_key:
+            return []
+        needs = [(need, finding) for finding in findings for need in self._needs.get(finding.id, ())]
+        first_us = min(map(start_us, faults), default=FOREVER_US)
+        found = [
+            candidate
+            for need, finding in needs
+            for candidate in self._touching(footing_of_need(need, finding), finding, first_us)
+        ]
+        for fault in _undiagnosed(faults, [need for need, _ in needs]):
+            found += self._touching(footing_of_fault(fault, self._history), fault, start_us(fault))
+        found += self._removed_autostarts(faults, outages)
+        found.sort(key=lambda candidate: (candidate.role is ChangeRole.CANDIDATE, -candidate.at.us))
+        return [equal[0] for equal in group_by_key((candidate.change, candidate) for candidate in found).values()]
+
+    def _touching(self, footing: Footing, fault: Finding, failed_us: int) -> list[CandidateChange]:
+        """Return the newest change that explains a failure, or else all that may have caused it."""
+        # An unmet need describes the time of collection, so an edit that has been replaced is not behind it.
+        until_us = FOREVER_US if footing.need else failed_us
+        candidates = []
+        for at, change in self._made_before((*footing.things, *footing.parts, _ANY_NETWORK_EDIT), until_us):
+            is_replaced = change.reverted_at is not None and change.reverted_at.us <= until_us
+            if is_replaced or (change.is_pending and footing.has_wear) or not footing.is_touched_by(change):
                 continue
+            role = ChangeRole.CAUSE if footing.is_explained_by(change) else ChangeRole.CANDIDATE
+            candidate = CandidateChange(at, change, fault, role, footing.need)
+            if self._was_untried(candidate, footing, failed_us):
+                candidates.append(candidate._replace(boot=self._boot_of_effect(candidate, footing, failed_us)))
+        causes = [candidate for candidate in candidates if candidate.role is ChangeRole.CAUSE]
+        if not causes:
+            return candidates
+        cause = max(causes, key=lambda candidate: candidate.at.us)
+        return [cause, *(candidate for candidate in candidates if _names_user_behind(candidate, cause))]
+
+    def _made_before(self, keys: Iterable[object], until_us: int) -> list[_Dated]:
+        found: set[_Dated] = set()
+        for changes in filter(None, map(self._by_key.get, keys)):
             # The start of a fault may be rounded down to the second.
-            last = bisect_left(changes, start_us(fault) + SECOND, key=lambda pair: pair[0].us)
-            for at, change in changes[max(0, last - _LOOKED_BACK) : last]:
-                if reach.connects(change, fault) and self._was_new(reach, at, fault):
-                    yield CandidateChange(at, change, fault)
+            last = bisect_left(changes, until_us + SECOND, key=_earliest_us)
+            found.update(changes[max(0, last - _LOOKED_BACK) : last])
+        return sorted(found, key=lambda pair: (pair[0].us, pair[1].node, pair[1].what))
 
-    def _was_new(self, reach: _ChangeReach, changed: Instant, fault: Finding) -> bool:
-        """Return whether a change had not yet proved harmless when a fault began."""
-        failed_us = start_us(fault)
-        if reach.is_latent and self._first_seen_us.get((fault.rule, fault.subject), failed_us) + SECOND <= changed.us:
-            return False
-        applied_us = [changed.us]
-        if reach.read_at_boot:
-            applied_us += self._next_boots_us(fault.nodes, changed)
-        return any(-SECOND < failed_us - moment_us <= reach.minutes * MINUTE for moment_us in applied_us)
+    def _was_untried(self, candidate: CandidateChange, footing: Footing, failed_us: int) -> bool:
+        """Return whether a change had not yet proved harmless when a failure began."""
+        at, change, fault = candidate.at, candidate.change, candidate.failure
+        is_proven_by_value = candidate.role is ChangeRole.CAUSE and not footing.has_wear
+        if guests := _guests_that_cannot_start(footing, fault):
+            is_before = is_proven_by_value or _earliest_us((at, change)) <= failed_us + SECOND
+            return is_before and any(
+                self._is_after_last_start(candidate, guest, footing, failed_us) for guest in guests
+            )
+        if is_proven_by_value:
+            return not self._has_lasted_a_boot(at, footing.nodes)
+        if footing.is_software(change):
+            is_new_fault = self._first_seen_us.get((fault.rule, fault.subject), failed_us) + SECOND > at.us
+            return is_new_fault and self._took_effect(candidate, footing, failed_us - _LATENT_US, failed_us)
+        is_start_known = fault.start is not None and fault.start.meaning is not Meaning.OUTPUT
+        is_used_rarely = bool(change.guest) and (change.kind == "task" or candidate.role is ChangeRole.CAUSE)
+        worked_us = failed_us - (_SETTLING_US if is_start_known and not is_used_rarely else DAY)
+        return self._took_effect(candidate, footing, worked_us, failed_us)
 
-    def _next_boots_us(self, nodes: Sequence[str], after: Instant) -> Iterator[int]:
-        """Yield the first boot of each node after a time. It is unknown for a time long before the logs."""
-        for node in nodes:
-            boots_us = self._boots_us.get(node, [])
-            position = bisect_right(boots_us, after.us)
-            is_next_known = position > 0 or (bool(boots_us) and boots_us[0] - after.us <= DAY)
-            if is_next_known and position < len(boots_us):
-                yield boots_us[position]
+    def _is_after_last_start(self, candidate: CandidateChange, guest: str, footing: Footing, failed_us: int) -> bool:
+        """Return whether a change took effect after a guest last started. The logs may not reach back that far."""
+        starts_us = self._history.guest_starts_us.get(guest, ())
+        position = bisect_left(starts_us, failed_us)
+        if position:
+            first_effect_us = min(self._times_of_effect_us(candidate, footing), default=0)
+            is_applied_later = candidate.role is ChangeRole.CAUSE and candidate.change.subject.startswith(_NETWORK_FILE)
+            last_start_us = starts_us[position - 1]
+            return first_effect_us > last_start_us or (
+                is_applied_later and self._took_effect(candidate, footing, last_start_us, failed_us)
+            )
+        is_about_guest = candidate.role is ChangeRole.CAUSE or bool(candidate.change.guest)
+        return is_about_guest or self._took_effect(candidate, footing, failed_us - _LATENT_US, failed_us)
+
+    def _has_lasted_a_boot(self, changed: Instant, nodes: Iterable[str]) -> bool:
+        """Return whether a node booted with a change and ran for days before its last boot, so that it must have worked."""
+        for boots_us in (self._boots_us.get(node, []) for node in nodes):
+            position = bisect_right(boots_us, changed.us)
+            if position < len(boots_us) and boots_us[-1] - boots_us[position] > 3 * DAY:
+                return True
+        return False
+
+    def _took_effect(self, candidate: CandidateChange, footing: Footing, worked_us: int, failed_us: int) -> bool:
+        """Return whether a change can have taken effect between the time when a thing worked and its failure."""
+        if not candidate.change.is_time_exact and candidate.at.us > failed_us:
+            return _earliest_us((candidate.at, candidate.change)) <= failed_us and candidate.role is ChangeRole.CAUSE
+        return any(worked_us <= us < failed_us + SECOND for us in self._times_of_effect_us(candidate, footing))
+
+    def _times_of_effect_us(self, candidate: CandidateChange, footing: Footing) -> list[int]:
+        """Return the time of a change and that of the boot or reload which first read it."""
+        subject, made_us = candidate.change.subject, candidate.at.us
+        nodes = [candidate.change.node] if candidate.change.node else sorted(footing.nodes)
+        later_us = [us for node in nodes for us in _next_us(self._boots_us.get(node, []), made_us)]
+        if subject.startswith(_ONLY_AT_BOOT):
+            return later_us
+        if subject.startswith(_NETWORK_FILE):
+            reloads_us = _next_us(self._reloads_us.get(candidate.change.node, []), made_us - 2 * SECOND)
+            later_us = sorted([*later_us, *reloads_us])[:1]
+        return [made_us, *later_us] if subject.startswith(_ALSO_AT_BOOT) else [made_us]
+
+    def _boot_of_effect(self, candidate: CandidateChange, footing: Footing, failed_us: int) -> Instant | None:
+        """Return the boot right after which an older change showed its effect."""
+        for node in sorted(footing.nodes):
+            for boot_us in _next_us(self._boots_us.get(node, []), candidate.at.us):
+                if 0 <= failed_us - boot_us <= _SETTLING_US:
+                    return Instant(boot_us)
+        return None
+
+    def _removed_autostarts(
+        self, faults: Sequence[Finding], outages: Iterable[GuestOutage]
+    ) -> Iterator[CandidateChange]:
+        """Yield the changes that turned off "Start at boot" for the guests that stayed down for that reason."""
+        for outage in outages if faults else ():
+            changes = self._made_before([outage.guest], start_us(faults[0])) if outage.stays_down == "no_onboot" else ()
+            for at, change in changes:
+                if change.key == "onboot" and change.new in ("", "0") and not change.reverted_at:
+                    yield CandidateChange(at, change, faults[0], ChangeRole.KEEPS_DOWN)
+
+
+def _keys_of(change: Change) -> Iterator[object]:
+    yield thing_of(change)
+    yield from (part for part in PARTS.values() if change.subject.startswith((*part.settings, *part.software)))
+    if change.subject.startswith(("interface:", "nic:", "host:")):
+        yield _ANY_NETWORK_EDIT
+
+
+def _earliest_us(dated: _Dated) -> int:
+    at, change = dated
+    if change.is_time_exact:
+        return at.us
+    return change.after.us if change.after else 0
+
+
+def _next_us(times_us: Sequence[int], after_us: int) -> Sequence[int]:
+    position = bisect_right(times_us, after_us)
+    return times_us[position : position + 1]
+
+
+def _undiagnosed(faults: Sequence[Finding], needs: Sequence[RequirementRow]) -> Iterator[Finding]:
+    """Yield the faults whose broken part is unknown. Once it is known, a change of anything else is innocent."""
+    if any(not need.user.startswith(("vm:", "ct:")) or need.purpose == "reach" for need in needs):
+        return
+    for fault in filter(_can_follow_change, faults):
+        is_of_operation = fault.class_ in ("task_failure", "ha_failure")
+        if not is_of_operation or (fault is faults[0] and not needs):
+            yield fault
+
+
+def _can_follow_change(fault: Finding) -> bool:
+    """Return False for what a user asked for. A file or an upgrade does not explain why a service was stopped."""
+    is_requested = bool(fault.causes) and fault.causes[0].cause in ("operator", "planned")
+    return not is_requested and fault.class_ not in ("planned_shutdown", "guest_stopped", "misconfiguration")
+
+
+def _guests_that_cannot_start(footing: Footing, fault: Finding) -> Sequence[str]:
+    """Return the guests if the failure is about their start, which is when they read their configuration."""
+    if need := footing.need:
+        blocks_start = need.user.startswith(("vm:", "ct:")) and need.purpose != "reach" and not footing.has_wear
+        return [need.user] if blocks_start else []
+    is_start = any(match.first.fields.get("type") in ("qmstart", "vzstart") for match in fault.facts)
+    return fault.guests if is_start else []
+
+
+def _names_user_behind(candidate: CandidateChange, cause: CandidateChange) -> bool:
+    """Return whether a record shows who saved or applied the file of a cause whose author is not logged."""
+    subject = candidate.change.subject
+    applies = subject.startswith(_NETWORK_RELOAD) and cause.change.subject.startswith(_NETWORK_FILE)
+    saves = not candidate.change.key and subject in (f"file:{cause.change.file}", cause.change.subject)
+    is_anonymous = bool(candidate.change.actor) and not cause.change.actor
+    return is_anonymous and (applies or saves) and candidate.at.us >= cause.at.us - 2 * SECOND

@@ -245,7 +245,7 @@ class CaseIndex:
     @cached_property
     def changes(self) -> ChangeIndex:
         """The changes of the case by what they touch."""
-        return ChangeIndex(self.case.history, self.case.findings)
+        return ChangeIndex(self.case.history, self.case.findings, self.case.requirements)
 
     @cached_property
     def _recoveries(self) -> Recoveries:

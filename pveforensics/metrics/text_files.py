@@ -55,15 +55,19 @@ def read_journal(chunks: Iterable[bytes], skipped_lines: int = 0) -> tuple[list[
     """
     blocks: defaultdict[MetricSubject, list[bytes]] = defaultdict(list)
     numbers: defaultdict[MetricSubject, array[int]] = defaultdict(lambda: array("I"))
-    damaged = 0
+    damaged: set[int] = set()
+    last_line = 0
     for command, rows in _group_by_command(chunks, skipped_lines):
         subject = find_subject(command.decode("ascii", "replace")) if command.startswith(b"update ") else None
         intact = _intact_rows(subject.kind, rows) if subject else {}
-        damaged += len(rows.keys() - intact.keys() - {skipped_lines + 1})
+        damaged |= rows.keys() - intact.keys()
+        last_line = max(last_line, *rows)
         if subject and intact:
             blocks[subject].append(b"\n".join(intact.values()))
             numbers[subject].extend(intact)
-    return [TextSeries(subject, b"\n".join(blocks.pop(subject)), lines) for subject, lines in numbers.items()], damaged
+    series = [TextSeries(subject, b"\n".join(blocks.pop(subject)), lines) for subject, lines in numbers.items()]
+    # The collector filters the journal with grep, which ends a half-written line.
+    return series, len(damaged - {skipped_lines + 1, last_line})
 
 
 def _group_by_command(chunks: Iterable[bytes], skipped_lines: int) -> Iterator[tuple[bytes, dict[int, bytes]]]:

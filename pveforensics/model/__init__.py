@@ -24,6 +24,7 @@ from pveforensics.model.basics import (
     join_names,
 )
 from pveforensics.model.case import Case, NextFailure, NodeEndQuery, Options
+from pveforensics.model.changes import Change
 from pveforensics.model.evidence import (
     LAPSED_AT,
     LIMIT,
@@ -68,7 +69,6 @@ from pveforensics.model.history import (
     Belief,
     Boot,
     BootManner,
-    Change,
     ClockOffset,
     Cluster,
     ComponentVersion,

@@ -49,6 +49,8 @@ class Options(Struct, frozen=True):
     """The time whose incident leads the report. Once the logs are dated, it is in RFC 3339 form."""
     lead: tuple[NodeEndQuery, ...] = ()
     """The incident of the first of these ends that the logs show leads the report, even if another one is worse."""
+    baseline: str | None = None
+    """The path of an earlier bundle, whose configuration shows the old values."""
 
     def manual_clocks(self) -> dict[str, dict[str, object]]:
         """Return the time zones and clock offsets that were set for single nodes, as `generator.options` has them."""

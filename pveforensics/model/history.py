@@ -9,6 +9,7 @@ from pveforensics.metrics.store import MetricStore
 from pveforensics.model.basics import (
     NO_FIELDS,
 )
+from pveforensics.model.changes import Change
 from pveforensics.model.dependencies import Dependencies
 from pveforensics.model.evidence import (
     Coverage,
@@ -323,26 +324,6 @@ class Placement(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
 
 
-class Change(Struct, frozen=True):
-    """What was changed on a node, and when: packages, kernels, configuration. `kind` is package, kernel, config, task or login."""
-
-    at: Instant | None
-    node: str
-    what: str
-    kind: str = "package"
-    evidence: tuple[Evidence, ...] = ()
-    topic: str = ""
-    guest: str = ""
-    component: str = ""
-    """The component, as in `ComponentVersion`, whose version changed from `old` to `new`."""
-    old: str = ""
-    new: str = ""
-    actor: str | None = None
-    """The user, API token, job or HA that the line of the change names."""
-    subject: str = ""
-    """What was changed, such as `package:corosync` or `file:/etc/hosts`. A change without one explains no failure."""
-
-
 class GoodBackup(Struct, frozen=True):
     """A successful backup of a guest. It has the data as of `at`, when it started."""
 
@@ -378,6 +359,8 @@ class History(Struct, frozen=True):
     """The storages that hold the disks of each configured guest."""
     templates: frozenset[str] = frozenset()
     """The guests that are templates, which never run."""
+    guest_starts_us: Mapping[str, Sequence[int]] = field(default_factory=dict)
+    """The sorted times at which each guest started, and so proved that its configuration worked."""
     machine_ids: Mapping[str, str] = NO_FIELDS
     versions: Mapping[str, tuple[ComponentVersion, ...]] = field(default_factory=dict)
     """The versions of each node at the end of the logs."""

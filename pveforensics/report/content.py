@@ -11,6 +11,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure
 from pveforensics.model import FindingRole, IncidentCategory, NarrativeRole, Phrase, Purpose, Status, join_names
+from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
@@ -34,6 +35,7 @@ _SEPARATE_INCIDENTS_US = 300 * SECOND
 
 _MOST_NODE_NAMES = 5
 
+_MOST_DIFFS = 3
 _TOPICS_IN_NARRATIVE = frozenset({"root_cause", "recurrence", "confidence", "missing_evidence"})
 
 
@@ -146,6 +148,17 @@ class ReportContent:
             return None
         latest = max(start for start in starts if start is not None)
         return latest if latest < lead_start - _SEPARATE_INCIDENTS_US else None
+
+    @property
+    def changed_values(self) -> list[schema.Change]:
+        """The first changes behind the leading incident that have values to show as a diff."""
+        relevant = (
+            change for change in reversed(self.doc.changes) if change.incident and change.incident == self.lead_id
+        )
+        edits = [
+            change for change in relevant if change.file and change.key != SECTION_KEY and (change.old or change.new)
+        ]
+        return sorted(edits, key=lambda change: change.role == ChangeRole.CANDIDATE)[:_MOST_DIFFS]
 
     def look_up(self, ids: Sequence[str]) -> list[schema.Finding]:
         """Return the findings with these ids."""

@@ -71,6 +71,8 @@ _TOO_FAR_APART = (
     "from the one it belongs to, so it was not read"
 )
 
+_LOGS_AND_METRICS = re.compile(r"(?:^|/)(?:(?:var|run)/log|var/lib/rrdcached)/")
+
 
 class Sources(NamedTuple):
     """The result of reading a bundle.
@@ -112,13 +114,14 @@ def read_sources(
     alarm_words: Sequence[str] = (),
     *,
     keeps_lines: bool = False,
+    skips_logs: bool = False,
 ) -> Sources:
     """Read all files of a bundle in one pass. Raise InputError if none of them is recognized.
 
     A file whose reader fails is listed as not read and does not affect the rest. `sinks` opens a receiver for all
     lines of each log. Large archives and files that can be opened again are read last, by up to `workers` processes.
     Lines that match no signature but contain one of `alarm_words` are kept as `alarming`. `keeps_lines` keeps
-    text for the log excerpts.
+    text for the log excerpts, and `skips_logs` leaves out /var/log and the metrics.
     """
     reader = MemberReader(signatures, sinks, alarm_words, keeps_lines=keeps_lines)
     collector = _ReadingCollector(reader)
@@ -130,10 +133,12 @@ def read_sources(
         slots.append([])
         waiting.append(_DeferredFile(slots[-1], job, counted))
 
-    if sinks is None and isinstance(bundle, Bundle):
+    if sinks is None and not skips_logs and isinstance(bundle, Bundle):
         bundle.ledger.defer_archive = functools.partial(defer, archives)
     for member in bundle.members():
         progress(member.path)
+        if skips_logs and _LOGS_AND_METRICS.search(member.path):
+            continue
         if sinks is None and _is_long_file_on_disk(member):
             reader.sample = reader.sample or member.head(HEAD)
             defer(long_files, *member.defer())

@@ -42,7 +42,7 @@ from pveforensics.summary.incident_summary import most_severe, summarize_inciden
 from pveforensics.summary.narrated import choose_narrated
 from pveforensics.summary.other_problems import describe_selection, list_other_problems
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
-from pveforensics.summary.recent_changes import describe_recent_changes
+from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes, mark_relevant_changes
 from pveforensics.summary.scope import describe_scope
 from pveforensics.summary.stated import StatedFacts
 from pveforensics.summary.status_line import write_brief_status, write_status_line
@@ -84,7 +84,7 @@ def write_summary(
     if planner is not None:
         case = planner.add_repairs(case, index, incidents)
     opening = choose(index, times, incidents)
-    case = describe_incidents(case, index, incidents, opening, teller)
+    case = describe_incidents(mark_relevant_changes(case, incidents), index, incidents, opening, teller)
     return add_repairs_to_findings(write_first_screen(case, index, incidents, opening))
 
 
@@ -162,7 +162,7 @@ def _merge_stories(index: CaseIndex, opening: Opening, incidents: Sequence[Asses
     """Return the rows of all incidents in order of time, with those of the headline that belong to no incident."""
     rows = list(opening.story)
     for incident in incidents:
-        rows += write_story(index, incident.view, incident.cause.finding, incident.milestones)
+        rows += write_story(index, incident.view, incident.cause.finding, incident.milestones, incident.changes)
     in_incidents = {finding.id for incident in incidents for finding in incident.view.findings}
     if loose := [finding for finding in opening.findings if finding.id not in in_incidents]:
         view = view_alone(loose)
@@ -253,8 +253,9 @@ def _key_facts(
     """Yield the key facts in order, and None for one without content. Only a failure has a root cause."""
     if lead is None:
         yield key_facts.describe_configuration_risk(index)
+        yield describe_last_changes(index)
     elif is_risk(lead.view.head):
-        yield describe_recent_changes(index, lead)
+        yield describe_recent_changes(index, lead) or describe_last_changes(index)
     else:
         view = lead.view
         yield describe_root_cause(index, lead)

@@ -31,6 +31,7 @@ from pveforensics.model.wording import list_guests, list_nodes, name_guests
 from pveforensics.rulepack.reasons import is_shortened_command
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.impact import describe_impact, rows_of_worst_effect
+from pveforensics.summary.recent_changes import headline_sentences
 from pveforensics.summary.stated import StatedFacts, stated_by_failures
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
@@ -217,6 +218,7 @@ def write_headline(
     extras += _failed_operation(logs, incident)
     extras += _guests_on_storage(incident)
     options = [(*first, second) for first in forms for second in urgent]
+    options += [(*full, *second) for second in headline_sentences(incident, times)]
     options += [(*full, second) for second in (*on_guests, *_absent_nodes(incident), *on_remainder)]
     extra_options = [(*full, second) for second in extras]
     # A known bug explains more than a guest that the first sentence already names.

@@ -1,58 +1,170 @@
-"""Words the changes that are candidate causes of an incident."""
+"""Words the changes that are relevant to an incident, and the last ones before an all-clear."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.candidate_changes import CandidateChange
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.change_reach import words_in
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import KeyFact
-from pveforensics.model.wording import list_nodes
+from pveforensics.model import Case, Change, KeyFact, Phrase, join_names
+from pveforensics.model.change_wording import name_subject, word_edit
+from pveforensics.model.changes import SECTION_KEY, ChangeRole, ValueSource
+from pveforensics.model.wording import guest_label, list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
+from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.timebase import DAY, MINUTE, Instant
 
+_PENDING = "It is not in effect yet."
 _MOST_SHOWN = 3
+_RECENT_US = 7 * DAY
+_LONGEST_HEADLINE_VALUES = 70
+_REWRITTEN_FILES = ("file:/etc/pve/ha/resources.cfg", "file:/etc/pve/replication.cfg")
+"""Starts, stops and migrations rewrite these files."""
+_SOURCES = {
+    ValueSource.BASELINE: "the baseline",
+    ValueSource.SNAPSHOT: "the guest's snapshot",
+    ValueSource.RUNNING_STATE: "the running state",
+    ValueSource.OTHER_NODE: "an older copy of the file in the cluster",
+    ValueSource.PACKAGE_BACKUP: "the copy that the package upgrade left",
+}
+
+_Dated = tuple[Instant, Change]
+
+
+def mark_relevant_changes(case: Case, incidents: Sequence[AssessedIncident]) -> Case:
+    """Return the case with the incident and role of each relevant change. The most important incident has precedence."""
+    marked = {
+        candidate.change: replace(candidate.change, incident=incident.id, role=candidate.role)
+        for incident in sorted(incidents, key=lambda incident: -incident.rank)
+        for candidate in incident.changes
+    }
+    changes = tuple(marked.get(change, change) for change in case.history.changes)
+    return replace(case, history=replace(case.history, changes=changes)) if marked else case
 
 
 def describe_recent_changes(logs: LogContext, incident: AssessedIncident) -> KeyFact | None:
-    """Return the newest candidate causes among the changes, or None if no change touches what failed."""
-    shown = _group_equal(incident.changes)[:_MOST_SHOWN]
+    """Return the changes that explain or may have caused an incident, or None if no change touches what failed."""
+    shown = _group_equal([(candidate.at, candidate.change) for candidate in incident.changes])[:_MOST_SHOWN]
     if not shown:
         return None
-    newest, *earlier = (_describe_change(logs, equal) for equal in shown)
-    detail = _describe_relevance(logs, shown[0][0])
-    if earlier:
-        detail += f" Before that, {', and '.join(earlier)}."
-    evidence = tuple(line for equal in shown for line in equal[0].change.evidence[:1])
-    return KeyFact("changes", as_sentence(newest), detail, evidence=evidence)
+    return _as_fact(logs, shown, " ".join(_describe_relevance(logs, incident)))
 
 
-def _describe_relevance(logs: LogContext, candidate: CandidateChange) -> str:
-    """Name the failure that a change may explain, which need not be the one that followed it most closely."""
+def describe_last_changes(index: CaseIndex) -> KeyFact | None:
+    """Return the newest changes that could matter although nothing has failed."""
+    since_us = index.end.us - _RECENT_US if index.end else 0
+    changes = filter(_could_matter, reversed(index.case.history.changes))
+    recent = [(change.at, change) for change in changes if change.at and (change.is_pending or change.at.us > since_us)]
+    shown = _group_equal(recent)[:_MOST_SHOWN]
+    if not shown:
+        return None
+    return _as_fact(index, shown, _PENDING if recent[0][1].is_pending else "")
+
+
+def _could_matter(change: Change) -> bool:
+    return change.subject not in ("", *_REWRITTEN_FILES) and change.topic != "routine" and not change.reverted_at
+
+
+def _as_fact(logs: LogContext, shown: Sequence[Sequence[_Dated]], remark: str) -> KeyFact:
+    first, *others = (_describe_change(logs, equal) for equal in shown)
+    is_newest_first = all(equal[0][0].us < shown[0][0][0].us for equal in shown[1:])
+    more = f"{'Before that' if is_newest_first else 'In addition'}, {', and '.join(others)}." if others else ""
+    evidence = tuple(line for equal in shown for line in equal[0][1].evidence[:1])
+    return KeyFact("changes", as_sentence(first), f"{remark} {more}".strip(), evidence=evidence)
+
+
+def _is_main_cause(incident: AssessedIncident, candidate: CandidateChange) -> bool:
+    is_of_main_failure = candidate.failure.id in (incident.cause.finding.id, incident.view.head.id)
+    return candidate.role is ChangeRole.CAUSE and is_of_main_failure
+
+
+def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:
+    """Yield sentences on what the first change has to do with the failure, and on how it is known."""
+    candidate = incident.changes[0]
+    change = candidate.change
     clause = in_mid_sentence(describe([candidate.failure], logs.count_nodes()), logs.nodes)
-    return f"This change is a candidate cause of a later failure: {clause}."
+    if candidate.role is ChangeRole.KEEPS_DOWN:
+        yield f"This is why {guest_label(change.guest)} did not start at boot."
+    elif _is_main_cause(incident, candidate):
+        yield "This change is the cause."
+    elif candidate.role is ChangeRole.CAUSE:
+        yield f"This change is the reason why {clause}."
+    elif candidate.need:
+        yield "This change is a candidate cause."
+    else:
+        yield f"This change is a candidate cause of a later failure: {clause}."
+    if change.is_pending:
+        yield _PENDING
+    if candidate.boot:
+        yield f"The failure began with the next boot, at {candidate.boot.utc_words()}."
+    if change.old and change.old_source in _SOURCES:
+        yield f"The old value is from {_SOURCES[change.old_source]}."
+    if change.open_logins:
+        yield f"The author is not logged. A login of {join_names(change.open_logins)} was open when the file was saved."
 
 
 def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
-    """Return a sentence on the newest change that touches the first fault, or an empty string."""
-    touching = [candidate for candidate in incident.changes if candidate.failure.id == incident.cause.finding.id]
+    """Return a sentence on the change that best accounts for the first fault, or an empty string."""
+    touching = [
+        candidate
+        for candidate in incident.changes
+        if candidate.failure.id == incident.cause.finding.id and candidate.role is not ChangeRole.KEEPS_DOWN
+    ]
     if not touching:
         return ""
-    return f"A candidate cause is that {_describe_change(logs, _group_equal(touching)[0])}."
+    clause = _describe_change(logs, _group_equal([(candidate.at, candidate.change) for candidate in touching])[0])
+    return f"{'The' if touching[0].role is ChangeRole.CAUSE else 'A candidate'} cause is that {clause}."
 
 
-def _group_equal(candidates: Sequence[CandidateChange]) -> list[list[CandidateChange]]:
-    """Group the candidates in their order. The same change by the same actor on several nodes is one change."""
-    keyed = (((candidate.change.what, candidate.change.actor), candidate) for candidate in candidates)
-    return list(group_by_key(keyed).values())
+def headline_sentences(incident: AssessedIncident, times: TimePhrases) -> Iterator[Sentence]:
+    """Yield a second sentence for the headline, with and without its time, if one edit caused the incident."""
+    causes = [candidate for candidate in incident.changes if _is_main_cause(incident, candidate)]
+    if len(causes) != 1 or not causes[0].change.file:
+        return
+    at, change = causes[0].at, causes[0].change
+    verb, values = word_edit(change.old, change.new if change.old else _deciding_part(causes[0]))
+    if len(values) > _LONGEST_HEADLINE_VALUES:
+        verb, values = "changed", ""
+    option = change.key if change.guest else f"{change.key} of {name_subject(change.subject)}"
+    if change.key == SECTION_KEY:
+        clause = as_sentence(change.what).removesuffix(".")
+    elif change.actor:
+        clause = f"{change.actor} {verb} {option}{values}"
+    else:
+        clause = f"Option {option} was {verb}{values}"
+    if change.is_time_exact:
+        yield Phrase(f" {clause}"), *(part for part in times.at("at", at) if not part.quiet), Phrase(".")
+    yield (Phrase(f" {clause}."),)
 
 
-def _describe_change(logs: LogContext, equal: Sequence[CandidateChange]) -> str:
+def _deciding_part(cause: CandidateChange) -> str:
+    """Return the property of a new value that names the broken resource, or else the whole value."""
+    name = cause.need.needs.partition("@")[0].partition(":")[2] if cause.need else ""
+    return next((part for part in cause.change.new.split(",") if name in words_in(part)), cause.change.new)
+
+
+def _group_equal(changes: Sequence[_Dated]) -> list[list[_Dated]]:
+    """Group the changes in their order. The same change by the same actor on several nodes is one change."""
+    return list(group_by_key(((change.what, change.actor), (at, change)) for at, change in changes).values())
+
+
+def _describe_change(logs: LogContext, equal: Sequence[_Dated]) -> str:
     """Return a clause with the actor, the nodes and the latest time of a change."""
-    at, change, _ = equal[0]
-    names = {candidate.change.node for candidate in equal} - {"", UNKNOWN_NODE}
+    at, change = equal[0]
+    names = {other.node for _, other in equal} - {"", UNKNOWN_NODE}
     # The text of a command begins with its user.
-    who = f" by {change.actor}" if change.actor and change.kind == "task" else ""
+    is_command = change.kind == "config" and change.subject.startswith(("command:", "service:"))
+    who = f" by {change.actor}" if change.actor and not is_command else ""
     where = f" on {list_nodes(names, logs.count_nodes())}" if names else ""
-    when = ", most recently at" if at.seconds_since(equal[-1].at) > 1 else " at"
+    if change.is_time_exact:
+        when = ", most recently at" if at.seconds_since(equal[-1][0]) > 1 else " at"
+    elif change.after and at.us - change.after.us > MINUTE:
+        when = f" between {change.after.utc_words()} and"
+    else:
+        when = " no later than"
     return f"{change.what}{who}{where}{when} {at.utc_words()}"

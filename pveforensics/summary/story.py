@@ -7,6 +7,7 @@ from typing import TypeVar
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.failures import failure_time, is_risk, nodes_of
@@ -14,18 +15,20 @@ from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_sam
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, Evidence, Finding, StoryRow
+from pveforensics.model.changes import ChangeRole
 from pveforensics.model.wording import (
     date_words,
     list_guests,
     list_nodes,
     start_with_nodes,
     time_words,
+    with_actor,
     without_parentheses,
 )
-from pveforensics.summary.clauses import describe, write_clause
+from pveforensics.summary.clauses import as_sentence, describe, write_clause
 from pveforensics.summary.last_messages import is_logged_again
 from pveforensics.summary.times import timeline_time
-from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, Meaning
 
 KEY_ROWS = 10
 _FEWEST_LABELS, _MOST_LABELS = 3, 5
@@ -34,6 +37,8 @@ _LINES_PER_ROW = 3
 _FEWEST_MERGED = 3
 _APPROXIMATE = "The time is approximate."
 _LAST_RECORD = "This is the last record of the node before it went down."
+_LAST_SAVED = "This is the first time at which the new value is known to have been set."
+_RECORDED_TIME = "The time is taken from the file or record that was changed."
 _WHY_INFERRED = {
     Meaning.LAST_LINE: _LAST_RECORD,
     Meaning.LAST_LINE_BEFORE_LOSS: _LAST_RECORD,
@@ -66,11 +71,18 @@ class _Entry(Struct, frozen=True):
     is_end: bool = False
 
 
-def write_story(index: CaseIndex, view: IncidentView, root: Finding, milestones: Iterable[Milestone]) -> list[StoryRow]:
+def write_story(
+    index: CaseIndex,
+    view: IncidentView,
+    root: Finding,
+    milestones: Iterable[Milestone],
+    changes: Sequence[CandidateChange] = (),
+) -> list[StoryRow]:
     """Return the rows of one incident in order of time. A row without a line behind it is left out."""
     milestones = list(milestones)
     entries = [entry for entry in _finding_entries(index, view, root) if not _was_logged_earlier(entry, milestones)]
     entries += _milestone_entries(index, milestones, entries)
+    entries += _change_entries(changes)
     entries = list({(each.at, each.text): each for each in entries if each.evidence}.values())
     entries.sort(key=lambda each: (each.at.us, each.is_last))
     entries = list(_merge_repeats(index, entries))
@@ -95,6 +107,24 @@ def write_story(index: CaseIndex, view: IncidentView, root: Finding, milestones:
         )
         for position, each in enumerate(entries)
     ]
+
+
+def _change_entries(changes: Sequence[CandidateChange]) -> Iterator[_Entry]:
+    """Yield the most relevant change. A mere candidate from long before would only stretch the chart."""
+    for candidate in changes[:1]:
+        at, change, failure = candidate.at, candidate.change, candidate.failure
+        is_remote = failure.start is not None and failure.start.us - at.us > HOUR
+        if candidate.role is ChangeRole.CANDIDATE and is_remote:
+            return
+        clause = as_sentence(with_actor(change.what, change.actor)).removesuffix(".")
+        entry = _Entry(at, clause, failure, change.evidence, _ESSENTIAL, tuple(filter(None, [change.node])))
+        if not change.is_time_exact:
+            latest = replace(at, meaning=Meaning.OUTPUT)
+            yield replace(entry, at=latest, text=clause + timeline_time(latest), clause=clause, why=_LAST_SAVED)
+        elif any(line.at == at for line in change.evidence):
+            yield entry
+        else:
+            yield replace(entry, why=_RECORDED_TIME)
 
 
 def _was_logged_earlier(entry: _Entry, milestones: Iterable[Milestone]) -> bool:

@@ -8,16 +8,20 @@ from msgspec.structs import replace
 
 from pveforensics.case.document import document_json, load_document, make_document
 from pveforensics.case.schema import Document
+from pveforensics.compare.baselines import read_configuration
 from pveforensics.compare.document import make_comparison
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.errors import PveForensicsError, UsageError
 from pveforensics.findings.accept_file import load_entries
+from pveforensics.history.changes.baselines import files_to_store
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.compare.html import compare_html
 from pveforensics.report.html import report_html
 from pveforensics.rulepack import load_pack
+from pveforensics.timebase import SECOND
 from pveforensics.unattended.accept_warnings import collect_accept_warnings
+from pveforensics.unattended.baseline_store import DIRECTORY, store_baseline
 from pveforensics.unattended.boot_state import MailedFinding
 from pveforensics.unattended.journal import log_warning
 from pveforensics.unattended.mail_text import Mail
@@ -42,7 +46,18 @@ def examine_result(
     (result / HTML_REPORT).write_text(report_html(document), encoding="utf-8", errors="backslashreplace")
     if mail and memory.result:
         _write_changes(result.with_name(memory.result), result, document)
+    _keep_baseline(result, now_us // SECOND)
     return news.memory, mail
+
+
+def _keep_baseline(result: Path, now_s: int) -> None:
+    """Store the configuration for later analyses. A failure here must not cost the mail."""
+    try:
+        configuration = read_configuration(str(result / ARCHIVE))
+        if files := files_to_store(configuration.view):
+            store_baseline(result.with_name(DIRECTORY), files, configuration.collected_s or now_s)
+    except (PveForensicsError, OSError) as error:
+        log_warning(f"No baseline of the configuration was stored: {error}")
 
 
 def _analyze(archive: Path, accept_file: str) -> tuple[Document, str]:

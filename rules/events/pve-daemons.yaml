@@ -261,6 +261,19 @@
         msg: 'Authentication failure'
   not:
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: volume deactivation failed: san:vm-101-disk-0 at /usr/share/perl5/PVE/Storage.pm line 1251.'
+- id: guest-updated
+  kind: guest.updated
+  says: A user or a tool requested a change to the configuration of a guest.
+  program: [pvedaemon, qm, pct, pvesh]
+  match: '<(?P<user>[^>\s]+)> update (?P<type>VM|CT) (?P<vmid>\d+): (?P<options>-.*)'
+  versions: PVE 4-9
+  source: 'proxmox/qemu-server:src/PVE/API2/Qemu.pm'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:13:07 alpha pvedaemon[1501]: <ada@pve> update VM 310: -memory 8192'
+      fields: {user: ada@pve, type: VM, vmid: '310', options: -memory 8192}
+  not:
+    - 'Mar 14 02:13:07 alpha pvedaemon[1501]: <ada@pve> update VM 310: resize --disk scsi0 --size +8G'
 - id: auth-ok
   kind: auth.success
   timeline: true
@@ -729,7 +742,6 @@
     - 'pveproxy: ::ffff:192.0.2.40 - root@pam [14/03/2026:02:13:07 +0100] "GET /api2/json/nodes/beta/storage HTTP/1.1" 200 595'
 - id: access-change
   kind: web.change
-  timeline: true
   says: A user changed a setting or started an action through the web interface or API.
   program: [pveproxy]
   match: '^(?P<client>\S+) - (?P<user>\S+) \[[^\]]+\] "(?P<method>POST|PUT|DELETE) (?P<what>/api2/\w+/(?:cluster|nodes|storage|pools)\S*) HTTP/[\d.]+" (?P<code>2\d\d)'

@@ -320,7 +320,7 @@
   says: A user or a tool requested a change to the configuration of a guest.
   when: It is harmless if the change was intended.
   source: qemu-server, PVE/API2/Qemu.pm
-  samples: ['pvedaemon[1501]: <ada@pve> update VM 310: -memory 8192']
+  samples: ['pvedaemon[1501]: <ada@pve> update VM 310: resize --disk scsi0 --size +8G']
 
 - id: routine.guest-not-running
   program: [pvestatd, pvedaemon, qm, pct, qmeventd, pvescheduler, vzdump, pve-ha-lrm, pve-guests]

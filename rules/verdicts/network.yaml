@@ -77,6 +77,9 @@
   verdict: depends
   when: It is harmless if the change was intended and matches the switch and the other nodes.
   diagnose: [nic-errors, network-conf]
+- kinds: [guest.updated]
+  verdict: depends
+  when: It is harmless if the change was intended.
 - kinds: [change.iface_renamed]
   verdict: depends
   when: It is normal at every boot. It matters only if the new name differs from the name in the network configuration.

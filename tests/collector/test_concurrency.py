@@ -31,8 +31,9 @@ def test_groups_run_at_the_same_time_and_keep_their_own_output(make_node, tmp_pa
     "strain", [{"proc/stat": "cpu0 0\n"}, {"proc/meminfo": "MemAvailable: 500000 kB\n"}, {"proc/loadavg": "10.5 0 0\n"}]
 )
 def test_a_struggling_node_gets_one_command_at_a_time(make_node, tmp_path, strain):
-    stubs = {"ha-manager": f"sleep 0.5; touch {tmp_path}/ended", "qm": f"[ -e {tmp_path}/ended ]"}
+    stubs = {"corosync-quorumtool": f"sleep 0.5; touch {tmp_path}/ended", "qm": f"[ -e {tmp_path}/ended ]"}
     texts = collect(make_node(files=IDLE | strain, stubs=QUIET | stubs), "--command-limit=20")
+    assert "left out\tcommands/ha-manager-status.txt\tthe node is busy" in texts["collect/manifest.tsv"]
     assert texts["commands/qm-list.txt"].endswith("ok, exit 0\n")
 
 

@@ -104,7 +104,7 @@ def test_a_failed_command_yields_only_its_failure():
 
 
 def test_an_output_for_people_is_known_as_that():
-    text = HEADED.format("ip route", "default via 192.0.2.1 dev vmbr0\n", "ok, exit 0")
+    text = HEADED.format("lsmod", "Module Size Used by\n", "ok, exit 0")
     assert read_document("x/commands/a.txt", text.encode(), None).kind == "command_output"
     cut = text.rpartition("# ended")[0]
     assert dict(read_document("x/commands/a.txt", cut.encode(), None).snapshots[0].fields)["outcome"] == "cut"

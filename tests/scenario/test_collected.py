@@ -31,7 +31,7 @@ TOLD_BY_EVERY_REPORT = {
     "etc/pve/corosync.conf": "corosync.conf",
     "zpool status": "zpool_status",
     "zfs list": "zfs_list",
-    "etc/pve/local/host.fw": "pvereport section",
+    "etc/pve/local/host.fw": "firewall_config",
 }
 
 

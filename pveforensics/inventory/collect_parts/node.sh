@@ -547,6 +547,7 @@ logs() {
     choose var/log/pve/tasks -maxdepth 1 \( -name index -o -name index.1 -o -name active \)
     # The current journal comes before all that can be large, because it has the newest evidence.
     choose run/log/journal var/log/journal -name system.journal -newermt "@$since"
+    choose var/lib/pveforensics/check/baselines -name '*.baseline' # The nightly check has already masked them.
     choose var/log/pve/replicate var/log/corosync
     choose var/log -maxdepth 1 \( -name wtmp -o -name wtmp.db -o -name 'dpkg.log' -o -name 'dpkg.log.1' \)
     choose var/log/apt \( -name history.log -o -name 'history.log.[12]*' -o -name term.log -o -name 'term.log.1*' \)

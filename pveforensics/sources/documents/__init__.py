@@ -12,7 +12,7 @@ from itertools import chain
 
 from msgspec.structs import asdict, replace
 
-from pveforensics.sources.documents import dumps, other_versions, reference_files, settings
+from pveforensics.sources.documents import baseline, dumps, other_versions, reference_files, settings
 from pveforensics.sources.documents.cut_lists import mark_cut, read_noting_long_lines
 from pveforensics.sources.documents.derived_texts import mark_derived_texts
 from pveforensics.sources.documents.dumps import collect_manifest, queries
@@ -29,6 +29,7 @@ STUMBLES = (ValueError, IndexError, KeyError, TypeError, ArithmeticError, Recurs
 """The exceptions that a reader may raise on a damaged page or a page of another kind."""
 
 ALL: tuple[DocumentReader, ...] = (
+    baseline.READER,
     *settings.READERS,
     *sorted(dumps.READERS, key=lambda reader: reader.pasted),
     reference_files.READER,

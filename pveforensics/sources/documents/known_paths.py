@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 from msgspec import Struct
 
-from pveforensics.sources.documents import read_page_with
+from pveforensics.sources.documents import baseline, read_page_with
 from pveforensics.sources.documents.dumps import collect_manifest, task_files
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader, fits_on_page, make_page
 from pveforensics.sources.documents.settings import guest_conf
@@ -36,6 +36,7 @@ KNOWN_PATHS = (
     KnownPath(guest_conf.STORED, guest_conf.READER, guest_conf.is_original),
     KnownPath(task_files.STORED_LIST, task_files.TASK_LISTS, task_files.is_original_list),
     KnownPath(collect_manifest.STORED, collect_manifest.READER, collect_manifest.is_original),
+    KnownPath(baseline.STORED, baseline.READER, baseline.is_baseline),
 )
 """The most frequent kind of file comes first."""
 

@@ -269,7 +269,7 @@ def test_a_guest_that_is_down_is_not_followed_by_doubt_that_the_problem_persists
 
 def test_a_task_on_a_guest_is_a_recent_change_only_for_an_incident_of_that_guest():
     changes = [
-        Change(at(100), "alpha", "VM 7 was restored", "task", guest="vm:7", actor="ada@pve", subject="task:qmrestore")
+        Change(at(100), "alpha", "VM 7 was restored", "task", guest="vm:7", actor="ada@pve", subject="guest:vm:7")
     ]
     own, other = (replace(finding(guests=(guest,)), class_="task_failure") for guest in ("vm:7", "vm:8"))
     assert "changes" not in [known.topic for known in account(other, changes=changes).summary.facts]

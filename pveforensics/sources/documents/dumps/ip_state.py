@@ -12,7 +12,10 @@ from pveforensics.sources.readings import DocumentReading
 _IP = r"(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{0,4}:[0-9a-f:]{1,38})"
 _HEAD = re.compile(r"(?a)^\s*\d+: (?P<iface>[\w.-]{1,15})(?:@(?P<parent>\S+))?: <(?P<flags>[A-Z_,\d-]*)>")
 _ADDRESS = re.compile(rf"(?a)^\s*inet6? (?P<address>{_IP}(?:/\d{{1,3}})?)\s")
-_ROUTE = re.compile(rf"(?a)^\s*(?:unicast )?(?P<destination>default|{_IP}(?:/\d{{1,3}})?) (?:via|dev|nhid|proto) ")
+_ROUTE = re.compile(
+    rf"(?a)^\s*(?:unicast )?(?P<destination>default|{_IP}(?:/\d{{1,3}})?) (?:via|dev|nhid|proto) (?!.* uid )"
+)
+"""A line with a user ID is the answer of `ip route get`, which lists no routes."""
 _NEIGHBOR = re.compile(
     rf"(?a)^\s*(?P<address>{_IP}) dev \S+ .*?\b(?P<state>REACHABLE|STALE|DELAY|PROBE|FAILED|INCOMPLETE|PERMANENT|NOARP)\b"
 )

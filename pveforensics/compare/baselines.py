@@ -1,0 +1,104 @@
+"""Reads a bundle only for its configuration and state, which `--baseline`, `compare` and the nightly check use."""
+
+from collections.abc import Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from pveforensics.bundle.inputs import open_bundles
+from pveforensics.bundle.limits import Limits
+from pveforensics.clocks.dating import date_stamps
+from pveforensics.compare.identity import ClusterIdentity, NodeIdentity, same_cluster
+from pveforensics.errors import InputError, UsageError
+from pveforensics.history import index_configuration
+from pveforensics.history.changes.baselines import files_to_store, time_of_collection
+from pveforensics.history.changes.edits import compare_files
+from pveforensics.history.configuration.machines import find_machine_ids
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import Change, NotRead, Options
+from pveforensics.sources.documents import baseline, read_page_with
+from pveforensics.sources.documents.page import make_page
+from pveforensics.sources.identity import UNKNOWN, name_nodes
+from pveforensics.sources.read import Sources, read_sources
+from pveforensics.timebase import SECOND
+
+_PATH_IN_REPORT = "baseline"
+
+
+class BundleConfiguration(NamedTuple):
+    """The files of a bundle apart from its logs, and when they were collected. That time is 0 if it is unknown."""
+
+    sources: Sources
+    view: TimelineIndex
+    collected_s: int
+
+
+def read_configuration(path: str, limits: Limits = Limits()) -> BundleConfiguration:
+    """Return the configuration of a bundle. Raises InputError if nothing in it can be read."""
+    with open_bundles([path], limits) as bundle:
+        return _configuration_of(read_sources(bundle, (), skips_logs=True))
+
+
+def _configuration_of(sources: Sources) -> BundleConfiguration:
+    names = name_nodes((), sources.documents)
+    timeline, _ = date_stamps((), sources.documents, names, Options())
+    view = index_configuration(timeline, names)
+    collected = time_of_collection(view)
+    return BundleConfiguration(sources, view, collected.us // SECOND if collected else 0)
+
+
+def add_baseline(sources: Sources, path: str, limits: Limits) -> tuple[Sources, Sources | None]:
+    """Return the sources with the baseline from an earlier bundle, and the sources of that bundle if it was used.
+
+    Damage is listed, and does not stop the analysis. Raises UsageError for a later bundle or another cluster.
+    """
+    if not Path(path).exists():
+        raise UsageError(f"The baseline {path} does not exist. Give the path of an earlier bundle.")
+    try:
+        earlier = read_configuration(path, limits)
+    except InputError:
+        return _with_problems(sources, ["the bundle of --baseline is damaged or has no configuration"]), None
+    _require_predecessor(path, earlier, _configuration_of(sources))
+    problems = [f"{entry.path}: {entry.reason}" for entry in earlier.sources.not_read if entry.damage]
+    files = files_to_store(earlier.view)
+    stored = [document for document in earlier.sources.documents if document.kind == baseline.KIND]
+    if files:
+        text = baseline.write_baseline(files, earlier.collected_s, earlier.collected_s)
+        stored = [read_page_with(baseline.READER, make_page(_PATH_IN_REPORT, text))]
+    if not stored:
+        problems.append("the bundle of --baseline has no configuration")
+    return _with_problems(sources._replace(documents=(*sources.documents, *stored)), problems), earlier.sources
+
+
+def _with_problems(sources: Sources, problems: Sequence[str]) -> Sources:
+    return sources._replace(not_read=(*sources.not_read, *(NotRead(_PATH_IN_REPORT, text) for text in problems)))
+
+
+def _require_predecessor(path: str, earlier: BundleConfiguration, later: BundleConfiguration) -> None:
+    """Raise UsageError unless the bundles can be of one cluster. Its addresses and names may be what was changed."""
+    old, new = _identity(earlier.view), _identity(later.view)
+    match = same_cluster(old, new)
+    old_names, new_names = ({node.name for node in identity.nodes} for identity in (old, new))
+    identified = [{node.name for node in identity.nodes if node.machine_id} for identity in (old, new)]
+    has_other_machines = bool(set.intersection(*identified))
+    has_other_name = bool(old.name and new.name) and old.name != new.name
+    has_other_nodes = bool(old_names and new_names) and old_names.isdisjoint(new_names)
+    if not match.same and (has_other_machines or has_other_name or has_other_nodes):
+        raise UsageError(f"The baseline {path} is from another cluster. {match.why} Use an earlier bundle of this one.")
+    if 0 < later.collected_s < earlier.collected_s:
+        raise UsageError(f"The baseline {path} is newer than the bundle. Swap the two.")
+
+
+def _identity(view: TimelineIndex) -> ClusterIdentity:
+    machine_ids = find_machine_ids(view)
+    named = (node for node in view.nodes if node != UNKNOWN and node not in view.naming.name_bases)
+    nodes = (NodeIdentity(node, machine_id=machine_ids.get(node, "")) for node in named)
+    return ClusterIdentity(view.cluster.name, tuple(nodes))
+
+
+def compare_configurations(old_path: str, new_path: str) -> list[Change]:
+    """Return the settings that differ between two bundles, or nothing if one of them has only logs."""
+    try:
+        old, new = read_configuration(old_path), read_configuration(new_path)
+    except InputError:
+        return []
+    return list(compare_files(old.view, new.view))

@@ -1,0 +1,1 @@
+"""What was changed on the nodes, when, by whom, and from which value to which."""

@@ -1,0 +1,124 @@
+"""The values that a node and its guests are running with, which an edit of their files has not reached yet."""
+
+from collections.abc import Iterator, Mapping
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.by_node import remembered
+from pveforensics.history.changes.differences import FileVersion
+from pveforensics.history.changes.settings import FileId, SettingKey, Settings, SettingValue
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.guest.guest_listings import guests_listed_as_running
+from pveforensics.history.trackers.guest.tasks import tasks_of_node
+from pveforensics.model import Evidence
+from pveforensics.model.changes import ValueSource
+
+# A baseline stores these states like files.
+RUNNING_GUESTS = "running guests"
+NIC_NAMES = "NIC names"
+PACKAGES = "packages"
+
+_BRIDGE = LazyPattern(r"(?<=\bbridge=)[\w.-]+")
+_VLAN_SUFFIX = LazyPattern(r"(?<=\d)v\d+$")
+_GUEST_PORT = LazyPattern(r"(?:tap|veth|fwpr|fwln|fwbr)\d+[ip]\d+")
+
+
+@remembered
+def _interfaces_of(view: TimelineIndex, node: str) -> Mapping[str, tuple[Mapping[str, str], Evidence | None]]:
+    dumps = [dump for dump in view.snapshots_of(node, "ip_addresses") if "is_cut" not in dump.fields][-1:]
+    return {row["iface"]: (row, dump.line_of_row(row)) for dump in dumps for row in dump.rows}
+
+
+def find_live_bridges(view: TimelineIndex, node: str, guest: str, settings: Settings) -> dict[SettingKey, SettingValue]:
+    """Return the network devices of a guest that are attached to another bridge than its file names."""
+    live = _interfaces_of(view, node)
+    vmid = guest.partition(":")[2]
+    found = {}
+    for (subject, key), value in settings.items():
+        configured = _BRIDGE.search(value.text) if key.startswith("net") else None
+        number = key.removeprefix("net")
+        names = (f"fwpr{vmid}p{number}", f"tap{vmid}i{number}", f"veth{vmid}i{number}") if configured else ()
+        row, line = next((live[name] for name in names if name in live), ({"master": ""}, None))
+        master = row["master"]
+        if not configured or master in ("", "ovs-system") or _GUEST_PORT.fullmatch(master):
+            continue
+        # A tag on a bridge that is not VLAN aware creates a bridge such as vmbr0v20.
+        if master != configured[0] and not master.startswith(f"{configured[0]}v"):
+            running = value.text.replace(f"bridge={configured[0]}", f"bridge={_VLAN_SUFFIX.sub('', master)}")
+            found[subject, key] = SettingValue(running, line)
+    return found
+
+
+def find_live_network(view: TimelineIndex, node: str, file: FileVersion) -> Settings:
+    """Return the addresses, ports and gateway in use, if the file was saved after it was last applied."""
+    reloads = (task.start for task in tasks_of_node(view, node) if task.tid == "networking")
+    applied = max(filter(None, (*reloads, *(boot.start for boot in view.boots_of(node)))), default=None)
+    if file.since is None or (applied and file.since.us <= applied.us):
+        return {}
+    found = {}
+    for (subject, key), value in file.settings.items():
+        live, line = _live_values(view, node, subject.removeprefix("interface:"), key)
+        # The kernel writes IPv6 addresses in its own way, and older files have the netmask apart.
+        configured = {word.partition("/")[0] for word in value.text.split() if ":" not in word} - {"none"}
+        if live and configured and configured.isdisjoint(word.partition("/")[0] for word in live):
+            found[subject, key] = SettingValue(" ".join(live), line)
+    return found
+
+
+def _live_values(view: TimelineIndex, node: str, name: str, key: str) -> tuple[list[str], Evidence | None]:
+    interfaces = _interfaces_of(view, node)
+    if key == "address" and name in interfaces:
+        row, line = interfaces[name]
+        return [address for address in row["addresses"].split() if ":" not in address], line
+    if key in ("bridge-ports", "bond-slaves") and (ports := _ports_by_master(view, node).get(name)):
+        return ports, interfaces[ports[0]][1]
+    for dump in view.snapshots_of(node, "ip_routes") if key == "gateway" else ():
+        for route in dump.rows:
+            if (route["destination"], route["dev"]) == ("default", name) and "." in route["via"]:
+                return [route["via"]], dump.line_of_row(route)
+    return [], None
+
+
+@remembered
+def _ports_by_master(view: TimelineIndex, node: str) -> Mapping[str, list[str]]:
+    ports: dict[str, list[str]] = {}
+    for name, (row, _) in _interfaces_of(view, node).items():
+        if not _GUEST_PORT.fullmatch(name):
+            ports.setdefault(row["master"], []).append(name)
+    return ports
+
+
+def list_state(view: TimelineIndex) -> Iterator[tuple[FileId, FileVersion]]:
+    """Yield the running guests, and the NIC names and package versions of each node."""
+    running = {
+        (f"guest:{guest}", "status"): SettingValue("running") for guest in sorted(guests_listed_as_running(view))
+    }
+    states: dict[FileId, Settings] = {FileId(RUNNING_GUESTS): running}
+    for node in view.nodes:
+        states[FileId(NIC_NAMES, node)] = _nic_names(view, node)
+        states[FileId(PACKAGES, node)] = {
+            (f"package:{row['package']}", "version"): SettingValue(row["version"].split()[0], dump.line_of_row(row))
+            for dump in view.snapshots_of(node, "pveversion")
+            for row in dump.rows
+            if row["version"][:1].isdigit()
+        }
+    yield from ((file, FileVersion(ValueSource.FILE, settings, None)) for file, settings in states.items() if settings)
+
+
+def has_other_nics_than_configured(view: TimelineIndex, node: str, file: Settings) -> bool:
+    """Return whether NICs with a stanza are gone while others have none. Proxmox VE writes a stanza for every NIC."""
+    stanzas = {subject.removeprefix("interface:") for subject, _ in file}
+    present = {name.text for name in _nic_names(view, node).values()}
+    gone = (name for name in stanzas - _interfaces_of(view, node).keys() if name.startswith(("en", "eth", "nic")))
+    return any(gone) and bool(present - stanzas)
+
+
+def _nic_names(view: TimelineIndex, node: str) -> Settings:
+    """Return the name of each NIC by its MAC address. The ports of a bond share one, so they cannot be told apart."""
+    interfaces = _interfaces_of(view, node)
+    bonds = {name for name, (row, _) in interfaces.items() if row["type"] == "bond"}
+    return {
+        (f"nic:{row['mac']}", "name"): SettingValue(name, line)
+        for name, (row, line) in interfaces.items()
+        if row["mac"] and row["type"] in ("", "veth") and not row["parent"]
+        if row["master"] not in bonds and not _GUEST_PORT.fullmatch(name)
+    }

@@ -1,0 +1,193 @@
+"""Decides whether a change touches what a failure rests on, and whether its value explains the failure."""
+
+import functools
+import re
+from collections.abc import Iterable, Iterator
+from collections.abc import Set as AbstractSet
+
+from msgspec import Struct, convert
+
+from pveforensics.history.dependencies.service_table import SERVICES
+from pveforensics.model import Change, Finding, History, RequirementRow
+from pveforensics.model.changes import SECTION_KEY
+from pveforensics.model.dependencies import DefectKind, Resource, ResourceKind
+from pveforensics.resources import read_table
+
+_INTERFACE_KINDS = ("bridge", "bond", "vlan", "nic", "card", "tag")
+_WORD = re.compile(r"[\w./:-]+")
+_PREFIX_LENGTH = re.compile(r"/\d{1,3}$")
+_SPECIFIC_WORD = re.compile(r"(?=.{4})(?:/.*|.*[a-z].*\d.*|[\d.]{7,})")
+_UNIT_FILE = re.compile(r"file:/etc/systemd/system/(?P<unit>[^/]+?)(?:\.service)?(?:\.d/.*)?")
+_WEAR = (DefectKind.DOWN, DefectKind.FAILED, DefectKind.FULL, DefectKind.NO_INODES, DefectKind.READ_ONLY)
+"""These defects also arise without any change, in a resource that was configured correctly."""
+_KEYS_OF_DEFECTS = {
+    DefectKind.DISABLED: ("disable", "enabled", "bridge-vlan-aware"),
+    DefectKind.RESTRICTED: ("nodes", "map", "strict", "restricted"),
+    DefectKind.MISMATCH: ("content",),
+    DefectKind.INSUFFICIENT: ("mtu",),
+    DefectKind.MISSING: ("bridge-vids",),
+    DefectKind.FULL: ("quota", "refquota"),
+    DefectKind.READ_ONLY: ("readonly",),
+}
+
+
+class ConfiguredPart(Struct, frozen=True, forbid_unknown_fields=True):
+    """One entry of configured_parts.toml, whose heading describes the keys."""
+
+    things: tuple[str, ...] = ()
+    classes: tuple[str, ...] = ()
+    needs: tuple[str, ...] = ()
+    settings: tuple[str, ...] = ()
+    software: tuple[str, ...] = ()
+    spans_cluster: bool = False
+
+
+PARTS = convert(read_table(__file__, "configured_parts.toml"), dict[str, ConfiguredPart])
+
+
+class Footing(Struct, frozen=True):
+    """What a failure rests on: `things` such as `storage:nas`, their `parts`, and the `words` that name what is wrong."""
+
+    things: frozenset[str]
+    parts: tuple[ConfiguredPart, ...]
+    nodes: frozenset[str]
+    words: frozenset[str]
+    need: RequirementRow | None = None
+
+    def is_touched_by(self, change: Change) -> bool:
+        """Return whether a change concerns one of the things or parts, on a node where that matters."""
+        is_local = not change.node or change.node in self.nodes
+        if change.guest:
+            return thing_of(change) in self.things and (self.need is None or self._is_needed_option(change))
+        if is_local and (thing_of(change) in self.things or self._lost_named_value(change)):
+            # Where the broken value is known, another key of the same section is beside the point.
+            return self.need is None or not change.file or self.has_wear or self.is_explained_by(change)
+        parts = (part for part in self.parts if is_local or part.spans_cluster)
+        return any(change.subject.startswith((*part.settings, *part.software)) for part in parts)
+
+    def is_explained_by(self, change: Change) -> bool:
+        """Return whether a change brought in the value that is wrong, or took away the one that is needed."""
+        if not change.key:
+            return False
+        old, new = words_in(change.old), words_in(change.new)
+        if not self.words.isdisjoint(old ^ new):
+            return True
+        if self.need is None:
+            return change.key == SECTION_KEY and not change.new and change.name in self.words
+        if thing_of(change) == _thing(self.need.needs):
+            is_removal = change.key in (SECTION_KEY, "name") and self.need.defect == DefectKind.MISSING
+            deciding_keys = next((keys for kind, keys in _KEYS_OF_DEFECTS.items() if kind == self.need.defect), ())
+            if is_removal or change.kind == "package" or change.key in deciding_keys:
+                return True
+        has_own_line = bool(change.guest) or change.subject.startswith("firewall:")
+        return has_own_line and "=" not in change.new and not self.has_wear and self._cites(change)
+
+    def is_software(self, change: Change) -> bool:
+        """Return whether a change replaced a program that one of the parts runs on."""
+        return any(change.subject.startswith(part.software) for part in self.parts)
+
+    @property
+    def has_wear(self) -> bool:
+        """Whether the failure can also have begun by itself, long after any change."""
+        return self.need is None or (self.need.defect in _WEAR and not self.need.needs.startswith("package:"))
+
+    def _is_needed_option(self, change: Change) -> bool:
+        """Return whether a change of a guest can have set the line that has the unmet need."""
+        return not change.key or (self._cites(change) and self.is_explained_by(change))
+
+    def _cites(self, change: Change) -> bool:
+        lines = self.need.evidence if self.need else ()
+        return any(line.text.startswith(f"{change.key}:") for line in lines)
+
+    def _lost_named_value(self, change: Change) -> bool:
+        """Return whether an interface or hosts entry has lost a value that is needed. The model no longer has it."""
+        is_of_network = change.subject.startswith(("interface:", "nic:", "host:"))
+        return is_of_network and self.is_explained_by(change)
+
+
+def thing_of(change: Change) -> str:
+    """Return the changed thing in the form that `Footing.things` has."""
+    unit_file = _UNIT_FILE.fullmatch(change.subject)
+    if unit_file:
+        return f"service:{unit_file['unit']}"
+    return change.guest or _thing(change.subject)
+
+
+def _thing(subject: str) -> str:
+    """Return a subject without its node. A file of interfaces does not say which of them is a bridge or a NIC."""
+    kind, _, name = subject.rsplit("@", 1)[0].removeprefix("guest:").partition(":")
+    if kind in _INTERFACE_KINDS:
+        return f"interface:{name.rpartition('.')[0] if kind == 'tag' else name}"
+    return f"service:{name.removesuffix('.service')}" if kind == "unit" else f"{kind}:{name}"
+
+
+@functools.lru_cache(maxsize=4096)
+def words_in(value: str) -> frozenset[str]:
+    """Return the names, paths, addresses and numbers in a value. A volume also names its storage."""
+    words = {_PREFIX_LENGTH.sub("", word).removeprefix("0000:").rstrip(".:") for word in _WORD.findall(value)}
+    return frozenset(words | {word.partition(":")[0] for word in words if word.count(":") == 1}) - {"", "0", "1"}
+
+
+def footing_of_need(need: RequirementRow, finding: Finding) -> Footing:
+    """Return the footing of an unmet requirement, which is its chain. Only the broken end has parts."""
+    subjects = (need.user, *need.chain, need.needs)
+    names = (subject.rsplit("@", 1)[0].partition(":")[2] for subject in (*need.chain[1:], need.needs))
+    words = words_in(" ".join((*names, need.expected)))
+    below = [subject for subject in subjects if subject == need.needs or subject.startswith("function:")]
+    nodes = {subject.rpartition("@")[2] for subject in subjects if "@" in subject} | set(finding.nodes)
+    # A service on the way down works as far as its own files and packages go.
+    things = frozenset(_thing(subject) for subject in subjects if not subject.startswith("service:"))
+    return Footing(things | _with_files([need.needs]), _parts_of(below), frozenset(nodes), words, need)
+
+
+def footing_of_fault(fault: Finding, history: History) -> Footing:
+    """Return the footing of a logged failure: what it is about, and all that the model knows this to need."""
+    named = [subject for subject in (fault.subject, *fault.member_subjects) if subject]
+    own = [subject for subject in named if not subject.startswith(("node:", "cluster:"))]
+    is_of_guests = fault.class_.startswith(("task_failure", "replication_", "stuck_lock"))
+    own += [f"guest:{guest}" for guest in fault.guests if is_of_guests]
+    below = [str(resource) for subject in own for resource in _needs_of(subject, history)]
+    # The files of a storage say nothing about a guest that failed alone.
+    direct = own if any(subject.startswith("guest:") for subject in own) else [*own, *below]
+    parts = _parts_of(direct, fault.class_ if not own or fault.class_ == "ha_failure" else "")
+    values = [value for match in fault.facts for step in match.steps.values() for value in step.fields.values()]
+    if PARTS["cluster"] in parts:
+        values += (
+            text for member in history.cluster.members if member.name in fault.nodes for text in member.addresses
+        )
+    words = {word for value in values for word in words_in(value) if _SPECIFIC_WORD.fullmatch(word)}
+    things = _with_files([*own, *below]) | {f"firewall:{node}" for node in fault.nodes if PARTS["firewall"] in parts}
+    return Footing(things, parts, frozenset(fault.nodes), frozenset(words.difference(fault.nodes)))
+
+
+def _needs_of(subject: str, history: History) -> list[Resource]:
+    thing, _, node = subject.partition("@")
+    kind, _, name = thing.partition(":")
+    if kind == ResourceKind.GUEST:
+        return history.dependencies.needs_of(history.dependencies.guest(name))
+    if kind != ResourceKind.STORAGE:
+        return []
+    # Without its configuration, a storage may be on any server.
+    needs = history.dependencies.needs_of(Resource(ResourceKind.STORAGE, name, node))
+    return needs or [Resource(ResourceKind.SERVER, name, node)]
+
+
+def _with_files(subjects: Iterable[str]) -> frozenset[str]:
+    """Return the things, with the files and packages of the services among them."""
+    things = set(map(_thing, subjects))
+    for service in filter(None, [SERVICES.get(thing.removeprefix("service:")) for thing in things]):
+        things.update(f"file:{path}" for path in service.files)
+        things.update(f"package:{package}" for package in service.packages)
+    return frozenset(things)
+
+
+def _parts_of(subjects: Iterable[str], class_: str = "") -> tuple[ConfiguredPart, ...]:
+    things = {subject.rsplit("@", 1)[0].removeprefix("guest:") for subject in subjects}
+    return tuple(dict.fromkeys(_matching_parts(things | {thing.partition(":")[0] for thing in things}, class_)))
+
+
+def _matching_parts(things: AbstractSet[str], class_: str) -> Iterator[ConfiguredPart]:
+    for part in PARTS.values():
+        if class_ in part.classes or not things.isdisjoint(part.things):
+            yield part
+            yield from (PARTS[name] for name in part.needs)
