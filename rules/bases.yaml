@@ -235,3 +235,57 @@
       quorum {
         provider: corosync_votequorum
       }
+- name: node-with-listings
+  files:
+    alpha/etc/pve/storage.cfg: |
+      dir: local
+          path /var/lib/vz
+          content iso,images,rootdir,snippets
+
+      dir: usb
+          path /mnt/usb
+          content images
+          is_mountpoint 1
+
+      dir: old
+          path /srv/old
+          content images
+          disable
+    alpha/commands/ip-address.txt: |
+      1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN group default qlen 1000
+          inet 127.0.0.1/8 scope host lo
+      2: vmbr0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP group default qlen 1000
+          inet 192.0.2.11/24 scope global vmbr0
+    alpha/etc/network/interfaces: |
+      auto lo
+      iface lo inet loopback
+
+      auto vmbr0
+      iface vmbr0 inet static
+          address 192.0.2.11/24
+          bridge-ports none
+    alpha/commands/referenced-paths.txt: |
+      ### [alpha] query referenced_paths ###
+      # began 2026-03-14T02:30:00+0000, limit 10 s
+      path=/srv/media/movies	state=missing	parent=/srv/media	siblings=films
+      path=/dev/dri/card1	state=missing	parent=/dev/dri	siblings=card0/renderD128
+      path=/var/lib/vz/template/iso/a.iso	volume=local:iso/a.iso	state=missing	parent=/var/lib/vz/template/iso
+      path=/var/lib/vz/images/100/vm-100-disk-0.raw	volume=local:100/vm-100-disk-0.raw	state=missing	parent=/var/lib/vz/images
+      path=/var/lib/vz/snippets/a.sh	volume=local:snippets/a.sh	state=present	type=file	mode=0644
+      # ended 2026-03-14T02:30:00+0000, ok, exit 0
+    alpha/commands/host-capacity.txt: |
+      ### [alpha] query host_capacity ###
+      # began 2026-03-14T02:30:00+0000, limit 10 s
+      cpus=4	flags=sse4_2
+      # ended 2026-03-14T02:30:00+0000, ok, exit 0
+    alpha/commands/id-ranges.txt: |
+      ### [alpha] query id_ranges ###
+      # began 2026-03-14T02:30:00+0000, limit 10 s
+      file=subuid	first=100000	count=65536
+      file=subgid	first=100000	count=65536
+      # ended 2026-03-14T02:30:00+0000, ok, exit 0
+    alpha/commands/pci-devices.txt: |
+      ### [alpha] query pci_devices ###
+      # began 2026-03-14T02:30:00+0000, limit 10 s
+      address=0000:00:02.0	ids=8086:3e92	iommu_group=0
+      # ended 2026-03-14T02:30:00+0000, ok, exit 0

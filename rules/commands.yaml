@@ -4,7 +4,7 @@
 programs: >-
   apt apt-cache apt-get arcstat awk bridge cat ceph chmod chronyc corosync corosync-cfgtool corosync-cmapctl corosync-qdevice-tool
   corosync-quorumtool cp cut date df diff dmesg dmidecode dpkg du e2fsck echo ethtool fallocate false file find findmnt fstrim fuser getent
-  grep gzip ha-manager head hostname hostnamectl id ifreload ip iscsiadm journalctl kill ls lsblk lscpu lslocks lsmod lspci
+  grep gzip ha-manager head hostname hostnamectl id ifreload ifup ip iscsiadm journalctl kill ls lsblk lscpu lslocks lsmod lspci
   lvconvert lvextend lvresize lvchange lvs lxc-stop mkdir mount multipath multipathd mv newaliases nvme openssl pct ping pkill
   postqueue printf proxmox-boot-tool ps pve-efiboot-tool
   pve-firewall pvecm pvenode pveperf pveproxy pvereport pvesh pvesm pvesr pveversion pvs qm readlink rm sed showmount smartctl sort

@@ -2,6 +2,8 @@
 # docs/development/rule-files.md describes the keys. Most texts are those of `die` in proxmox/qemu-server, pve-container,
 # pve-storage, pve-manager and pve-guest-common. The others come from the programs that these run.
 
+# The hooks of a container exit with errno, so `Script exited with status N` stands for that error.
+
 # Replicas
 
 - id: replica-diverged
@@ -178,7 +180,7 @@
 
 - id: quota
   means: full
-  match: '(?i)quota exceeded'
+  match: '(?i)quota exceeded|^Script exited with status 122$'
   because: "a disk quota was exceeded"
   sample: "write failed: Disk quota exceeded"
   fix:
@@ -186,7 +188,7 @@
 
 - id: no-space
   means: full
-  match: '(?i)(?<!watch: )(?<!inotify: )No space left|(?<!running )out of space|\bENOSPC\b|database or disk is full'
+  match: '(?i)(?<!watch: )(?<!inotify: )No space left|(?<!running )out of space|\bENOSPC\b|database or disk is full|^Script exited with status 28$'
   because: "a file system or storage[[ on {elsewhere}]] was full"
   sample: "write error: No space left on device"
   fix:
@@ -203,7 +205,7 @@
 
 - id: read-only
   means: read_only
-  match: 'Read-only file system'
+  match: 'Read-only file system|^Script exited with status 30$'
   because: "a file system[[ on {elsewhere}]] was read-only"
   sample: "unable to open file: Read-only file system"
   fix:
@@ -292,18 +294,18 @@
 - id: nfs-export
   means: export
   match: 'access denied by server'
-  because: "the share was not exported to the client's address"
+  because: "the NFS server refused the mount"
   sample: "mount.nfs: access denied by server while mounting nas:/vm"
   fix:
-    - text: "Add the address of {node} to the export on the server"
+    - text: "Check that the server exports the share to the address of {node}"
 
 - id: nfs-stale
   means: stale
-  match: '[Ss]tale (?:NFS )?file handle'
+  match: '[Ss]tale (?:NFS )?file handle|^Script exited with status 116$'
   because: "the mount of the share was stale"
   sample: "mkdir /mnt/pve/nas: Stale file handle"
   fix:
-    - text: "Shut down the guests that use the share, then unmount it so that Proxmox VE mounts it again"
+    - text: "Shut down the guests that use the share, then unmount it. Proxmox VE mounts its own storages again, and any other share needs `mount`"
 
 - id: iscsi-login
   means: login
@@ -338,6 +340,14 @@
   sample: "error fetching datastores - 401 Unauthorized"
   fix:
     - text: "Check that the user or API token exists on the server and has not expired, then enter its password or secret again"
+
+- id: prune-denied
+  means: permission
+  match: 'missing (?:Datastore\.Modify\|)?Datastore\.Prune(?: on (?P<path>\S+))?'
+  because: "the user lacked the privilege Datastore.Prune"
+  sample: "permission check failed - missing Datastore.Modify|Datastore.Prune on /datastore/main"
+  fix:
+    - text: "Set up a prune job on the backup server and keep all backups in Proxmox VE, or grant the role DatastorePowerUser[[ on {error.fields.path}]]"
 
 - id: api-permission
   means: permission
@@ -716,6 +726,46 @@
   fix:
     - text: "Check which task on any node is using the same storage or configuration, and wait until it has finished"
 
+- id: backup-guest-missing
+  means: missing
+  match: 'unable to find VM ''(?P<vmid>\d+)'''
+  because: "guest {error.fields.vmid} did not exist"
+  sample: "unable to find VM '418'"
+  fix:
+    - text: "Remove guest {error.fields.vmid} from the backup job"
+
+- id: mount-source-missing
+  means: missing
+  match: 'No such file or directory - Failed to mount "(?P<path>/[^"]+)"|directory ''(?P<path_>/[^'']+)'' does not exist$'
+  because: "{error.fields.path} could not be mounted due to a missing path"
+  sample: 'No such file or directory - Failed to mount "/srv/scans" onto "/usr/lib/x86_64-linux-gnu/lxc/rootfs/scans"'
+  fix:
+    - text: "Restore {error.fields.path}[[ on {node}]], or correct or remove the mount entry of the container. An `lxc.mount.entry` also needs an existing target or the option `create`"
+
+- id: device-node-missing
+  means: missing
+  match: '(?:Device |no such (?:serial|parallel) device |Could not open '')(?P<path>/dev/[^\s'']+)(?: does not exist|'': No such file|$)'
+  because: "the device {error.fields.path} did not exist"
+  sample: "Device /dev/dri/card1 does not exist"
+  fix:
+    - text: "Reconnect {error.fields.path} or load its driver. If the device has another name now, correct the guest's configuration"
+
+- id: mount-disconnected
+  means: unavailable
+  match: '^Script exited with status (?:107|112)$'
+  because: "the source of a mount point was disconnected"
+  sample: "Script exited with status 107"
+  fix:
+    - text: "Mount the shares and FUSE file systems that the container uses again"
+
+- id: hook-script-failed
+  means: command_failed
+  match: 'hookscript error for \d+ on pre-start: command ''(?P<path>/[^\s''…]+) '
+  because: "the hook script {error.fields.path} failed"
+  sample: "hookscript error for 100 on pre-start: command '/var/lib/vz/snippets/a.sh 100 pre-start' failed: exit code 1"
+  fix:
+    - text: "Fix the error that {error.fields.path} printed in the task log. The script may refuse the start on purpose"
+
 - id: guest-undefined
   means: missing
   match: 'Configuration file ''nodes/[^/'']+/(?:qemu-server|lxc)/\d+\.conf'' does not exist|unable to find configuration file for (?:VM|CT) \d+'
@@ -1049,7 +1099,7 @@
   general: true
   sample: "newuidmap failed to write mapping"
   fix:
-    - text: "Add the line `root:100000:65536` to /etc/subuid and /etc/subgid if it is missing"
+    - text: "Add a line such as `root:100000:65536` to /etc/subuid and /etc/subgid for each range of host IDs that the container maps"
       on: "{node}"
       command: "cat /etc/subuid /etc/subgid"
 

@@ -15,6 +15,7 @@ causes: [  # The causes of findings, which are also used in the answers to quest
 files:  # Display names of files, keyed by the type of command output or configuration section that is read from them.
   collect_manifest: manifest of `pveforensics collect`
   process_waits: process list (`ps` with wchan)
+  metrics: /etc/pve/.rrd
   totem: corosync.conf
   ha_resources: /etc/pve/ha/resources.cfg
   guest_config: configuration of any guest
@@ -197,6 +198,9 @@ states:
     running: {fields: node basis, seen_by: any}
     not_started: {fields: node, seen_by: any}
     exited: {fields: guest type managed closed_by}
+    stayed_off: {fields: why}
+    unstarted: {fields: guest symptom managed listed blocked_by cleared}
+    paused: {fields: status unwanted why actor blocked_by, shown_by: metrics}
     left_stopped: {fields: guest actor managed}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}
@@ -215,6 +219,9 @@ states:
     stuck: {fields: guest waiting missing closed_by ha mode node lacks_quorum watchdog, seen_by: any}
     unreplicated: {fields: guest basis may_be_shared, shown_by: pvesm_status}
     placement: {fields: guest vmid name home nodes suitable row about verdict never_copied moved_there missing why disk storage first lower, shown_by: ha_resources}
+
+  need:
+    unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar option refers_to indirect storage mount mapping file file_line candidate new_value, shown_by: guest_config}
 
   storage:
     offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up guest_io lost_server unrelated_nics other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
@@ -273,7 +280,7 @@ states:
 
   task:
     breaks_off: {}
-    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved failed_part ordinary full_storage, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved failed_part ordinary full_storage blocked_by hook_status, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

@@ -160,6 +160,9 @@ def _devices(primary: FactMatch, bound: Mapping[str, FactMatch]) -> tuple[str, .
         devices.add(primary.subject.partition("@")[0])
     if primary.what == "placement" and primary.fields.get("missing"):  # A guest can lack several devices.
         devices.add(f"missing:{primary.fields['missing']}")
+    if primary.subject.startswith("need:"):  # A guest can lack several things.
+        owner = "" if primary.fields.get("guest") else primary.fields["user"]
+        devices.add(f"need:{primary.fields['needs']}/{primary.fields['problem']}/{owner}")
     if primary.what == "pressure":  # One listing holds the CPU, memory and I/O pressure.
         devices.add(f"resource:{primary.fields.get('resource', '')}")
     return tuple(sorted(devices))

@@ -32,6 +32,8 @@ from pveforensics.history.configuration.checked_scope import find_scope
 from pveforensics.history.configuration.node_tasks import find_good_backups
 from pveforensics.history.configuration.storage_servers import find_lost_servers, find_unrelated_nic_errors
 from pveforensics.history.configuration.storage_uses import find_ceph_users, find_uses
+from pveforensics.history.diagnosis import guests as guest_diagnosis
+from pveforensics.history.diagnosis import storages_and_jobs
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.placement import GuestPlacement, exclusions, move_stranded_guests_back, placements
 from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
@@ -88,6 +90,8 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     address_conflicts.track,
     unmounted_storages.track,
     working_things.track,
+    guest_diagnosis.track,
+    storages_and_jobs.track,
 )
 """The trackers that need the configuration. Each of them runs independently."""
 
@@ -126,6 +130,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, configuration, history.intervals)
         for position, fields in added:
             intervals[position] = replace(intervals[position], fields={**intervals[position].fields, **fields})
+    intervals = guest_diagnosis.mark_blocked_tasks(intervals, new_intervals)
     intervals = [replication_runs.end_at_last_failure(each) for each in intervals]
     rows = tuple(map(_table_row, guest_placements[:MOST_PLACEMENTS]))
     every_change: tuple[Change, ...] = attempt(notes, (), find_changes, view, history.intervals)

@@ -46,6 +46,10 @@ class GuestRecord(Struct, frozen=True):
     runs: Sequence[Interval] = ()
     listings: Sequence[Interval] = ()
     before_first_start: Sequence[Interval] = ()
+    pause: Interval | None = None
+    """The status that shows the VM paused at the end of the logs."""
+    unstarted: Interval | None = None
+    """The time since the guest should have started, if it still has not."""
 
     @property
     def migrations(self) -> list[Interval]:
@@ -84,7 +88,8 @@ class GuestRecord(Struct, frozen=True):
         seen = (sighting.fields.get("node", "") for sighting in reversed((*self.listings, *self.runs)))
         downs = (down.fields for down in reversed(self.downtimes))
         ended_on = (fields.get("node_after") or fields.get("node_before", "") for fields in downs)
-        return next(filter(None, chain((self._listed_node, logged, self.configured_on), seen, ended_on)), "")
+        tried_on = self.unstarted.node if self.unstarted else ""
+        return next(filter(None, chain((self._listed_node, logged, self.configured_on, tried_on), seen, ended_on)), "")
 
     def node_at(self, at: Instant | None) -> str:
         """Return the node that had the guest at a time, running or not, or an empty string if that is unknown."""
@@ -152,6 +157,17 @@ class GuestRecord(Struct, frozen=True):
         """Return whether one downtime covers a whole period, so that nothing in it can have slowed the guest."""
         down = self.downtime_at(start) if start else self.open_downtime
         return down is not None and (down.end is None or (end is not None and end.us <= down.end.us))
+
+    def diagnosed_state(self) -> GuestAtEnd | None:
+        """Return the state of a guest that the collected status shows paused, or stopped when it should have started."""
+        if pause := self.pause:
+            state = GuestState.HUNG if pause.fields["unwanted"] == "yes" else GuestState.STOPPED
+            return GuestAtEnd(self.guest, state, pause.node, None, pause.evidence)
+        idle = self.unstarted
+        if idle is None or idle.fields["listed"] != "yes":
+            return None
+        since = None if idle.fields["symptom"] == "stopped" else idle.start
+        return GuestAtEnd(self.guest, GuestState.DOWN, idle.node, since, idle.evidence)
 
     def logged_state(self, end: EndOfLogs) -> GuestAtEnd:
         """Return the state that the last downtime or run shows. A run counts only if its node is still up."""
@@ -277,6 +293,8 @@ def guest_records(history: History) -> dict[str, GuestRecord]:
             runs=by_state.get((guest, "running"), ()),
             listings=by_state.get((guest, "listed"), ()),
             before_first_start=by_state.get((guest, "not_started"), ()),
+            pause=next(iter(by_state.get((guest, "paused"), ())), None),
+            unstarted=next(iter(by_state.get((guest, "unstarted"), ())), None),
         )
         for guest in guests
     }

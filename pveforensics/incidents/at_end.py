@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.last_period import CURRENT_US, node_at_end
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.failures import is_current_failed_start, is_failure
 from pveforensics.incidents.guests_at_end import find_guests_at_end, find_nodes_of_guests
 from pveforensics.incidents.start_times import first_seen, mark_starts
 from pveforensics.model import (
@@ -127,6 +127,7 @@ def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> list[Finding
     for guest in at_end.guests:
         if guest.state is GuestState.DOWN:
             lasting += _last_end_of_guest(index, guest.guest, open_incidents)
+            lasting += _last_failed_start(index, guest.guest)
     return lasting
 
 
@@ -142,6 +143,14 @@ def _last_end_of_guest(index: CaseIndex, guest: str, open_incidents: set[str]) -
     if current or outage.caused_by is None or outage.incident in open_incidents:
         return current[-1:]
     return [cause for cause in index.look_up([outage.caused_by]) if is_failure(cause) and cause.course is Course.EVENT]
+
+
+def _last_failed_start(index: CaseIndex, guest: str) -> list[Finding]:
+    """Return the failed start that a guest is down for, unless an unplanned outage was already keeping it down."""
+    if any(outage.down_to is None and outage.planned is False for outage in index.outages_of(guest)[-1:]):
+        return []
+    unstarted = index.record_of(guest).unstarted
+    return [failure for failure in index.failures_naming(guest) if is_current_failed_start(failure, unstarted)][-1:]
 
 
 def _last_end_of_node(index: CaseIndex, node: NodeAtEnd, failures: list[Finding]) -> list[Finding]:

@@ -106,11 +106,9 @@ class CaseIndex:
         return SpanIndex(last_links, lambda outage: span_of_times(outage.start))
 
     @cached_property
-    def paused_guests(self) -> frozenset[str]:
-        """The guests that command output shows as paused on a storage that is still offline."""
-        offline = (interval for interval in self.case.history.intervals if interval.state == "offline")
-        lasting = (outage for outage in offline if outage.end is None)
-        return frozenset(guest for outage in lasting for guest in outage.fields.get("paused", "").split())
+    def requirement_users(self) -> frozenset[tuple[str | None, str]]:
+        """The id of each finding that reports an unmet requirement, paired with each user of the broken resource."""
+        return frozenset((row.finding, row.user) for row in self.case.requirements)
 
     def disk_losses(self, guest: str, findings: Iterable[Finding]) -> list[DiskLoss]:
         """Return the periods in which these failures kept a running guest from using a disk, in order of time."""

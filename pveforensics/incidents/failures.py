@@ -4,10 +4,11 @@ from collections.abc import Sequence
 from typing import Protocol
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Finding
+from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Finding, Interval
 from pveforensics.timebase import Instant
 
 HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss", "guest_stopped"})
+REQUIREMENT_RULE = "requirement-unmet"
 
 
 class Classified(Protocol):
@@ -62,7 +63,7 @@ def failure_time(finding: Finding) -> Instant | None:
     """Return when the failure showed. A task runs normally from its start until it fails at its end."""
     # A job that keeps failing is a fault, whose end is its next success.
     if finding.class_ == "task_failure" and not finding.intermittent and finding.course is not Course.FAULT:
-        return finding.end or finding.start
+        return finding.end or finding.logged_end or finding.start
     return finding.start
 
 
@@ -76,3 +77,21 @@ def confidence_word(confidence: float) -> str:
 def nodes_of(group: Sequence[Finding]) -> list[str]:
     """Return the named nodes of all findings in a group."""
     return list(dict.fromkeys(node for finding in group for node in finding.nodes if node != UNKNOWN_NODE))
+
+
+def is_failed_start(failure: Finding) -> bool:
+    """Return whether a failure is over only once its guest is running."""
+    return any(thing.startswith("running:") for thing in failure.needs_working)
+
+
+def is_current_failed_start(failure: Finding, unstarted: Interval | None) -> bool:
+    """Return whether a failure of a guest is one of the failed starts since it last ran."""
+    if unstarted is None or not is_failed_start(failure):
+        return False
+    last = failure.end or failure.logged_end
+    return last is None or unstarted.start is None or last.seconds_since(unstarted.start) >= -1
+
+
+def role_of_requirement(finding: Finding) -> str:
+    """Return `cause`, `next`, `risk` or `dormant` for the finding about an unmet requirement, or an empty string."""
+    return finding.facts[0].first.fields["role"] if finding.rule == REQUIREMENT_RULE and finding.facts else ""

@@ -34,7 +34,7 @@ from pveforensics.model import (
     Incident,
     Interval,
 )
-from pveforensics.timebase import MINUTE, SECOND
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 _OWN_ENDS = ("killed", "crashed", "ended", "stopped")
 """The states of a downtime that began with a line about the guest's process, so that its node was still running."""
@@ -51,6 +51,8 @@ _EARLY_S = 5.0
 """An effect may be logged this long before the first line about its cause."""
 _SHUTDOWN_US = 3 * MINUTE
 """A guest that HA asks to stop may take this long to do so."""
+_RESTART_US = 15 * MINUTE
+"""A start that follows a requested stop within this time is part of the same work."""
 _SAME_START_US = 15 * MINUTE
 """An LRM starts a guest within this time after the CRM's order."""
 
@@ -197,7 +199,7 @@ class _OutageFinder:
     def _find_blocker(self, stop: GuestOutage, ends: Sequence[Finding], naming: SpanIndex[Finding]) -> Finding | None:
         """Return the failure that turned a planned stop into an outage by keeping the guest from starting again."""
         if not _is_with_shutdown(ends):
-            return None
+            return _failed_restart(stop, naming)
         back = ends[0].end or stop.down_to
         # A loss that began long after the node was back is not why the guest stayed down.
         for loss in self._quorum_losses.touching(*open_span(stop.down_from, back.plus(_SAME_END_S) if back else None)):
@@ -312,6 +314,15 @@ def _has_waited_for(loss: Finding, stop: GuestOutage) -> bool:
     if stop.down_to is None or loss.end is None:
         return stop.down_to == loss.end
     return -_EARLY_S <= stop.down_to.seconds_since(loss.end) <= _RECOVERY_S - _EARLY_S
+
+
+def _failed_restart(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the failed start that followed a requested stop so soon that the guest was only meant to restart."""
+    if not stop.planned or stop.down_from is None:
+        return None
+    first_us = stop.down_from.us
+    last_us = min(first_us + _RESTART_US, stop.down_to.us if stop.down_to else FOREVER_US)
+    return next(filter(has_failed_to_start, naming.touching(first_us, last_us)), None)
 
 
 def _failed_start_after_boot(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

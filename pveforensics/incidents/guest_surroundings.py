@@ -8,8 +8,7 @@ from pveforensics.history.dependencies.service_table import ServiceRole, units_w
 from pveforensics.history.guests import GuestRecord, overlaps
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.exposed_guests import find_node_outages
-from pveforensics.incidents.failures import is_failure
-from pveforensics.incidents.guests_at_end import is_failed_start
+from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.linking.links import reach_all
 from pveforensics.model import Course, Criticality, Finding, Interval
 from pveforensics.timebase import Instant

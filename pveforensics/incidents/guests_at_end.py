@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable
 from pveforensics.history.guests import EndOfLogs, GuestRecord
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disk_losses import DiskLoss
-from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.model import FailureHarm, Finding, GuestAtEnd, GuestState, NodeAtEnd
 from pveforensics.model.wording import sort_names
 
@@ -25,11 +25,7 @@ def find_guests_at_end(
     end = _end_of_logs(index, nodes)
     ongoing = tuple(ongoing)
     impaired = {guest: each for each in ongoing if each.impact.effect in _STATES_OF_EFFECTS for guest in each.guests}
-    paused = _states_of_paused_guests(index, ongoing)
-    states = (
-        paused.get(guest) or _state_of_guest(index.record_of(guest), end, impaired.get(guest))
-        for guest in sort_names(affected)
-    )
+    states = (_state_of_guest(index.record_of(guest), end, impaired.get(guest)) for guest in sort_names(affected))
     ongoing_ids = {failure.id for failure in ongoing}
     states = (_with_lost_disk(index, state, end, ongoing_ids) for state in states)
     return tuple(state for state in states if state.state is not GuestState.UNKNOWN or state.guest in in_doubt)
@@ -74,11 +70,6 @@ def _affected_guests(index: CaseIndex) -> tuple[set[str], set[str]]:
     return affected, in_doubt
 
 
-def is_failed_start(failure: Finding) -> bool:
-    """Return whether a failure is over only once its guest is running."""
-    return any(thing.startswith("running:") for thing in failure.needs_working)
-
-
 def _raises_doubt(index: CaseIndex, failure: Finding) -> bool:
     """Return whether a failure makes it worth saying that the state of its guests is unknown."""
     if failure.traits.harm is FailureHarm.COPIES_ONLY:
@@ -98,22 +89,6 @@ def find_state_of_guest(index: CaseIndex, guest: str) -> GuestAtEnd:
     return affected or _state_of_guest(index.record_of(guest), _end_of_logs(index, index.case.at_end.nodes), None)
 
 
-def _states_of_paused_guests(index: CaseIndex, ongoing: Iterable[Finding]) -> dict[str, GuestAtEnd]:
-    """Return the state `hung` for each guest that an ongoing storage failure has paused, by guest."""
-    return {
-        guest: GuestAtEnd(guest, GuestState.HUNG, evidence=each.proof or each.evidence[:1])
-        for each in ongoing
-        for guest in paused_guests(index, each)
-    }
-
-
-def paused_guests(index: CaseIndex, finding: Finding) -> frozenset[str]:
-    """Return the guests of an open storage failure that the command output shows as paused after an I/O error."""
-    if finding.class_ != "storage_failure" or finding.end is not None or not finding.guests:
-        return frozenset()
-    return index.paused_guests.intersection(finding.guests)
-
-
 def _state_of_guest(record: GuestRecord, end: EndOfLogs, ongoing: Finding | None) -> GuestAtEnd:
     """Return a guest's state from its logged history, or else from command output; unknown without evidence.
 
@@ -123,6 +98,8 @@ def _state_of_guest(record: GuestRecord, end: EndOfLogs, ongoing: Finding | None
     if ongoing is not None and ongoing.class_ == "storage_failure" and record.has_left(ongoing.nodes, ongoing.start):
         ongoing = None
     state = record.logged_state(end)
+    if state.state is not GuestState.DOWN and (diagnosed := record.diagnosed_state()):
+        return diagnosed
     listed = record.listed_state(end)
     if (ongoing is None and state.state is GuestState.UNKNOWN) or _is_outdated(state, listed):
         state = listed

@@ -13,12 +13,8 @@ from pveforensics.incidents.downtime import (
 )
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.exposed_guests import rows_of_exposed_guests
-from pveforensics.incidents.failures import failure_time, is_failure
-from pveforensics.incidents.guests_at_end import (
-    SPARE_RUNNING_GUESTS,
-    find_state_of_guest,
-    paused_guests,
-)
+from pveforensics.incidents.failures import failure_time, is_current_failed_start, is_failure
+from pveforensics.incidents.guests_at_end import SPARE_RUNNING_GUESTS, find_state_of_guest
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import (
     LAPSED_AT,
@@ -266,8 +262,10 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
         ongoing=_is_still_affected(index, guest, finding),
         evidence=finding.proof or finding.evidence[:3],
     )
-    if any(guest in paused_guests(index, each) for each in findings):
-        return replace(row, effect="hung", text="Paused after an I/O error", ongoing=True)
+    if effect == "unknown" and _is_kept_down(index, guest, findings):
+        return replace(
+            row, effect="down", ongoing=True, start=index.guests_at_end[guest].since, stays_down="start_failed"
+        )
     if effect == "hung" and (own := _unresponsive_during(index, guest, finding)):
         return _with_own_timeouts(row, own)
     # A finding about several guests gives the span for each of them only if their common node or storage failed.
@@ -275,6 +273,13 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
     if is_shared or _gathers_guests_of_runs(finding) or not index.is_from_logs(finding):
         return row
     return _with_times_of(finding, row)
+
+
+def _is_kept_down(index: CaseIndex, guest: str, findings: Sequence[Finding]) -> bool:
+    """Return whether a guest is down at the end of the logs because of a failed start among these findings."""
+    state = index.guests_at_end.get(guest)
+    is_down = state is not None and state.state is GuestState.DOWN
+    return is_down and any(is_current_failed_start(failure, index.record_of(guest).unstarted) for failure in findings)
 
 
 def _worst_effect_first(finding: Finding) -> tuple[int, bool, bool, bool]:

@@ -15,9 +15,11 @@ def add_requirements(case: Case) -> Case:
         return case
     by_line = group_by_key((line, finding) for finding in case.findings for line in finding.evidence)
     incidents = {key: incident.id for incident in case.incidents for key in incident.findings}
+    matches = ((match.first, finding) for finding in case.findings for match in finding.facts)
+    made_from = {(first.fields.get("user"), first.fields.get("needs")): finding.id for first, finding in matches}
     rows = []
     for state in states:
-        finding = _find_report(state, by_line)
+        finding = made_from.get((state.fields["user"], state.fields["needs"])) or _find_report(state, by_line)
         rows.append(replace(_read_state(state), finding=finding, incident=incidents.get(finding or "")))
     return replace(case, requirements=tuple(dict.fromkeys(rows)))
 

@@ -7,7 +7,7 @@ from msgspec import Struct
 from pveforensics.findings.time_order import start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import CAUSES, ONLY_POSSIBLE, certainty_as_cause, claimed_causes, doubt_about
-from pveforensics.incidents.failures import failure_time, is_failure, is_problem, is_risk, nodes_of
+from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failure, is_problem, is_risk, nodes_of
 from pveforensics.incidents.fences import mechanism_clause, missing_votes_clause
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.incidents.linking.links import CLASSES, HA_CLASSES, names_as_cause, reach_all
@@ -69,6 +69,11 @@ class RootCause(Struct, frozen=True):
 def decide_cause(index: CaseIndex, view: IncidentView) -> RootCause:
     """Return the cause of an incident's main failure, with how it is known and how certain it is."""
     head = view.head
+    if required := _find_required_cause(index, view):
+        confidence = min(head.confidence, required.confidence)
+        return RootCause(
+            required, CauseBasis.LINKED, confidence, Explanation(required.headline.reason, confidence, required)
+        )
     root = _find_root(view)
     reason = _explain(index, view)
     if reason is not None and reason.is_complete:
@@ -81,6 +86,22 @@ def decide_cause(index: CaseIndex, view: IncidentView) -> RootCause:
     if causes := claimed_causes(head):
         return RootCause(root, CauseBasis.WEIGHED, causes[0].confidence)
     return RootCause(root, CauseBasis.UNKNOWN)
+
+
+def _find_required_cause(index: CaseIndex, view: IncidentView) -> Finding | None:
+    """Return the only first cause of the main failure if it is a resource that the configuration shows to be needed."""
+    if not index.requirement_users:
+        return None
+    firsts = [
+        cause
+        for cause in find_ancestors(view)
+        if not view.causes_of.get(cause.id) and cause.class_ != "planned_shutdown"
+    ]
+    if len({cause.headline.reason for cause in firsts}) != 1 or not firsts[0].headline.reason:
+        return None
+    cause = firsts[0]
+    is_needed = any((cause.id, guest) in index.requirement_users for guest in view.head.guests)
+    return cause if is_needed or cause.rule == REQUIREMENT_RULE else None
 
 
 def _certainty_of_reason(head: Finding, reason: Explanation) -> float:
@@ -329,7 +350,7 @@ def find_risks(index: CaseIndex, view: IncidentView) -> list[Finding]:
     own = [finding for finding in filter(is_risk, view.findings) if finding.criticality is not Criticality.INFO]
     rules = _rules_of_missing_redundancy(view)
     related = [finding for finding in index.findings_of_rules(rules) if finding not in own]
-    risks = [risk for risk in (*own, *related) if risk.id != view.head.id]
+    risks = [risk for risk in (*own, *related) if risk.id != view.head.id and risk.rule != REQUIREMENT_RULE]
     # The placement risk of a guest can be part of an incident in which it played no role.
     causes = {link.cause for link in view.incident.links}
     return sorted(risks, key=lambda risk: risk.class_ == "ha_replication_mismatch" and risk.id not in causes)

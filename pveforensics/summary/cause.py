@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from pveforensics.incidents.certainty import claimed_causes, doubt_about
-from pveforensics.incidents.failures import confidence_word, failure_time, is_risk
+from pveforensics.incidents.failures import REQUIREMENT_RULE, confidence_word, failure_time, is_risk
 from pveforensics.incidents.fences import describe_earlier_fault, describe_mechanism
 from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.log_context import LogContext
@@ -47,7 +47,10 @@ def describe_root_cause(logs: LogContext, incident: AssessedIncident) -> KeyFact
 
 def word_cause(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     """Return the first failure in the chain, what is known about its reason, and how it led to a fence."""
-    if incident.cause.basis is CauseBasis.LINKED:
+    reason = incident.cause.reason
+    if reason and reason.finding and reason.finding.rule == REQUIREMENT_RULE:
+        wording = _own_reason(incident)
+    elif incident.cause.basis is CauseBasis.LINKED:
         wording = _earlier_fault(logs, incident)
     elif incident.cause.basis is CauseBasis.UNKNOWN:
         wording = _unexplained_failure(incident.view.head)
@@ -69,6 +72,9 @@ def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     statement = f"{clause} at {at.utc_words()}" if at and logs.is_from_logs(root) else title_of(root)
     role = "" if certainty >= CONFIRMED else f"This is {_AS_CAUSE[confidence_word(certainty)]} of the failure."
     detail = f"{role} {_underlying_cause(root)}".strip()
+    # The headline gives the reason that the main failure states, so the cause has to name it too.
+    if incident.view.head.headline.because not in ("", root.headline.because):
+        detail = f"{detail} The immediate reason was that {incident.view.head.headline.because}.".strip()
     # The hedge is in parentheses too, and two such remarks in a row are hard to read.
     has_two_remarks = certainty < CONFIRMED and root.class_ == "unclean_boot"
     brief = _brief_reason(root, incident.view.head) or (without_parentheses(clause) if has_two_remarks else clause)

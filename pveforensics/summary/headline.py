@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.certainty import doubt_about
 from pveforensics.incidents.durations import duration_between
-from pveforensics.incidents.failures import failure_time, is_failure
+from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failure, role_of_requirement
 from pveforensics.incidents.impact_level import find_threats_to_data
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.incidents.linking.grouping import daemon_family
@@ -30,7 +30,7 @@ from pveforensics.model import (
 from pveforensics.model.wording import list_guests, list_nodes, name_guests
 from pveforensics.rulepack.reasons import is_shortened_command
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
-from pveforensics.summary.impact import describe_impact, rows_of_worst_effect
+from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, rows_of_worst_effect
 from pveforensics.summary.recent_changes import headline_sentences
 from pveforensics.summary.stated import StatedFacts, stated_by_failures
 from pveforensics.summary.times import Sentence, TimePhrases
@@ -207,13 +207,13 @@ def write_headline(
     view, impact = incident.view, incident.impact
     forms = _forms_of_failure(logs, incident, times)
     full = _first_that_fits(forms, most_words)
-    on_guests = [*_blocked_guests(logs, incident), *_impact_options(view, impact)]
+    on_guests = [*_blocked_guests(logs, incident), *_kept_down(incident), *_impact_options(view, impact)]
     on_remainder = list(_remaining_failure(logs, incident))
     urgent = list(on_guests) if any(map(_is_grave, impact)) else []
     # Data that can still be saved matters more than a downtime that is over.
     if find_threats_to_data(incident.ongoing) and not _has_old_data(impact):
         urgent += on_remainder
-    extras = [*_ha_failure(logs, view), *_sibling_daemons(view)]
+    extras = [*_next_obstacle(view), *_failed_start(logs, view), *_ha_failure(logs, view), *_sibling_daemons(view)]
     extras += _other_second_sentences(view, incident.cause.reason, repeats, most_words - count_headline_words(full))
     extras += _failed_operation(logs, incident)
     extras += _guests_on_storage(incident)
@@ -235,6 +235,7 @@ def find_stated_facts(
     parts: list[tuple[Iterable[Phrase], StatedFacts]] = [
         (_impact_options(view, incident.impact), _stated_by_rows(worst_rows)),
         (_blocked_guests(logs, incident), _stated_by_rows(incident.impact)),
+        (_kept_down(incident), _stated_by_rows(incident.impact)),
         (_absent_nodes(incident), StatedFacts(nodes=frozenset(incident.absent_nodes))),
         (_remaining_failure(logs, incident), stated_by_failures(_remaining_group(incident))),
     ]
@@ -385,6 +386,37 @@ def _blocked_guests(logs: LogContext, incident: AssessedIncident) -> Iterator[Ph
     yield Phrase(f" {subject} still down because {fault}.", strong=True)
 
 
+def _kept_down(incident: AssessedIncident) -> Iterator[Phrase]:
+    """Yield the setting, lock or unmet requirement that keeps all guests down which the loss of a node stopped."""
+    down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down"}
+    if not down or incident.view.head.class_ not in NODE_ENDING_CLASSES:
+        return
+    subject = f"{list_guests(down)} {'is' if len(down) == 1 else 'are'}"
+    if all(row.stays_down == "no_onboot" for row in incident.impact if row.guest in down):
+        singular, plural = REASONS_TO_STAY_DOWN["no_onboot"]
+        yield Phrase(f" {subject} still down because {singular if len(down) == 1 else plural}.", strong=True)
+    for obstacle in (finding for finding in incident.view.findings if down.issubset(finding.guests)):
+        if role_of_requirement(obstacle) == "cause" and not doubt_about(obstacle):
+            yield Phrase(f" {subject} still down because {obstacle.headline.reason}.", strong=True)
+        elif obstacle.class_ == "stuck_lock" and obstacle in incident.ongoing:
+            yield Phrase(f" {subject} still down and locked.", strong=True)
+
+
+def _next_obstacle(view: IncidentView) -> Iterator[Phrase]:
+    """Yield what else would stop a start once the stated cause is corrected."""
+    for obstacle in view.findings:
+        if role_of_requirement(obstacle) == "next" and obstacle is not view.head:
+            yield Phrase(f" Also, {obstacle.headline.reason}.")
+
+
+def _failed_start(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
+    """Yield the guests that could not start during a storage failure, where the logs do not show their downtime."""
+    starts = [task for task in view.problems if task.rule == "guest-start-failed"]
+    if starts and view.head.class_ == "storage_failure":
+        group = [task for task in starts if task.nodes == starts[0].nodes]
+        yield Phrase(f" {as_sentence(describe(group, logs.count_nodes()))}", strong=True)
+
+
 def _ha_failure(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
     """Yield the worst thing that HA did, or failed to do, after the main failure."""
     for failure in _ha_failures(view)[:1]:
@@ -492,7 +524,8 @@ def _other_second_sentences(
     cause = explanation.finding if explanation else None
     if known := headline.known or (cause.headline.known if cause else ""):
         yield Phrase(f" {as_sentence(known)}")
-    if headline.detail and len(view.group) == 1:
+    is_named = cause is not None and cause.rule == REQUIREMENT_RULE
+    if headline.detail and len(view.group) == 1 and not is_named:
         yield from _useful_quote(headline.detail, spare, has_reason=bool(headline.because))
     if explanation is not None and not headline.detail:
         yield from _why_service_failed(explanation, spare)

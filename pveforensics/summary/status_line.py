@@ -9,7 +9,8 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import is_presumably_down
-from pveforensics.incidents.guests_at_end import find_lasting_disk_loss
+from pveforensics.incidents.failures import is_failed_start, is_failure
+from pveforensics.incidents.guests_at_end import find_lasting_disk_loss, find_state_of_guest
 from pveforensics.incidents.incident_view import failure_key, is_mirror, is_same_job, weigh_finding
 from pveforensics.incidents.repeats import find_recurrence
 from pveforensics.incidents.status import rests_on_partial_export
@@ -147,7 +148,7 @@ def _describe_totals(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]
 def _describe_running_without_storage(index: CaseIndex, at_end: AtEnd, stated: StatedFacts) -> Iterator[str]:
     """Yield that guests are still running, but only after the headline has said that their storage failed."""
     cut_off = {guest for guest, state in _qualified_states(index, at_end) if state == "without_storage"}
-    if running := (cut_off & stated.guests) - index.paused_guests:
+    if running := {guest for guest in cut_off & stated.guests if not index.record_of(guest).pause}:
         yield f"{_name_guests(list(running))} {'is' if len(running) == 1 else 'are'} still running."
 
 
@@ -199,7 +200,9 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
 
     `has_known_effect` means that the status line already names something that is still wrong.
     """
-    if {finding.class_ for finding in leading} - {"planned_shutdown"} == {"task_failure"}:
+    if {finding.class_ for finding in leading} - {"planned_shutdown", "misconfiguration"} == {"task_failure"}:
+        if all(_is_settled_by_listing(index, finding) for finding in leading):
+            return []
         # Where the logs show a retry that failed too, only what followed that one is unknown.
         is_repeated = any(each.intermittent for each in leading)
         attempt = "an attempt after the last failure" if is_repeated else "a later attempt"
@@ -218,6 +221,12 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
         silence = duration_words(silence_s)
         return [_NO_RECOVERY, f"No further such message was logged in the {silence} that followed."]
     return ["It is unknown whether the problem persists."]
+
+
+def _is_settled_by_listing(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether a finding is no failure, or a failed start of guests whose present state is known."""
+    states = (find_state_of_guest(index, guest).state for guest in finding.guests)
+    return not is_failure(finding) or (is_failed_start(finding) and GuestState.UNKNOWN not in states)
 
 
 def _group_failures(failures: Sequence[Finding], leading: Sequence[Finding]) -> list[list[Finding]]:

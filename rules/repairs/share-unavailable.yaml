@@ -49,7 +49,6 @@ steps:
     command: "timeout -k 5 20 pvesm status"
     expect: "Every enabled storage is `active`."
     unless: ids
-  - {include: resume-paused-guests}
 afterward:
   - {text: "Check for read-only file systems inside {users}.", when: users}
 examples:

@@ -51,7 +51,7 @@ steps:
     expect: The new backup is listed.
     each: backups
 afterward:
-  - {text: "Resume any VM that shows `io-error` with `qm resume`.", when: users}
+  - {text: "Resume any VM that shows `io-error` with `qm resume`.", when: users, unless: knows_pauses}
 examples:
   - name: a full mount that is no storage
     files:

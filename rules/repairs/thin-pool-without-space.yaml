@@ -43,9 +43,9 @@ steps:
     command: "lvs {pool}"
     expect: "`Data%` is below 100, and `Meta%` is below 90."
     otherwise: Do not resume or start guests. Extend the metadata with `lvextend --poolmetadatasize`. If it was full, the pool may need an offline repair.
-  - {include: resume-paused-guests}
 afterward:
-  - Resume any VM that still shows `io-error` with `qm resume`. Check the file systems of the guests that were running, because writes may have failed.
+  - {text: "Resume any VM that shows `io-error` with `qm resume`.", unless: knows_pauses}
+  - Check the file systems of the guests that were running, because writes may have failed.
 examples:
   - name: the volume group has free space
     files:

@@ -21,7 +21,7 @@ steps:
     expect: "`AVAIL` is at least a tenth of `USED`."
     otherwise: ZFS frees space in the background, so check again in a minute. If the pool is still full, repeat the first check. Snapshots (`USEDSNAP`) keep deleted data.
 afterward:
-  - Resume any VM that shows `io-error` with `qm resume`.
+  - {text: "Resume any VM that shows `io-error` with `qm resume`.", unless: knows_pauses}
 examples:
   - name: df shows a full pool
     files:

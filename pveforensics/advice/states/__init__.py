@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable
 from pveforensics.advice.states.ceph import find_ceph_faults
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.double_runs import find_double_runs
+from pveforensics.advice.states.failed_starts import find_failed_starts
 from pveforensics.advice.states.file_systems import find_read_only_file_systems
 from pveforensics.advice.states.full_storages import find_full_storages
 from pveforensics.advice.states.ha_guests import find_failed_ha_guests
@@ -29,5 +30,6 @@ FINDERS: tuple[Callable[[StateContext], Iterable[Need]], ...] = (
     find_double_runs,
     find_stale_locks,
     find_failed_ha_guests,
+    find_failed_starts,
 )
 """The guests that are down are found afterward, because their start depends on these repairs."""

@@ -87,7 +87,7 @@ def _full_thin_pool(context: StateContext, fault: StepMatch, findings: tuple[Fin
         "growth": f"{growth}M" if growth else "",
         "metadata_percent": _high_metadata_usage(context, fault.node, pool),
         "is_group_full": growth == 0,
-        "paused": guest_records(context, fault.fields.get("paused", "").split()),
+        "knows_pauses": any(context.view.dumps("metrics")),
         "users": fault.fields.get("guests", "").split(),
     }
     subject = name_on_node(pool or fault.fields["storage"], fault.node)
@@ -197,6 +197,7 @@ def _full_storage(
         **_locate_pool(context, name, node),
         "backups": guest_records(context, guests),
         "guests_that_may_fit": [] if is_measured else sorted(guests),
+        "knows_pauses": any(context.view.dumps("metrics")),
         "users": fields.get("guests", "").split(),
     }
     procedure = "zfs-pool-without-space" if kind in ("zfs", "zfspool") else "storage-without-space"

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.incidents.downtime_rows import find_guests_left_stopped
-from pveforensics.incidents.guests_at_end import is_failed_start
+from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
 
@@ -26,7 +26,7 @@ def find_guests_down(context: StateContext) -> Iterator[Need]:
         found[guest] = (GUEST_STOPPED if is_stopped else GUEST_IN_DOUBT, [shutdown])
     heads = {row.guest: incident.view.head for incident in context.incidents for row in incident.impact}
     for state in context.case.at_end.guests:
-        if state.state is GuestState.DOWN:
+        if state.state is GuestState.DOWN or context.index.record_of(state.guest).unstarted:
             found[state.guest] = (GUEST_DOWN, _explain_downtime(context, state.guest, heads))
     for stop in context.case.findings:
         if stop.class_ == "guest_stopped":
@@ -43,10 +43,14 @@ def find_start_obstacles(context: StateContext, guest: str) -> list[Finding]:
     delaying = context.index.look_up(key for outage in outages for key in outage.prolonged_by)
     candidates = (*context.index.failures_naming(guest), *delaying)
     obstacles = []
+    unstarted = context.index.record_of(guest).unstarted
+    needs_only_a_start = unstarted is not None and (
+        unstarted.fields["cleared"] or unstarted.fields["symptom"] == "not_started"
+    )
     for failure in filter(context.may_persist, candidates):
         is_lasting_fault = failure.class_ in _BLOCKING_CLASSES and failure.course is not Course.EVENT
         has_start_failed = is_failed_start(failure) and failure.class_ in ("task_failure", "ha_failure")
-        if is_lasting_fault or has_start_failed:
+        if is_lasting_fault or (has_start_failed and not needs_only_a_start):
             obstacles.append(failure)
     return obstacles
 

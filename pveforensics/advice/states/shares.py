@@ -88,7 +88,6 @@ def _unavailable_share(context: StateContext, outage: StepMatch, findings: tuple
         "protocol": _PROTOCOLS.get(kind, ""),
         "server": server_of(context.view, storage.id, outage.node) if storage else _logged_server(outage),
         "mount": _own_mount_point(storage) if fields["state"] == "offline" else "",
-        "paused": guest_records(context, fields.get("paused", "").split()),
         "users": fields.get("guests", "").split(),
     }
     return Need(

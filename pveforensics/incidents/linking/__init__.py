@@ -9,6 +9,7 @@ from pveforensics.incidents.linking.grouping import group_findings
 from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.incidents.linking.links import drop_implied_links, find_links, related_pairs
 from pveforensics.incidents.linking.order import count_recurrences, make_incident
+from pveforensics.incidents.linking.requirements import RequirementLinks
 from pveforensics.model import Criticality, Finding, History, Incident, Link
 from pveforensics.rulepack.clauses import CausalPath
 
@@ -29,6 +30,9 @@ def _make_incidents(findings: tuple[Finding, ...], paths: Sequence[CausalPath], 
     periods = CausePeriods(history.intervals, history.node_periods)
     related = related_pairs(findings, paths, history, periods)
     links = find_links(findings, paths, history, periods)
+    requirements = RequirementLinks(findings, history.intervals)
+    links = requirements.extend(links)
+    related += requirements.find_related()
     links_to: dict[str, list[Link]] = defaultdict(list)
     for link in links:
         links_to[link.effect].append(link)

@@ -10,6 +10,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import doubt_about
+from pveforensics.incidents.failures import role_of_requirement
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, NarrativeRole, NarrativeSentence
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
@@ -23,6 +24,7 @@ from pveforensics.summary.stories.recovery import describe_end, describe_return
 from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
 
 _LABELED_ROLES = (NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN)
+_MOST_OBSTACLES = 3
 
 _Group = Sequence[Finding]
 
@@ -128,7 +130,10 @@ class _Narration:
         main = self._tell(view.group)
         first = plot.with_equals(view, self._incident.cause.finding)
         between = [self._tell(group) for group in plot.find_steps_between(view, [*self._covered.values(), *first])]
-        return [self._tell(first), *between, main]
+        opening = self._tell(first)
+        for obstacle in list(filter(role_of_requirement, view.findings))[:_MOST_OBSTACLES]:
+            main += self._tell([obstacle])
+        return [opening, *between, main]
 
     def _tell(self, group: _Group) -> list[Statement]:
         """Return the story of equal findings, or else their general form. It is empty if they are already covered."""

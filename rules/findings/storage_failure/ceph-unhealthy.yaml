@@ -16,6 +16,7 @@ headline:
 phrases:
   health.fields.effect:
     all_writes: "blocking writes[[ to {health.fields.storages}]]"
+    all_io: "blocking all reads and writes"
     writes: "blocking writes"
     pool_writes: "blocking writes to pool {health.fields.quota_pool}"
     some_io: "blocking I/O to its inactive placement groups"
@@ -39,6 +40,7 @@ phrases:
     osds_down: "{health.fields.lost_names} went down"
     one_osd_down: "an OSD was down"
     several_osds_down: "{health.fields.osds_down}[[ of {health.fields.osds}]] OSDs were down"
+    pause_flag: "its `pause` flag was set"
     no_quorum: "its monitors had no quorum"
 impact: {effect: unknown, text: "Disk on the affected Ceph storage[[ {health.fields.storages}]]"}
 proof: [blocked, health]

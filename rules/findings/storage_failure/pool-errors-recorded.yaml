@@ -1,7 +1,9 @@
 id: pool-errors-recorded
 class: storage_failure
 title: "ZFS[[ on {node}]] has error reports for pool {reports.fields.pool}"
-summary: "`zpool events`[[ on {node}]] lists I/O or checksum errors in pool {reports.fields.pool}.[[ The reports name {reports.fields.devices}.]] They can date from any time since the last boot."
+summary: "`zpool events`[[ on {node}]] lists {reports.fields.worst} in pool {reports.fields.pool}.[[ The reports name {reports.fields.devices}.]] They can date from any time since the last boot."
+phrases:
+  reports.fields.worst: {errors: I/O or checksum errors, slow: slow I/O, lost: a lost disk}
 check:
   name: "Error reports in the ZFS event queue"
   fallback: true
@@ -18,11 +20,11 @@ severity_reason: "the reports do not show whether the errors persist"
 confidence: 0.95
 per: node
 find:
-  - {as: reports, snapshot: zpool_events, where: {errors: {above: 0}}, on: same}
+  - {as: reports, snapshot: zpool_events, where: {worst: [errors, slow, lost]}, on: same}
   - as: unlogged
     absence:
       any:
-        - {event: [zfs_deadman, storage.zed_event], where: {pool: "{reports.fields.pool}", class: [checksum, io, data, probe_failure]}, on: same}
+        - {event: [zfs_deadman, storage.zed_event], where: {pool: "{reports.fields.pool}", class: [checksum, io, data, probe_failure, delay]}, on: same}
         - {state: [storage.offline, storage.degraded], where: {storage: "{reports.fields.pool}"}, on: same}
     coverage: best_effort
 diagnose:

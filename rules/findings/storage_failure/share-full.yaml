@@ -20,6 +20,8 @@ severity_reason: "writes to this storage can fail, but no guest disk is known to
 criticality_when:
   - {to: medium, because: "the storage is used or configured for guest disks", when: {state: storage.full, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.85
+confidence_when:
+  - {add: 0.12, because: "the collected usage shows no available space", when: {state: storage.full, where: {source: dump, storage: "{store.fields.storage}"}, on: same}}
 per: node
 merge: 1h
 find:

@@ -22,7 +22,7 @@ confidence: 0.95
 per: node
 merge: 1m
 find:
-  - {as: task, state: task.failed, where: {how: backup}, on: same}
+  - {as: task, state: task.failed, where: {how: backup, failed_part: {not: prune}}, on: same}
 guests: "{task.fields.guest}"
 storages: "{task.fields.target}"
 diagnose:
@@ -38,6 +38,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Run the backup again once the cause is fixed"
+    where: {saved: "", reason: {lacks: unable to find VM}}
 why: |
   A backup that fails before it finishes creates no new restore point, and it can leave the guest locked.
 not_to_confuse:

@@ -16,7 +16,7 @@ criticality: low
 severity_reason: "a failed start affects only that guest"
 confidence: 0.95
 per: node
-merge: 1m
+merge: {within: 1m, by: [blocked_by]}
 find:
   - {as: task, state: task.failed, where: {how: start, ordinary: ""}, on: same}
 guests: "{task.fields.guest}"
@@ -24,7 +24,7 @@ diagnose:
   - text: "Review the complete task log"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
-    where: {upid: {not: ""}}
+    where: {upid: {not: ""}, blocked_by: ""}
     explained: false
     while: down
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
@@ -32,13 +32,7 @@ diagnose:
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
     where: {upid: "", reason: ""}
 avoid: []
-fix:
-  - text: "Start {guests} again once the cause is fixed"
-    where: {reason: {lacks: locked}}
-    acts: ["retry start of {vmid}"]
-    explained: true
-    while: down
-    urgency: off
+fix: []
 why: |
   A start fails if a resource that the guest needs is unavailable. For an HA guest, HA retries, possibly on other nodes,
   and then sets the error state.

@@ -204,7 +204,10 @@ def _why_not_started_at_boot(
 
 
 def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Iterator[Interval]:
-    """Yield `guest:<sid>@<n>` exited for a process that ended unrequested, or left_stopped after a user's recent stop."""
+    """Yield `guest:<sid>@<n>` exited for a process that ended unrequested, or left_stopped after a user's recent stop.
+
+    The state is stayed_off if the guest recently stopped with its node or from inside, and nothing starts it again.
+    """
     node = down.fields["node_before"]
     subject = f"{down.subject}@{node}"
     fields = {"guest": setup.guest, "managed": "yes" if setup.has_ha else "no"}
@@ -217,3 +220,15 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     is_recent = down.start is not None and end_of_logs_us(view) - down.start.us <= DAY
     if is_stopped_by_user and is_recent and setup.should_run:
         yield replace(down, subject=subject, state="left_stopped", fields={**fields, "actor": actor})
+    elif is_recent and (why := _why_left_off(down, setup)):
+        yield replace(down, subject=subject, state="stayed_off", fields={"why": why})
+
+
+def _why_left_off(down: Interval, setup: GuestSetup) -> str:
+    """Return why a guest that nobody asked to stop is still off although nothing failed, or an empty string."""
+    request = down.fields.get("request")
+    stays_down = down.fields.get("stays_down")
+    if (request, stays_down) == ("node_shutdown", "no_onboot"):
+        return "no_onboot"
+    has_powered_off = (request, stays_down) == ("guest", "")
+    return "guest" if has_powered_off and setup.starts_at_boot and not setup.has_ha else ""

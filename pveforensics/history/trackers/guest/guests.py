@@ -191,6 +191,8 @@ class _TrackedGuest(Struct):
         """
         if self.down:
             return False
+        if self.source == death.node and death.at.us - self.migrating_since_us <= ORDER_HOLDS_US["move"]:
+            return True  # The process on the target of a live migration takes over only at its end.
         seen = self.sighting
         if seen is not None and death.at.us - seen.at.us <= _SIGHTING_HOLDS_US:
             return seen.node == death.node
@@ -417,6 +419,8 @@ def _resolve_start_order(guest: _TrackedGuest, change: GuestChange) -> None:
     if guest.handed is None:
         return
     is_soon = change.at.us - guest.handed.at.us <= _START_FOLLOWS_US
+    if is_soon and (change.was, change.to) == ("started", "migrate"):
+        return  # HA can order a failback while the start is still in progress.
     if change.what == GuestChangeKind.FAILED:  # A guest that was stopped on purpose ought to be running by now.
         guest.handed, guest.state, guest.planned = None, "error", "no"
     elif change.what == GuestChangeKind.STATE and change.to == "error" and is_soon:
@@ -784,6 +788,7 @@ def _apply_end(guest: _TrackedGuest, change: GuestChange) -> None:
     """
     if _is_on_migration_target(guest, change):
         guest.home = guest.source  # The migration was canceled, and the guest keeps running where it was.
+        guest.orders.pop("stop", None)
         return
     if change.what == GuestChangeKind.STOPPED:
         if not guest.down:

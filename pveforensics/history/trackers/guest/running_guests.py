@@ -200,16 +200,29 @@ def listed_at_end(
 
     `listings` are those of running guests. A stopped guest has the `status` stopped.
     """
-    last_change_us = {word.guest: word.at.us for word in changes}
+    changes_by_guest = group_by_key((change.guest, change) for change in changes)
     running = [(listing, "running") for listing in listings]
     seen_running = {listing.guest for listing, _ in running}
     stopped = [(listing, "stopped") for listing in listed_as_stopped(view) if listing.guest not in seen_running]
     for listing, status in (*running, *stopped):
-        is_latest = listing.at.us > last_change_us.get(listing.guest, 0)
+        own = changes_by_guest[listing.guest]
+        later = [change for change in own if change.at.us >= listing.at.us]
+        is_source = status == "running" and any(_starts_migration(change, [listing.node]) for change in own)
+        is_latest = all(is_source and _leaves_source_running(change, listing.node) for change in later)
         if is_latest and not may_have_gone_down(view, listing.node, listing.at):
             fields = {"node": listing.node, "status": status}
             yield Interval(f"guest:{listing.guest}", "listed", listing.at, listing.at, fields, listing.evidence)
     yield from undated_listings(view)
+
+
+def _leaves_source_running(change: GuestChange, source: str) -> bool:
+    """Return whether a change is a step of a live migration that has failed or is still in progress."""
+    if change.what is GuestChangeKind.STATE:
+        return change.node == source and change.to in ("migrate", "started")
+    if change.what in (GuestChangeKind.MOVED, GuestChangeKind.RECOVERED):
+        return False
+    is_still_there = change.what in (GuestChangeKind.MOVE_ABORTED, GuestChangeKind.SEEN) or change.to == "move"
+    return is_still_there or change.node != source
 
 
 def _changes_after(start: GuestChange, changes: Sequence[GuestChange]) -> Sequence[GuestChange]:

@@ -40,7 +40,16 @@ NO_FAILURE = (
 )
 """The results that are not failures: success, warnings, an abort by the user, and an unknown outcome."""
 
-_DETAILS = ("started_by", "said_by", "left_stopped", "restart_reason", "stopped_for_s", "guest_stopped", "undated_end")
+_DETAILS = (
+    "started_by",
+    "said_by",
+    "left_stopped",
+    "restart_reason",
+    "stopped_for_s",
+    "guest_stopped",
+    "undated_end",
+    "hook_status",
+)
 
 _EXCERPT_S = 30 * 60
 """A complete log that extends this far before or after an error was not cut out for that error."""
@@ -390,9 +399,15 @@ def _with_lines_of_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
     return _with_failed_guests(view, task, [event for _, event in failed])
 
 
+_FAILED_PRUNE = LazyPattern(r"error pruning backups|ERROR: prune '")
+
+
 def _with_finished_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
     """Note that a failed task had backed up its only guest, as when a hook script fails afterward."""
     vmid = task.guest.partition(":")[2]
+    # vzdump prunes only after it has written the backup (pve-manager:PVE/VZDump.pm).
+    if len(task.guest.split()) == 1 and any(_FAILED_PRUNE.search(line.text) for line in task.evidence):
+        return replace(task, details={**task.details, "saved": task.guest, "failed_part": "prune"})
     logs = task_logs_by_upid(view, task.node).get(task.upid, ())
     lines = [line for log in logs for row in log.rows if row.get("vmid") == vmid for line in lines_of_rows(log, row)]
     if task.end is not None and task.pid:

@@ -71,7 +71,7 @@ _TRANSIENT = frozenset({"inactive", "manager"})
 FULL_PERCENT = 95.0
 """The default `mon_osd_full_ratio`, at which an OSD stops accepting writes."""
 
-BLOCKING = frozenset({"silent", "full", "inactive"})
+BLOCKING = frozenset({"silent", "paused", "full", "inactive"})
 """The kinds of complaint that block guest I/O."""
 
 _NEARFULL = LazyPattern(r"(?:near|backfill) ?full")
@@ -239,6 +239,8 @@ def _describe_effect(health: Interval, *, is_over: bool) -> dict[str, str]:
     known = {"io": "blocked" if how in BLOCKING else "served"}
     if how == "inactive":
         return {**known, "blocks": "some_io", "cause": lost}
+    if how == "paused":
+        return {**known, "blocks": "all_io", "cause": "pause_flag"}
     if how == "silent":  # A command that times out does not show why the monitors did not respond.
         known |= {"mons_down": "", "hosts_down": ""}  # The last counts date from before the monitors fell silent.
         return {**known, "condition": how, "cause": "no_quorum" if fields["mon_quorum"] == "lost" else ""}

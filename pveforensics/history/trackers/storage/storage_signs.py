@@ -124,8 +124,10 @@ def _read_failed_mount(event: Event) -> StorageSign | None:
     )
 
 
-def _read_backup_server_error(event: Event) -> StorageSign:
+def _read_backup_server_error(event: Event) -> StorageSign | None:
     """Return the Proxmox Backup Server storage that failed, under a generic name if the line has none."""
+    if "Datastore.Prune" in event.fields.get("reason", ""):
+        return None  # The storage works for everything but the removal of backups.
     name = event.fields.get("storage")
     return StorageSign(name=name or "backup-server", by="id" if name else "server", kind="pbs", state="offline")
 
@@ -432,9 +434,15 @@ def _full_mounts_of_dump(dump: Snapshot) -> Iterator[Report]:
         is_in_full_pool = row["device"].partition("/")[0] in pools
         if row["device"] in pools:
             yield StorageSign(name=row["device"], by="pool", kind="zfs", state="full", source="dump"), lines
-        elif not is_in_full_pool and not _FULL_BY_NATURE.match(f"{row['device']} {row['mount']}"):
+        elif not is_in_full_pool and not _is_full_by_nature(row):
             name = row["mount"].removeprefix("/mnt/pve/")
             yield StorageSign(name=name, by="id", kind="", state="full", source="dump"), lines
+
+
+def _is_full_by_nature(row: Mapping[str, str]) -> bool:
+    """Return whether a row of `df` always looks full. A loop device usually has an image, unless its type is writable."""
+    device = row["type"] if row.get("type") in ("ext4", "xfs", "btrfs") else row["device"]
+    return bool(_FULL_BY_NATURE.match(f"{device} {row['mount']}"))
 
 
 def _is_top_dataset(row: Mapping[str, str]) -> bool:

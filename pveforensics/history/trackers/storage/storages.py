@@ -24,6 +24,7 @@ from pveforensics.history.trackers.episodes import (
     is_starting,
     is_stopping,
 )
+from pveforensics.history.trackers.guest.paused_guests import paused_vms
 from pveforensics.history.trackers.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.trackers.storage.named_storages import storages_of_sign
 from pveforensics.history.trackers.storage.pool_repairs import PoolRepairs, is_repaired_pool
@@ -420,10 +421,8 @@ def _add_what_waited(view: TimelineIndex, node: str, outage: Interval) -> Interv
 
 @remembered
 def _guests_in_io_error(view: TimelineIndex, node: str) -> list[str]:
-    """Return the VMs that QEMU has paused after an I/O error, by the last status of each in the command output."""
-    rows = (row for dump in view.snapshots_of(node, "qm_list", "qm_status") for row in dump.rows)
-    statuses = {row["vmid"]: row["status"] for row in rows}
-    return [f"vm:{vmid}" for vmid, status in statuses.items() if status == "io-error"]
+    """Return the VMs of a node that QEMU has paused after an I/O error."""
+    return [pause.guest for pause in paused_vms(view).values() if (pause.node, pause.status) == (node, "io-error")]
 
 
 def guest_in_backup(view: TimelineIndex, node: str, at: Instant) -> str:

@@ -70,6 +70,8 @@ _PROMPT = LazyPattern(r"^\s*(?:\[?[\w.-]+@[\w.-]+[ :][^#$]{0,200}[#$]|[#$] +\S)"
 _BAD_REQUEST = LazyPattern(
     r"\s*400 (?:Parameter verification failed|not enough arg|too many arg|unable to parse option)"
 )
+_SHOWN_RUNNING = LazyPattern(r"\b(?:qm|pct) status (?P<vmid>\d+) *\n *status: running")
+_FAILED_HOOK = LazyPattern(r"Script exited with status (?P<status>\d+)\n.*lxc\.hook\.pre-start")
 _FURTHER_COMMAND = LazyPattern(r"[|;&]|--debug|\\$")
 _TYPES = {
     "qm": {
@@ -210,11 +212,19 @@ def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[st
     """
     if fields["result"] != "error":
         return {}
+    if fields["type"] == "vzstart":
+        return _status_of_hook(lines)
     if fields["type"] != "vzdump":
         return {"guest_stopped": "yes"} if has_lost_guest(lines) else {}
     has_end = any(line.startswith("INFO: Backup job finished with errors") for line in lines)
     is_undated = has_end and not fields.get("starttime")
     return {"stopped_for_s": seconds_stopped(lines), "undated_end": "yes" if is_undated else ""}
+
+
+def _status_of_hook(lines: Sequence[str]) -> dict[str, str]:
+    """Return the field `hook_status`, the exit status of a container's pre-start hook if that failed."""
+    found = _FAILED_HOOK.search("\n".join(lines[:_MAX_OUTPUT_LINES]))
+    return {"hook_status": found["status"]} if found else {}
 
 
 def _missing_end(lines: Sequence[str], result: str) -> dict[str, str]:
@@ -370,7 +380,8 @@ def read_typed(page: DocumentPage) -> DocumentReading:
         )
         if refusal:
             text = read_task_text(_up_to(printed_lines, refusal), name, refusal)
-        if text.went_well:
+        following = index + 1 + len(printed_lines)
+        if text.went_well or _is_confirmed_start(found, page.lines[following : following + 2]):
             failures.pop((kind, found["vmid"]), None)
         elif text.failed or refusal:
             ending = printed_lines[text.line - 1].strip()[:300]
@@ -381,12 +392,19 @@ def read_typed(page: DocumentPage) -> DocumentReading:
     return DocumentReading(snapshots=tuple(failures.values()))
 
 
+def _is_confirmed_start(typed: re.Match[str], following: Sequence[str]) -> bool:
+    """Return whether the command after a start shows the guest running. Any error above it was then only a warning."""
+    running = _SHOWN_RUNNING.search("\n".join(following))
+    return typed["verb"] == "start" and running is not None and running["vmid"] == typed["vmid"]
+
+
 def _fields_of_typed(typed: re.Match[str], kind: str, text: TaskText, output_lines: Sequence[str]) -> dict[str, str]:
     """Return the fields of a failed command. A backup may have failed for other guests than the first that it names."""
     guests: tuple[str, ...] = (f"{'ct' if typed['tool'] == 'pct' else 'vm'}:{typed['vmid']}",)
     if kind == "vzdump":
         guests = _guests_of_failed_job(typed, output_lines) or text.guests or guests
     fields = {"type": kind, "tid": guests[0][3:] if len(guests) == 1 else "", "result": "error", "error": text.reason}
+    fields |= _status_of_hook(output_lines)
     return fields | {"reason": text.reason, "target": text.target, "guests": " ".join(guests), "said_by": text.said_by}
 
 

@@ -13,11 +13,26 @@ KIND = "zpool_events"
 
 _EVENT = re.compile(r"^[A-Z][a-z]{2} [ \d]\d \d{4} \d\d:\d\d:\d\d\.\d{9}\s+(?P<class>\w+\.fs\.zfs\.\S+)$")
 _DETAIL = re.compile(r'^\s+(?P<key>pool|vdev_path) = "(?P<value>[^"]{1,255})"$')
-_ERRORS = frozenset(f"ereport.fs.zfs.{name}" for name in ("checksum", "io", "data", "probe_failure"))
+_PROBLEMS = {
+    "checksum": "errors",
+    "io": "errors",
+    "data": "errors",
+    "probe_failure": "errors",
+    "delay": "slow",
+    "vdev": "lost",
+    "deadman": "hung",
+    "io_failure": "suspended",
+}
+"""What each class of error report shows (zfs:include/sys/fm/fs/zfs.h)."""
+_WORST_FIRST = ("suspended", "hung", "lost", "errors", "slow")
+
+
+def _problem_of(report_class: str) -> str:
+    return _PROBLEMS.get(report_class.removeprefix("ereport.fs.zfs.").partition(".")[0], "")
 
 
 def read(page: DocumentPage) -> DocumentReading:
-    """Return a snapshot for each `pool`, with a row for each of its `errors` and the `devices` that they name."""
+    """Return a snapshot for each `pool`, with a row for each of its `errors`, their `devices` and the `worst` kind."""
     output = CommandOutput(page)
     for text in output:
         if found := _EVENT.match(text):
@@ -26,8 +41,11 @@ def read(page: DocumentPage) -> DocumentReading:
             output.rows[-1][found["key"]] = found["value"]
     by_pool = group_by_key(((row.pop("node"), row["pool"]), row) for row in output.rows if "pool" in row)
     for (node, pool), events in by_pool.items():
-        errors = [event for event in events if event["class"] in _ERRORS]
+        errors = [event for event in events if _problem_of(event["class"])]
+        problems = {_problem_of(error["class"]) for error in errors}
         fields = {"pool": pool, "errors": str(len(errors))}
+        if problems:
+            fields["worst"] = min(problems, key=_WORST_FIRST.index)
         if devices := {error["vdev_path"] for error in errors if "vdev_path" in error}:
             fields["devices"] = join_names(sorted(devices))
         newest = (errors or events)[-1]

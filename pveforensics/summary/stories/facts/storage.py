@@ -1,6 +1,7 @@
 """The facts of a storage that is unreachable, hangs or is full."""
 
 from pveforensics.bundle.limits import KIB, size_words
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.evidence import distinct_lines, lines_of_rows, whole_number
 from pveforensics.summary.stories.cited import cited_events, first_event
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
@@ -43,6 +44,8 @@ def _measure(context: StoryContext, name: str) -> StoryFacts:
     row = next((row for row in rows if row["storage"] == name and whole_number(row.get("total"))), None)
     if row is None or not row.get("available", "").isdecimal():
         return {}
+    if any(match.fields.get("source") == "dump" for match in matches_of(context.group, "store")):
+        return {}  # The output already shows it full, and this status counts reserved blocks as free.
     return {
         "size": StoryFact(size_words(whole_number(row["total"]) * KIB), lines_of_rows(listings[-1], row)),
         "free": size_words(whole_number(row["available"]) * KIB),

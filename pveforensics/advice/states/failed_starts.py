@@ -1,0 +1,34 @@
+"""Finds the failed starts that neither an unmet requirement nor another failure explains."""
+
+from collections.abc import Iterator
+
+from pveforensics.advice.placeholders import RepairFacts
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.incidents.failures import is_current_failed_start
+from pveforensics.model import Finding
+
+
+def find_failed_starts(context: StateContext) -> Iterator[Need]:
+    """Yield the need to fix a known error, or else to repeat the start so that it shows its error."""
+    for failure in context.open_findings("guest-start-failed"):
+        incident = context.incident_of(failure)
+        if incident is None or incident.view.causes_of.get(failure.id):
+            continue
+        for guest in failure.guests:
+            unstarted = context.index.record_of(guest).unstarted
+            if unstarted is None or not is_current_failed_start(failure, unstarted):
+                continue
+            facts = context.guest_facts(guest)
+            if not facts["is_ha"] and not unstarted.fields["cleared"]:
+                yield _need(failure, guest, {**facts, "node": unstarted.node})
+
+
+def _need(failure: Finding, guest: str, facts: RepairFacts) -> Need:
+    fixes = [
+        {"fix": remedy.text, "look": remedy.command, "warning": remedy.caution}
+        for remedy in failure.remedies
+        if remedy.step == "press"
+    ]
+    if not fixes:
+        return Need("guest-start-unexplained", guest, facts, (failure,), guests=(guest,), settles=(guest,))
+    return Need("guest-start-error", guest, {**facts, "fixes": fixes}, (failure,), guests=(guest,))

@@ -1,0 +1,106 @@
+"""Reports the guests that should run and do not, and the unmet requirements of all guests."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.history.cluster_config import Configuration, Guest
+from pveforensics.history.dependencies.build import dependencies_of_view
+from pveforensics.history.diagnosis.corrections import find_correction
+from pveforensics.history.diagnosis.obstacles import (
+    Obstacle,
+    ObstacleRole,
+    explain_symptom,
+    is_error_outdated,
+    own_unmet,
+)
+from pveforensics.history.diagnosis.states import has_own_finding, state_of_obstacle
+from pveforensics.history.diagnosis.symptoms import GuestSymptom, SymptomFinder, SymptomKind
+from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.guest.guest_requests import requests_between
+from pveforensics.history.trackers.guest.paused_guests import paused_vms
+from pveforensics.model import Interval
+from pveforensics.model.dependencies import RequirementPurpose, ResourceKind
+from pveforensics.timebase import FOREVER_US
+
+
+def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `guest:<sid>@<n>` unstarted and paused, and `need:<kind>@<n>` unmet."""
+    dependencies = dependencies_of_view(view)
+    finder = SymptomFinder(view, configuration, intervals)
+    symptoms = {symptom.guest: symptom for symptom in finder.find_all()}
+    for sid, symptom in symptoms.items():
+        obstacles = list(explain_symptom(dependencies, symptom))
+        cause = next((str(found.unmet.resource) for found in obstacles if found.role is ObstacleRole.CAUSE), "")
+        if symptom.kind is SymptomKind.PAUSED:
+            yield _pause(view, symptom, cause)
+        elif symptom.kind is not SymptomKind.WENT_DOWN and (cause or symptom.kind is not SymptomKind.STOPPED):
+            is_cleared = not cause and sid in configuration.guests and is_error_outdated(dependencies, symptom)
+            yield _missing_start(symptom, cause, is_managed=finder.is_managed(sid), is_cleared=is_cleared)
+        yield from (_requirement(configuration.guests[sid], obstacle) for obstacle in obstacles)
+    for sid, guest in configuration.guests.items():
+        if sid not in symptoms:
+            yield from _without_symptom(view, finder, guest)
+
+
+def _without_symptom(view: TimelineIndex, finder: SymptomFinder, guest: Guest) -> Iterator[Interval]:
+    """Yield the states of a guest that is running, or that nothing has tried to start."""
+    dependencies = dependencies_of_view(view)
+    user = dependencies.guest(guest.sid)
+    pause = paused_vms(view).get(guest.sid)
+    if pause is not None and not guest.lock:
+        yield Interval(str(user), "paused", None, None, {"status": pause.status, "unwanted": "no"}, pause.evidence)
+    is_needed = not guest.template and (finder.is_running(guest.sid) or finder.should_run(guest.sid))
+    role = ObstacleRole.RISK if is_needed else ObstacleRole.DORMANT
+    # The volumes of a guest that is being created, moved or removed are not where its configuration says.
+    if guest.lock not in ("create", "clone", "migrate", "destroyed"):
+        yield from (_requirement(guest, Obstacle(unmet, role)) for unmet in own_unmet(dependencies, user))
+
+
+def _requirement(guest: Guest, obstacle: Obstacle) -> Interval:
+    unmet = obstacle.unmet
+    correction = find_correction(guest, unmet)
+    details = {"guest": guest.sid, "candidate": correction.candidate, "new_value": correction.new_value}
+    # A guest that HA took away from its disks has findings and repairs that know where its data is.
+    is_disk = unmet.resources[1].kind is ResourceKind.VOLUME and unmet.purpose is RequirementPurpose.RUN
+    is_stranded = is_disk and bool(guest.landed or guest.came_from)
+    return state_of_obstacle(obstacle, unmet.user.node, details, is_reported=is_stranded or has_own_finding(unmet))
+
+
+def _missing_start(symptom: GuestSymptom, cause: str, *, is_managed: bool, is_cleared: bool) -> Interval:
+    fields = {
+        "guest": symptom.guest,
+        "symptom": str(symptom.kind),
+        "managed": "yes" if is_managed else "no",
+        "listed": "yes" if symptom.evidence else "no",
+        "blocked_by": cause,
+        "cleared": "yes" if is_cleared else "",
+    }
+    errors = (line for task in symptom.failed_starts[-1:] for line in task.evidence[:1])
+    lines = distinct_lines(*errors, *symptom.evidence)
+    return Interval(f"guest:{symptom.guest}@{symptom.node}", "unstarted", symptom.since, None, fields, lines)
+
+
+def _pause(view: TimelineIndex, symptom: GuestSymptom, cause: str) -> Interval:
+    fields = {"status": symptom.status, "unwanted": "yes", "blocked_by": cause, "why": symptom.status}
+
+    if symptom.status == "paused":
+        last = requests_between(view, symptom.guest, 0, FOREVER_US)[-1:]
+        request = next((task for task in last if task.type == "qmpause" and task.actor), None)
+        fields |= {"why": "request", "actor": request.actor} if request else {"why": ""}
+    return Interval(f"guest:{symptom.guest}@{symptom.node}", "paused", symptom.since, None, fields, symptom.evidence)
+
+
+def mark_blocked_tasks(intervals: Sequence[Interval], diagnosed: Sequence[Interval]) -> list[Interval]:
+    """Give each failed start the resource that explains it, so that only failures with one cause are merged."""
+    blocked = {state.fields["guest"]: state for state in diagnosed if state.state == "unstarted"}
+
+    def mark(task: Interval) -> Interval:
+        unstarted = blocked.get(task.fields.get("guest", ""))
+        failed = task.end or task.start
+        if unstarted is None or (failed and unstarted.start and failed < unstarted.start):
+            return task
+        return replace(task, fields={**task.fields, "blocked_by": unstarted.fields["blocked_by"]})
+
+    return [mark(state) if state.fields.get("how") == "start" else state for state in intervals]

@@ -1,0 +1,180 @@
+"""Decides what each unmet requirement of a guest means: the cause of its symptom, the next obstacle, or a risk."""
+
+import re
+from collections.abc import Iterator, Sequence
+from enum import StrEnum
+
+from msgspec import Struct
+
+from pveforensics.history.diagnosis.symptoms import GuestSymptom, SymptomKind
+from pveforensics.model import Evidence, Interval
+from pveforensics.model.dependencies import (
+    Defect,
+    DefectKind,
+    Dependencies,
+    Requirement,
+    RequirementPurpose,
+    Resource,
+    ResourceKind,
+    UnmetRequirement,
+)
+from pveforensics.resources import read_table
+from pveforensics.rulepack.errors import look_up_error
+from pveforensics.rulepack.reasons import is_vague
+
+_HINTS = read_table(__file__, "error_hints.toml")
+_NO_SUCH_FILE = "2"
+"""The pre-start hook of a container exits with errno."""
+WRITE_DEFECTS = (DefectKind.FULL, DefectKind.NO_INODES, DefectKind.READ_ONLY)
+
+
+class ObstacleRole(StrEnum):
+    """What an unmet requirement means for its user."""
+
+    CAUSE = "cause"
+    NEXT = "next"
+    """The user is down for another reason, and this will stop its next start."""
+    RISK = "risk"
+    DORMANT = "dormant"
+    """The user is a template, or is stopped and not meant to run."""
+
+
+class Obstacle(Struct, frozen=True):
+    """An unmet requirement with its meaning. `basis` is as in `RequirementRow`."""
+
+    unmet: UnmetRequirement
+    role: ObstacleRole
+    basis: str = "shown"
+
+
+class TaskError(Struct, frozen=True):
+    """The first specific error of a failed task, and the lines that report the failure."""
+
+    reason: str
+    lines: tuple[Evidence, ...]
+    hook_status: str = ""
+
+    @classmethod
+    def of_task(cls, task: Interval) -> "TaskError":
+        """Return the error of a `task.failed` state."""
+        return cls(task.fields["reason"], task.evidence, task.fields.get("hook_status", ""))
+
+    def names(self, resource: Resource) -> bool:
+        """Return whether the error has the name of a resource. Storage tools leave out the storage ID of a volume."""
+        name = resource.name.rstrip("/")
+        if resource.kind is ResourceKind.VOLUME:
+            name = name.partition(":")[2].rpartition("/")[2]
+        return bool(name and re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", self.reason))
+
+    def is_about(self, unmet: UnmetRequirement) -> bool:
+        """Return whether the error names a resource of a chain, or else points to its kind or its defect."""
+        topics = [str(unmet.defect.kind)]
+        if unmet.defect.kind not in WRITE_DEFECTS:
+            if any(map(self.names, unmet.resources[1:])):
+                return True
+            topics += (unmet.resources[1].kind, unmet.resource.name)
+        return any(re.search(_HINTS["about"][topic], self.reason) for topic in topics if topic in _HINTS["about"])
+
+    def states_absence_of(self, resource: Resource) -> bool:
+        """Return whether the error says that a resource does not exist."""
+        return self.names(resource) and bool(re.search(_HINTS["absent"], self.reason))
+
+
+def blocks_start(unmet: UnmetRequirement) -> bool:
+    """Return whether a start is certain to fail. A guest can start without a network and on a full storage."""
+    return unmet.purpose is not RequirementPurpose.REACH and unmet.defect.kind not in WRITE_DEFECTS
+
+
+def own_unmet(dependencies: Dependencies, guest: Resource) -> list[UnmetRequirement]:
+    """Return what a guest lacks, apart from the connection of its bridges, which the network trackers report."""
+    return [
+        unmet
+        for unmet in dependencies.unmet(guest)
+        if not (unmet.purpose is RequirementPurpose.REACH and unmet.key.startswith("net"))
+    ]
+
+
+def is_error_outdated(dependencies: Dependencies, symptom: GuestSymptom) -> bool:
+    """Return whether what the last start lacked exists by now, or has been removed from the configuration."""
+    if not symptom.failed_starts:
+        return False
+    error = TaskError.of_task(symptom.failed_starts[-1])
+    known = look_up_error(error.reason)
+    if known is None or known.meaning.id not in _HINTS["errors_about_references"]:
+        return False
+    guest = dependencies.guest(symptom.guest)
+    named = filter(error.names, dependencies.needs_of(guest))
+    return dependencies.state_of(guest).is_complete and all(dependencies.state_of(need).is_seen for need in named)
+
+
+def explain_symptom(dependencies: Dependencies, symptom: GuestSymptom) -> Iterator[Obstacle]:
+    """Yield the cause of a symptom if a requirement explains it, and then the guest's other unmet requirements."""
+    guest = dependencies.guest(symptom.guest)
+    all_unmet = own_unmet(dependencies, guest)
+    cause = _find_cause(dependencies, guest, symptom, all_unmet)
+    if cause is not None:
+        yield cause
+    needs_start = symptom.kind is not SymptomKind.PAUSED
+    for unmet in all_unmet:
+        if cause is not None and unmet.resource == cause.unmet.resource:
+            if unmet != cause.unmet:
+                yield Obstacle(unmet, ObstacleRole.CAUSE)
+        else:
+            yield Obstacle(unmet, ObstacleRole.NEXT if needs_start and blocks_start(unmet) else ObstacleRole.RISK)
+
+
+def _find_cause(
+    dependencies: Dependencies, guest: Resource, symptom: GuestSymptom, all_unmet: Sequence[UnmetRequirement]
+) -> Obstacle | None:
+    if symptom.kind is SymptomKind.START_FAILED and symptom.node == guest.node:
+        return _cause_of_error(dependencies, guest, TaskError.of_task(symptom.failed_starts[-1]), all_unmet)
+    if symptom.kind is SymptomKind.STOPPED:
+        fitting = list(filter(blocks_start, all_unmet))
+    elif symptom.status == "io-error":
+        fitting = [unmet for unmet in all_unmet if unmet.purpose is RequirementPurpose.RUN]
+    else:
+        return None
+    return Obstacle(fitting[0], ObstacleRole.CAUSE) if fitting else None
+
+
+def _cause_of_error(
+    dependencies: Dependencies, guest: Resource, error: TaskError, all_unmet: Sequence[UnmetRequirement]
+) -> Obstacle | None:
+    """Return the requirement behind a failed start. A specific error about something else is its own cause."""
+    for unmet in all_unmet:
+        if unmet.purpose is not RequirementPurpose.REACH and error.is_about(unmet):
+            return Obstacle(unmet, ObstacleRole.CAUSE)
+    unverified = dependencies.unverified(guest)
+    for requirement in unverified:
+        if error.states_absence_of(requirement.any_of[0]):
+            return Obstacle(as_missing(requirement, error), ObstacleRole.CAUSE, "stated")
+    if not is_vague(error.reason):
+        return None
+    blocking = list(filter(blocks_start, all_unmet))
+    if error.hook_status != _NO_SUCH_FILE:
+        return Obstacle(blocking[0], ObstacleRole.CAUSE) if blocking else None
+    return _missing_mount_source(blocking, unverified, error)
+
+
+def _missing_mount_source(
+    blocking: Sequence[UnmetRequirement], unverified: Sequence[Requirement], error: TaskError
+) -> Obstacle | None:
+    """Return the path that a container's pre-start hook lacked, or the only one that it can have lacked.
+
+    A missing volume or device fails earlier with an error that names it, and the network is set up later.
+    """
+    for unmet in blocking:
+        if unmet.key.startswith(("mp", "rootfs", "dev")):
+            return Obstacle(unmet, ObstacleRole.CAUSE)
+    binds = [
+        need for need in unverified if need.key.startswith("mp") and need.any_of[0].kind is not ResourceKind.VOLUME
+    ]
+    return Obstacle(as_missing(binds[0], error), ObstacleRole.CAUSE, "suspected") if len(binds) == 1 else None
+
+
+def as_missing(requirement: Requirement, error: TaskError) -> UnmetRequirement:
+    """Return a requirement as unmet on the evidence of an error."""
+    resource = requirement.any_of[0]
+    stating = [line for line in error.lines if error.reason in line.text] or error.lines
+    defect = Defect(DefectKind.MISSING, resource.name, evidence=tuple(stating[-1:]))
+    return UnmetRequirement((requirement,), resource, defect)

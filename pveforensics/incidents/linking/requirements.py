@@ -1,0 +1,93 @@
+"""Links findings along the chain of an unmet requirement. These links rest on the configuration, not on times."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import pairwise, product
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.failures import is_current_failed_start, is_failed_start, is_failure, role_of_requirement
+from pveforensics.model import Course, Ending, Finding, Interval, Link
+
+_REASON = "the configuration shows that one depends on the other"
+
+
+class RequirementLinks:
+    """Finds the findings about the broken resource, the storage above it and the user of each unmet requirement."""
+
+    def __init__(self, findings: Sequence[Finding], intervals: Sequence[Interval]) -> None:
+        self._needs = [state for state in intervals if state.state == "unmet" and state.subject.startswith("need:")]
+        self._unstarted = {state.fields["guest"]: state for state in intervals if state.state == "unstarted"}
+        failures = list(filter(is_failure, findings))
+        self._by_vmid = group_by_key((_vmid(guest), failure) for failure in failures for guest in failure.guests)
+        self._by_storage = group_by_key(
+            (location, failure)
+            for failure in filter(_is_open_storage_failure, failures)
+            for location in product(failure.storages, failure.nodes)
+        )
+        self._reports = {
+            _key(match.first.fields): finding
+            for finding in filter(role_of_requirement, findings)
+            for match in finding.facts
+        }
+        self._undated = [failure for failure in failures if failure.start is None]
+
+    def extend(self, links: Sequence[Link]) -> list[Link]:
+        """Return the links together with those of the requirements, which replace any between the same findings."""
+        by_ends = {frozenset((link.cause, link.effect)): link for link in (*links, *self._find_links())}
+        return list(by_ends.values()) if self._needs else list(links)
+
+    def _find_links(self) -> Iterator[Link]:
+        """Yield the links from each cause, through the outage of its storage, to its symptoms."""
+        for need in self._needs:
+            if need.fields["role"] != "cause":
+                continue
+            levels = filter(None, (self._report_of(need), self._storage_failures(need), self._symptoms_of(need)))
+            for causes, effects in pairwise(levels):
+                yield from (Link(cause.id, effect.id, _REASON) for cause, effect in product(causes, effects))
+
+    def find_related(self) -> Iterator[tuple[str, str]]:
+        """Yield each next obstacle with the failed starts of its guest, and the failures of one pasted session."""
+        for need in self._needs:
+            if need.fields["role"] == "next":
+                yield from _pairs(self._report_of(need), self._symptoms_of(need))
+        outages = filter(_is_open_storage_failure, self._undated)
+        by_file = group_by_key((line.path, outage) for outage in outages for line in outage.proof[:1])
+        for start in filter(is_failed_start, self._undated):
+            yield from _pairs((outage for line in start.proof[:1] for outage in by_file[line.path]), [start])
+
+    def _report_of(self, need: Interval) -> list[Finding]:
+        report = self._reports.get(_key(need.fields))
+        return [report] if report else []
+
+    def _storage_failures(self, need: Interval) -> list[Finding]:
+        is_storage_broken = "storage:" in need.fields["chain"]
+        return self._by_storage[need.fields["storage"], need.node] if is_storage_broken else []
+
+    def _symptoms_of(self, need: Interval) -> list[Finding]:
+        if need.fields["user_kind"] == "backup_job":
+            failures = self._by_vmid[need.fields["resource"]]
+            return [failure for failure in failures if failure.traits.interrupts == "backups"][-1:]
+        guest = need.fields.get("guest", "")
+        unstarted = self._unstarted.get(guest)
+        return [
+            failure
+            for failure in self._by_vmid[_vmid(guest)]
+            if failure.rule == "guest-paused-on-io-error" or is_current_failed_start(failure, unstarted)
+        ]
+
+
+def _pairs(causes: Iterable[Finding], effects: Iterable[Finding]) -> Iterator[tuple[str, str]]:
+    return ((cause.id, effect.id) for cause, effect in product(causes, effects))
+
+
+def _key(fields: Mapping[str, str]) -> tuple[str, str]:
+    return fields["user"], fields["needs"]
+
+
+def _vmid(guest: str) -> str:
+    return guest.partition(":")[2]
+
+
+def _is_open_storage_failure(failure: Finding) -> bool:
+    """Return whether a storage is offline or full, and nothing shows its recovery."""
+    is_open = failure.recovered_by is None and (failure.end is None or failure.ending is Ending.LAPSED)
+    return is_open and failure.class_ == "storage_failure" and failure.course is not Course.EVENT

@@ -1,0 +1,126 @@
+id: requirement-unmet
+class: misconfiguration
+title: "{need.fields.user_kind} {need.fields.effect} because {need.fields.thing} {need.fields.problem}"
+summary: "{need.fields.basis} {need.fields.thing} {need.fields.problem}.[[ It is needed for `{need.fields.option}` in line {need.fields.file_line} of {need.fields.file}.]]"
+phrases:
+  need.fields.basis:
+    shown: "The collected state[[ of {need.fields.host}]] shows that"
+    stated: The error of a failed task states that
+    suspected: No other reference can explain the failed start, so it is likely that
+  need.fields.thing:
+    "*": "{need.fields.thing} {need.fields.resource}"
+    bind: "the bind mount source {need.fields.resource}"
+    cicustom: "the cloud-init snippet {need.fields.resource}"
+    cpu: the host
+    dataset: "ZFS dataset {need.fields.resource}"
+    device: "the device {need.fields.resource}[[ for {need.fields.mount}]]"
+    guest: "guest {need.fields.resource}[[, which {need.fields.file} still lists,]]"
+    hookscript: "the hook script {need.fields.resource}"
+    id_file: "/etc/{need.fields.resource}"
+    idmap: the ID map
+    iso: "the ISO image {need.fields.resource}"
+    kvm: "the KVM virtualization device {need.fields.resource}"
+    mapping: "the resource mapping {need.fields.resource}"
+    memory: "the host's memory"
+    mount: "{need.fields.resource}[[ (storage {need.fields.storage})]]"
+    node: "node {need.fields.resource}[[, which {need.fields.file} still lists,]]"
+    path: "{need.fields.resource}"
+    pci: "PCI device {need.fields.resource}"
+    pool: "ZFS pool {need.fields.resource}"
+    tag: "bridge {need.fields.resource}"
+    thinpool: "thin pool {need.fields.resource}"
+    usb: "USB device {need.fields.resource}"
+    vg: "volume group {need.fields.resource}"
+    vnet: "VNet {need.fields.resource}"
+    zone: "SDN zone {need.fields.resource}"
+  need.fields.problem:
+    "*": is not usable
+    cpu_type: "does not support the CPU type[[ {need.fields.expected}]][[ ({need.fields.actual})]]"
+    disabled: is disabled
+    in_use: "is in use[[ by {need.fields.actual}]]"
+    inactive: is configured but not active
+    insufficient: "has only {need.fields.actual}[[ instead of the configured {need.fields.expected}]]"
+    mapped_twice: "assigns ID {need.fields.actual} twice"
+    mismatch: "has {need.fields.actual}[[ instead of {need.fields.expected}]]"
+    missing: does not exist
+    no_device: "is an ordinary {need.fields.actual}"
+    no_iommu: has no IOMMU group
+    not_executable: is not executable
+    not_granted: "lacks the range[[ {need.fields.expected}]]"
+    not_imported: is not imported
+    restricted: "is configured only for {need.fields.actual}"
+    too_few_cpus: "has too few CPUs ({need.fields.actual})[[ for {need.fields.expected} virtual cores]]"
+    unmounted: is not mounted
+    vlan_refused: accepts no VLAN tag
+    wrong_content: "does not allow the content type[[ “{need.fields.expected}”]]"
+  need.fields.user_kind:
+    guest: "{guests}"
+    storage: "Storage {need.fields.user_name}"
+    backup_job: "Backup job {need.fields.user_name}"
+    job: "Replication job {need.fields.user_name}"
+  need.fields.effect:
+    no_start: cannot start
+    no_next_start: will fail at the next start
+    no_device: cannot use a passthrough device
+    no_service: cannot work as configured
+headline:
+  subject: "{need.fields.user_kind}"
+  says: "{need.fields.effect}[[ on {need.fields.host}]]"
+  since: "{need.fields.effect}[[ on {need.fields.host}]]"
+  now: "{need.fields.effect}[[ on {need.fields.host}]]"
+  because: "{need.fields.thing} {need.fields.problem}"
+  reason: "{need.fields.thing} {need.fields.problem}"
+check: {name: "Requirements of guests, storages and jobs", fallback: true}
+course: fault
+kind: state
+criticality: medium
+severity_reason: "a guest, storage or job cannot work without it"
+criticality_when:
+  - {to: info, because: "nothing that needs it is in use", when: {state: need.unmet, where: {needs: "{need.fields.needs}", user: "{need.fields.user}", role: dormant}, on: same}}
+  - {to: low, because: "a VM also starts without its USB device", when: {state: need.unmet, where: {needs: "{need.fields.needs}", thing: usb, purpose: reach}, on: same}}
+confidence: 0.97
+confidence_when:
+  - {add: -0.17, because: "the bundle does not show whether the path exists", when: {state: need.unmet, where: {needs: "{need.fields.needs}", user: "{need.fields.user}", basis: suspected}, on: same}}
+per: node
+merge: {within: 1h, by: [needs, role, problem, user_kind, basis], subjects: any}
+find:
+  - {as: need, state: need.unmet, where: {reported: "no"}, on: same}
+guests: "{need.fields.guest}"
+why: |
+  Proxmox VE checks most references of a guest only when it starts. A guest can therefore run for months after something
+  that it needs was renamed or removed.
+not_to_confuse:
+  - "Something that the bundle does not list. Only a complete listing or an error shows that it is absent."
+references:
+  - https://pve.proxmox.com/pve-docs/qm.conf.5.html
+  - https://pve.proxmox.com/pve-docs/pct.conf.5.html
+examples:
+  - name: a missing bridge and a missing image
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        memory: 2048
+        onboot: 1
+        ide2: local:iso/a.iso,media=cdrom
+        net0: virtio=BC:24:11:00:00:01,bridge=vmbr7
+    expect: {fires: {criticality: medium, count: 2}}
+  - name: a template
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        memory: 2048
+        onboot: 1
+        ide2: local:iso/a.iso,media=cdrom
+        template: 1
+    expect: {fires: {criticality: info}}
+  - name: the bridge exists
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        memory: 2048
+        onboot: 1
+        net0: virtio=BC:24:11:00:00:01,bridge=vmbr0
+    expect: {fires: false}
+  - name: no guest configuration
+    base: three-nodes
+    expect: {could_not_check: true}

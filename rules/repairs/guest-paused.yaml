@@ -1,0 +1,43 @@
+id: guest-paused
+rules: [guest-paused, guest-paused-on-io-error]
+stage: guests
+starts: included
+goal: Bring the paused {label} back into service.
+goal_many: Bring the paused {subjects} back into service.
+cautions:
+  - text: Do not stop or reset {every_guest}, because the pending writes would be lost.
+    when: pause.fields.status=io-error
+steps:
+  - role: check
+    text: Check that the storage of {every_guest} is active and has free space.
+    when: pause.fields.status=io-error
+    unless: pause.fields.blocked_by
+    on: "{node}"
+    command: timeout -k 5 20 pvesm status
+    expect: The status is `active`, and `Available` is above 0.
+    otherwise: Repair the storage first, or the VM pauses again.
+  - role: change
+    text: Resume {every_guest}.
+    when: pause.fields.status=io-error|paused|suspended
+    on: "{node}"
+    command: qm resume {vmid}
+  - role: change
+    text: Stop {every_guest} with `qm stop`, and start it again. It cannot be resumed from this state, so its unwritten data is lost.
+    unless: pause.fields.status=io-error|paused|suspended
+  - role: verify
+    text: Verify the status after a minute.
+    on: "{node}"
+    command: qm status {vmid}
+    expect: "`status: running`."
+    otherwise: Check the kernel log for storage and hardware errors, and collect again.
+examples:
+  - name: an I/O error
+    files:
+      alpha/etc/pve/.rrd: |
+        pve2.3-vm/100:86400:erp:io-error:0:1773455395:2:0:2147483648:1073741824:34359738368:0:1000:1000:1000:1000
+    expect: {commands: [pvesm status, qm resume 100, qm status 100], never: [qm start]}
+  - name: the VM is running
+    files:
+      alpha/etc/pve/.rrd: |
+        pve2.3-vm/100:86400:erp:running:0:1773455395:2:0:2147483648:1073741824:34359738368:0:1000:1000:1000:1000
+    expect: {repair: false}

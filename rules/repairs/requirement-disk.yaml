@@ -1,0 +1,32 @@
+id: requirement-disk
+rules: requirement-unmet
+when: need.fields.thing=volume
+unless: need.fields.role=dormant
+subject: "{guest} {need.fields.option} {need.fields.resource}"
+stage: guests
+starts: included
+goal: Find the missing disk {need.fields.resource} of {label}.
+goal_many: Find the missing disks of the guests.
+cautions:
+  - Do not create an empty disk of the same name, and do not restore a backup over {every_guest}, because the data may still exist.
+  - text: Do not stop {every_guest} if it is running, because its process may hold the last copy of a deleted disk.
+    when: need.fields.role=risk
+steps:
+  - role: check
+    text: Look for the volume under another name or on another node.[[ {node} has {need.fields.similar}.]]
+    on: every node
+    command: timeout -k 5 60 pvesm list {need.fields.storage} --vmid {vmid}
+    expect: One node lists the disk.
+    otherwise: Check the other storages, and that the right disk is mounted. If the volume was deleted, restore the last backup under a new ID.
+  - role: change
+    text: If {node} has the volume under another name, enter that name in the line `{need.fields.option}` of /etc/pve/{config_dir}/{vmid}.conf. If another node has it, first make sure that it is no outdated replica.
+    last: true
+examples:
+  - name: a deleted disk
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        memory: 2048
+        onboot: 1
+        scsi0: local:100/vm-100-disk-0.raw,size=8G
+    expect: {commands: [pvesm list local --vmid 100], never: [--delete, qm start]}

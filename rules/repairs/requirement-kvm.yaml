@@ -1,0 +1,28 @@
+id: requirement-kvm
+rules: requirement-unmet
+when: need.fields.thing=kvm
+unless: need.fields.role=dormant
+subject: "{need.fields.resource} on {node}"
+stage: services
+goal: Enable hardware virtualization on {node}.
+steps:
+  - role: change
+    text: Enable VT-x or AMD-V in the firmware of {node}, which requires a reboot. If the node is itself a VM, enable nested virtualization for it.
+  - role: verify
+    text: Verify that KVM is available.
+    on: "{node}"
+    command: ls -l /dev/kvm
+    expect: The device is listed.
+examples:
+  - name: the device is missing
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        memory: 2048
+        onboot: 1
+        cores: 1
+      alpha/commands/referenced-paths.txt: |
+        ### [alpha] query referenced_paths ###
+        # began 2026-03-14T02:30:00+0000, limit 10 s
+        path=/dev/kvm	state=missing	parent=/dev
+        # ended 2026-03-14T02:30:00+0000, ok, exit 0
+    expect: {commands: [ls -l /dev/kvm]}

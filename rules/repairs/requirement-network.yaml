@@ -1,0 +1,45 @@
+id: requirement-network
+rules: requirement-unmet
+when: [guest, need.fields.thing=bridge|vnet|zone|tag]
+unless: need.fields.role=dormant
+subject: "{guest} {need.fields.option} {need.fields.resource}"
+stage: guests
+goal: Give `{need.fields.option}` of {label} a network that works on {node}.
+goal_many: Give the guests networks that work on their nodes.
+steps:
+  - role: check
+    text: Confirm that {need.fields.candidate} is the network that {need.fields.resource} stood for.
+    when: need.fields.candidate
+    expect: The guest belongs in that network.
+    otherwise: Create the bridge {need.fields.resource} under System > Network of {node}, apply the change, and skip the next step.
+  - role: check
+    text: Confirm that {every_guest} should use {need.fields.resource} without a VLAN tag.
+    when: need.fields.problem=vlan_refused
+    expect: The tag is not needed.
+    otherwise: Enable “VLAN aware” for {need.fields.resource}, apply the change, and skip the next step.
+  - include: set-guest-option
+  - role: change
+    text: Create the bridge {need.fields.resource} under System > Network of {node} and apply the change, or select an existing bridge for {every_guest}.
+    when: [need.fields.thing=bridge, need.fields.problem=missing]
+    unless: need.fields.new_value
+  - role: change
+    text: Bring up {need.fields.resource}. It comes up at boot only if /etc/network/interfaces has the line `auto {need.fields.resource}`.
+    when: [need.fields.thing=bridge, need.fields.problem=inactive]
+    on: "{node}"
+    command: ifup {need.fields.resource}
+  - role: change
+    text: Under Datacenter > SDN, make the zone {need.fields.resource} available on {node}.
+    when: need.fields.thing=zone
+  - role: change
+    text: Review the pending changes under Datacenter > SDN, and apply them. This reloads the network of every node.
+    when: need.fields.thing=vnet|zone
+  - include: verify-guest-option
+examples:
+  - name: a mistyped bridge
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        memory: 2048
+        onboot: 1
+        net0: virtio=BC:24:11:00:00:01,bridge=vmbr7,firewall=1
+    expect: {commands: ["qm set 100 --net0 virtio=BC:24:11:00:00:01,bridge=vmbr0,firewall=1"], says: [Create the bridge vmbr7]}

@@ -1,0 +1,58 @@
+id: requirement-path
+rules: requirement-unmet
+when: [guest, need.fields.thing=bind|path|device]
+unless: [need.fields.role=dormant, need.fields.mount]
+subject: "{guest} {need.fields.option} {need.fields.resource}"
+stage: guests
+goal: Restore {need.fields.resource} on {node}, or correct `{need.fields.option}` of {label}.
+goal_many: Restore the host paths that the guests use, or correct their configurations.
+cautions:
+  - text: Do not create an empty directory in its place, because an application can take that for the deletion of its files.
+    when: need.fields.thing=bind
+steps:
+  - role: check
+    text: Check whether {need.fields.resource} exists.
+    when: need.fields.basis=suspected
+    on: "{node}"
+    command: timeout -k 5 20 ls -ld {need.fields.resource}
+    expect: "`No such file or directory`."
+    otherwise: Run `pct start {vmid} --debug`, and read the lines with “produced output”.
+  - role: check
+    text: Check that {need.fields.candidate} is {need.fields.resource} under a new name.
+    when: need.fields.candidate
+    on: "{node}"
+    command: timeout -k 5 20 ls -l {need.fields.candidate}
+    expect: It is what the guest used before.
+    otherwise: Restore {need.fields.resource}, and skip the next step.
+  - include: set-guest-option
+  - role: change
+    text: Reconnect {need.fields.resource} or load its driver. If the device has another name now, enter that in `{need.fields.option}` of {guest}.
+    when: need.fields.thing=device
+    unless: [need.fields.candidate, need.fields.problem=no_device]
+  - role: change
+    text: Move the {need.fields.actual} {need.fields.resource} aside, and reconnect the device or reload its driver.
+    when: need.fields.problem=no_device
+  - role: change
+    text: Restore or mount {need.fields.resource}. If it was moved, enter the new path in `{need.fields.option}` of {guest}.
+    unless: [need.fields.thing=device, need.fields.candidate]
+  - role: change
+    text: Alternatively, if {guest} no longer needs it, run `{tool} set {vmid} --delete {need.fields.option}`.
+    unless: [need.fields.candidate, need.fields.option=lxc.mount.entry, need.fields.thing=path]
+  - include: verify-guest-option
+examples:
+  - name: a renamed directory
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/200.conf: |
+        hostname: media
+        onboot: 1
+        mp0: /srv/media/movies,mp=/srv/media/movies,ro=1
+    expect: {commands: ["pct set 200 --mp0 /srv/media/films,mp=/srv/media/movies,ro=1"], never: [mkdir]}
+  - name: a renumbered GPU
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/200.conf: |
+        hostname: media
+        onboot: 1
+        dev0: /dev/dri/card1,gid=44
+    expect: {commands: ["pct set 200 --dev0 /dev/dri/card0,gid=44"]}

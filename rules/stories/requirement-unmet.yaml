@@ -1,0 +1,34 @@
+id: requirement-unmet
+title: Something that a guest, storage or job needs is missing or does not fit
+rules: requirement-unmet
+hedges: true
+sentences:
+  - role: trigger
+    text:
+      - {text: "The next start will also fail because {because}.", when: need.fields.role=next}
+      - {text: "The pre-start hook did not find a path. It is likely that {because}, since the container has no other bind mount that could be missing.", when: need.fields.basis=suspected}
+      - "{because}."
+    cite: need
+  - text:
+      - {text: "Line {need.fields.file_line} of {need.fields.file} ({need.fields.option}) refers to {need.fields.refers_to}, which depends on it.", when: need.fields.indirect}
+      - "Line {need.fields.file_line} of {need.fields.file} ({need.fields.option}) requires it."
+      - "{guests} {guests:depends|depend} on it."
+    cite: need
+    link: [refers to, requires it]
+  - text:
+      - {text: "{need.fields.actual} exists and contains {need.fields.similar}.", when: need.fields.thing=bind|path|device|iso|hookscript|cicustom}
+      - {text: "The same model is at {need.fields.similar}.", when: need.fields.thing=pci}
+      - "The node does have {need.fields.similar}."
+    unless: need.fields.thing=kvm
+    cite: need
+examples:
+  - name: a renamed directory
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/200.conf: |
+        hostname: media
+        onboot: 1
+        mp0: /srv/media/movies,mp=/media
+      alpha/task.log: |
+        TASK ERROR: startup for container '200' failed
+    expect: {says: [/srv/media/movies does not exist, Line 3 of 200.conf, contains films]}
