@@ -22,6 +22,7 @@ from pveforensics.model import AdvisedStep, AtEnd, Course, Finding, NodeState, P
 MOST_IMMEDIATE = 3
 _MOST_WITH_CORRECTIONS = 6
 
+_RETRY = "retry "
 _RULES_ABOUT_ONLY_COPIES = ("newer-data-set-aside",)
 _STEP_ORDER = {"hold": 0, "look": 1, "press": 2, "later": 3}
 _PREVENTION_ORDER = {"later": 0, "press": 1}
@@ -250,9 +251,9 @@ class _ActionChoice:
         return all(map(self._problems.is_side_effect, step.findings)) and not is_urgent
 
     def _turn(self, step: AdvisedStep) -> tuple[bool, bool, float]:
-        """Return a sort key: save data, correct each cause before its effect, and start the guests last."""
-        is_start = any(map(starts_guest, (step.remedy.command, *step.remedy.acts)))
-        return step.haste != "overwritten", is_start, _cause_first(self._problems, step)
+        """Return a sort key: save data, correct each cause before its effect, and only then try again."""
+        is_retry = any(starts_guest(act) or act.startswith(_RETRY) for act in (step.remedy.command, *step.remedy.acts))
+        return step.haste != "overwritten", is_retry, _cause_first(self._problems, step)
 
     def _with_its_check(self, step: AdvisedStep) -> list[AdvisedStep]:
         """Return a step after the check that it depends on, or nothing if there is no such check."""

@@ -27,6 +27,7 @@ from pveforensics.history.tracker_runs import attempt
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, GuestStory, Repair, RepairStage
+from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.rulepack.procedures import Procedure
 
 _LOSS = "repairs may be missing"
@@ -123,7 +124,7 @@ class _Plan:
             for group in self._split(procedure, self._sort(similar)):
                 draft = RepairDraft(procedure, group, self._new_writer, self._context)
                 self._drafts += [draft] if draft.steps else []
-        self._drafts = order_drafts(self._drafts, self._new_checker())
+        self._drafts = order_drafts(_without_general_search(self._drafts), self._new_checker())
 
     def _is_side_issue(self, need: Need) -> bool:
         """Return whether a need is about a storage that has no part in an outage, such as an unused share."""
@@ -217,6 +218,20 @@ class _Plan:
             draft = RepairDraft(self._procedures[need.procedure], needs, new_writer, self._context)
             review_plan([draft], self._new_checker())
             yield replace(draft.finish(), alternative_to=usual.goal)
+
+
+def _without_general_search(drafts: Sequence[RepairDraft]) -> list[RepairDraft]:
+    """Return the repairs without the general one for lost quorum, if another corrects its cause on those nodes."""
+    restoring = PlanCondition(ConditionKind.QUORUM)
+    corrections = [draft for draft in drafts if draft.procedure.rules and restoring in draft.provides]
+    corrected = {planned.step.node for draft in corrections for planned in draft.steps}
+    remaining = []
+    for draft in drafts:
+        if draft.procedure.id == "no-quorum" and corrected.issuperset(draft.needs[0].nodes):
+            corrections[-1].take_over(draft)
+        else:
+            remaining.append(draft)
+    return remaining
 
 
 def _without_settled(starts: Iterable[Need], needs: Iterable[Need]) -> list[Need]:

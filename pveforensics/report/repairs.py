@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import RepairStage, join_names
+from pveforensics.model import RepairStage, StepRole, join_names
 from pveforensics.model.wording import count_words, name_guests
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.safe_text import show_command
@@ -29,6 +29,14 @@ class DisplayedStep(NamedTuple):
 
     text: str
     parts: list[StepPart]
+    verifies: str = ""
+    """The expected result of a verification, if all of its commands have the same."""
+
+    def briefly(self) -> "DisplayedStep":
+        """Return a verification with its expected result in its text, and any other step as it is."""
+        if not self.verifies:
+            return self
+        return DisplayedStep(f"{self.text} {self.verifies}", [part._replace(outcomes="") for part in self.parts])
 
 
 class DisplayedRepair(NamedTuple):
@@ -102,6 +110,13 @@ class RepairSelection(NamedTuple):
         """Return the selection with only the goals of the alternatives."""
         return RepairSelection([repair for _, repair in self.plan], [*self.alternatives, *self.by_goal])
 
+    def briefly(self) -> "RepairSelection":
+        """Return all steps, but not what to do after a failed verification or after the repair."""
+        whole = [
+            repair._replace(steps=[step.briefly() for step in repair.steps], afterward="") for repair in self.whole
+        ]
+        return self._replace(whole=whole)
+
     def introduce_goals(self, where: str) -> str:
         """Return the sentence before the goals, which says where the steps are."""
         if any(repair.protects_data for repair in self.by_goal):
@@ -163,9 +178,12 @@ def _display_action(action: Action) -> DisplayedStep:
 def _display_steps(steps: Iterable[schema.RepairStep]) -> list[DisplayedStep]:
     displayed: list[DisplayedStep] = []
     for step in steps:
-        outcomes = f"{_labeled('Expected', step.expect)} {_labeled('Otherwise', step.otherwise)}".strip()
+        expected = _labeled("Expected", step.expect)
+        outcomes = f"{expected} {_labeled('Otherwise', step.otherwise)}".strip()
         if not (displayed and step.continues and step.command):
-            displayed.append(DisplayedStep(_instruction(step), []))
+            displayed.append(DisplayedStep(_instruction(step), [], expected if step.role == StepRole.VERIFY else ""))
+        elif displayed[-1].verifies != expected:
+            displayed[-1] = displayed[-1]._replace(verifies="")
         displayed[-1].parts.append(StepPart(name_guests(step.node), show_command(step.command or ""), outcomes))
     return [step._replace(parts=_without_repeats(step.parts)) for step in displayed]
 

@@ -1,6 +1,6 @@
 """The terminal summary: the content of the ticket as plain text of the terminal's width, in color only on request."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.model import Purpose, Status, join_names
@@ -27,11 +27,15 @@ BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
 
 
 class _AnswerExtent(NamedTuple):
-    """What the short form shows in addition to the headline, the status, the story and the plan."""
+    """What the short form shows in addition to the headline, the status and the plan."""
 
     has_other_incidents: bool = False
     has_follow_up: bool = False
     has_background: bool = False
+    has_fallbacks: bool = True
+    has_notes: bool = True
+    """The open questions and key facts below the story."""
+    has_story: bool = True
 
 
 _ANSWER_EXTENTS = (
@@ -40,6 +44,12 @@ _ANSWER_EXTENTS = (
     _AnswerExtent(has_other_incidents=True),
     _AnswerExtent(),
 )
+_BRIEF_EXTENTS = (
+    _AnswerExtent(has_fallbacks=False),
+    _AnswerExtent(has_fallbacks=False, has_notes=False),
+    _AnswerExtent(has_fallbacks=False, has_notes=False, has_story=False),
+)
+_WIDEST = 100
 _BACKGROUND_TOPICS = frozenset({"risk", "recurrence"})
 
 
@@ -68,14 +78,23 @@ def terminal_summary(
 def terminal_answer(document: AnyDocument | ReportContent, width: int = WIDTH, *, colour: bool = False) -> str:
     """Return the short form for a person at a terminal: the headline, the status, the story and the repair.
 
-    It exceeds `ANSWER_LINES` rather than cut the story or a repair, or omit a caution.
+    It exceeds `ANSWER_LINES` rather than omit a step or a caution, or anything about data that is at risk.
     """
-    screen = _Screen(read_report(document), width, colour=colour, wraps_logs=True)
-    for extent in _ANSWER_EXTENTS:
-        answer = screen.answer(extent)
-        if len(answer.splitlines()) <= ANSWER_LINES:
-            break
-    return answer
+    report = read_report(document)
+    screen = _Screen(report, width, colour=colour, wraps_logs=True)
+    extent = _first_that_fits(screen, _ANSWER_EXTENTS)
+    plan = report.first_repairs.whole
+    if extent == _AnswerExtent() and plan and not any(repair.protects_data for repair in plan):
+        # A narrow terminal gets more lines, not less content.
+        wide = _Screen(report, _WIDEST, colour=False, wraps_logs=True)
+        extent = _first_that_fits(wide, (extent, *_BRIEF_EXTENTS))
+    return screen.answer(extent)
+
+
+def _first_that_fits(screen: "_Screen", extents: Sequence[_AnswerExtent]) -> _AnswerExtent:
+    """Return the first extent with which the answer fits on one screen, or else the last."""
+    fitting = (extent for extent in extents if len(screen.answer(extent).splitlines()) <= ANSWER_LINES)
+    return next(fitting, extents[-1])
 
 
 class AnswerSections(NamedTuple):
@@ -110,7 +129,7 @@ class _Screen:
 
     def __init__(self, report: ReportContent, width: int, *, colour: bool, wraps_logs: bool) -> None:
         self.report = report
-        self.width = max(40, min(width, 100))
+        self.width = max(40, min(width, _WIDEST))
         self.log_width = max(40, width) if wraps_logs else None
         self.colour = colour
 
@@ -118,9 +137,10 @@ class _Screen:
         report = self.report
         # Without a recognized failure, the unrecognized errors are the best lead that there is.
         shows_errors = report.lead is None or report.lead.status == Status.NO_FAILURE
+        story = self.story(has_background=extent.has_background, has_notes=extent.has_notes)
         return _join_blocks(
             *self.opening(has_status_label=False),
-            "\n".join(self.story(has_background=extent.has_background)),
+            "\n".join(story) if extent.has_story else "",
             "\n".join(self.other_incidents()) if extent.has_other_incidents else "",
             _section("WHAT TO DO", self.urgent_actions(extent)),
             _section("UNRECOGNIZED ERRORS", self.unrecognized_errors()) if shows_errors else "",
@@ -130,6 +150,9 @@ class _Screen:
     def _pointer(self, extent: _AnswerExtent, *, shows_errors: bool) -> str:
         """Return the sentence that names what the short form leaves out."""
         report = self.report
+        if not extent.has_fallbacks:
+            details = "more details" if extent.has_story else "what happened"
+            return self.wrap(f"Stop if a result is not as expected. Add -v for {details} and further steps.")
         omitted = []
         if report.other_outages and not extent.has_other_incidents:
             omitted.append(count_words(len(report.other_outages), "other outage"))
@@ -184,7 +207,8 @@ class _Screen:
             yield self.wrap(f"Next time: {report.relevant_next_failure}")
 
     def urgent_actions(self, extent: _AnswerExtent) -> Iterator[str]:
-        return self._steps(self.report.first_repairs.without_alternatives(), self._urgent_groups(extent))
+        repairs = self.report.first_repairs.without_alternatives()
+        return self._steps(repairs if extent.has_fallbacks else repairs.briefly(), self._urgent_groups(extent))
 
     def _urgent_groups(self, extent: _AnswerExtent) -> list[ActionGroup]:
         """Return the steps for now and all cautions. If there is nothing to repair, the follow-up is the answer."""
@@ -215,15 +239,17 @@ class _Screen:
         if action.expected:
             yield self.wrap(action.expected, "   ", action.near)
 
-    def story(self, *, has_background: bool) -> Iterator[str]:
+    def story(self, *, has_background: bool, has_notes: bool = True) -> Iterator[str]:
         report = self.report
         paragraphs = report.paragraphs_with_metrics if has_background else report.paragraphs
         for position, paragraph in enumerate(paragraphs):
+            if paragraph.label and not has_notes:
+                continue
             if position > 0 and not paragraph.label:
                 yield ""
             text = f"{paragraph.label}: {paragraph.text}" if paragraph.label else paragraph.text
             yield from wrap_lines(plain_prose(text, paragraph.clock), self.width)
-        for fact in report.facts:
+        for fact in report.facts if has_notes else ():
             if fact.topic in _BACKGROUND_TOPICS and not has_background:
                 continue
             text = f"{label_of(TOPICS, fact.topic)}: {fact.answer} {fact.detail}"

@@ -13,6 +13,7 @@ steps:
     expect: "`Quorate: No`."
     otherwise: Stop, because quorum has returned.
   - role: check
+    unless: is_cut_off
     text: Check which corosync links are down.
     on: "{node}"
     command: corosync-cfgtool -s

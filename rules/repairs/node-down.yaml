@@ -53,19 +53,28 @@ steps:
     acts: ["power on {node}", reconnect nodes]
     changes: ["online {node}", quorum]
   - role: verify
-    when: peer
+    when: [peer, is_pacemaker]
     text: Verify the cluster membership.
     on: "{peer}"
     command: corosync-quorumtool -l
     expect: "{node} is listed."
     otherwise: Stop, and collect the logs of the missing node on its console.
   - role: verify
+    when: peer
     unless: is_pacemaker
+    text: Verify the cluster membership.
+    on: "{node}"
+    command: pvecm status
+    expect: "`Quorate: Yes`. Guests with the onboot option now start automatically."
+    otherwise: Stop, and collect again on the console.
+  - role: verify
+    unless: [peer, is_pacemaker]
     text: Verify that the Proxmox VE services have started.
     on: "{node}"
     command: systemctl is-active pve-cluster pvedaemon pvestatd
-    expect: "`active` for each service. Guests with the onboot option now start automatically, so a manual start may report `already running`."
+    expect: "`active` for each service. Guests with the onboot option now start automatically."
     otherwise: Stop, and collect again.
+  - {include: arm-ha}
   - {include: after-power-on}
 examples:
   - name: HA recovered a guest whose storage is unknown
@@ -75,7 +84,7 @@ examples:
         Mar 14 01:11:00 beta pve-ha-crm[2061]: node 'alpha': state changed from 'unknown' => 'fence'
         Mar 14 01:12:00 beta pve-ha-crm[2061]: fencing: acknowledged - got agent lock for node 'alpha'
         Mar 14 01:12:00 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
-    expect: {commands: [pvesr list, systemctl is-active], says: [Power it on, manually on another node]}
+    expect: {commands: [pvesr list, pvecm status], says: [Power it on, manually on another node]}
   - name: the node is back
     lines:
       beta: |

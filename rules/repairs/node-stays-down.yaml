@@ -42,6 +42,7 @@ steps:
     text: Disable the HA rule {rule}, so that its guests may share a node.
     on: "{survivor}"
     command: ha-manager rules set resource-affinity {rule} --disable 1
+  - {include: arm-ha}
   - role: verify
     each: recovered
     text: Verify that HA recovers {every_guest}.
@@ -49,6 +50,10 @@ steps:
     command: ha-manager status
     expect: the state is `started` on another node within five minutes.
     otherwise: Collect again. HA does not recover a guest in the state `freeze`.
+  - role: change
+    each: recovered
+    when: is_replica
+    text: Check the data of {guest}, whose replica lacks the writes since the last sync[[ (up to {age})]].
 
   - role: change
     each: moved
@@ -118,7 +123,7 @@ steps:
     each: restored
     when: old_node
     unless: is_ha
-    text: Set aside the old configuration of each guest that you restored, so that the original cannot start beside it.
+    text: Only for a guest that you have restored, set aside its old configuration, so that the original cannot start too.
     on: "{survivor}"
     command: mv --backup=numbered /etc/pve/nodes/{old_node}/{config_dir}/{vmid}.conf /root/
 

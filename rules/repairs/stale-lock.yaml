@@ -117,7 +117,8 @@ steps:
     on: "{node}"
     command: "{tool} config {vmid} | grep ^lock"
     expect: "no output."
-  - {include: start-guest, when: repeats_start, unless: is_incomplete}
+    unless: repeats_start
+  - {include: start-guest, when: repeats_start}
   - role: change
     text: "Once the rollback has succeeded, start {guest} if it should run."
     when: lock=rollback

@@ -4,7 +4,7 @@ cautions:
     when: lacks_watchdog_mux
   - text: Do not kill or restart a hung pve-ha-lrm, because an armed watchdog then resets the node.
     when: lrm
-  - text: Do not restart pve-guests. The unit refuses a manual start, and stopping it shuts down all guests.
+  - text: Do not restart pve-guests, which refuses a manual start. Until it has run at a boot, shut down the guests[[ of {node}]] yourself before a reboot.
     when: autostart_unit
 steps:
   - role: check
@@ -80,6 +80,3 @@ steps:
     command: qm list; pct list
     expect: their status is `running`.
     otherwise: Run `pvenode startall`, which starts every guest that has the onboot option.
-afterward:
-  - text: Shut down the guests[[ of {node}]] before the next reboot, because pve-guests is not active to do so.
-    when: autostart_unit

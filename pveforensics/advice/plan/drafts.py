@@ -8,6 +8,7 @@ from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.findings.fact_templates import MOST_NAMED
 from pveforensics.model import Repair, RepairStage, content_id
+from pveforensics.model.plan_conditions import PlanCondition
 from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.rulepack.procedures import Procedure
 
@@ -28,6 +29,7 @@ class RepairDraft:
         self.goal = write_goal(procedure, needs)
         self.procedure = procedure
         self.needs = needs
+        self._findings = [finding.id for need in needs for finding in need.findings]
         self.starts: list[Need] = []
         self.stage = needs[0].stage or procedure.stage
         self.incidents = context.incidents_of(*needs)
@@ -58,6 +60,16 @@ class RepairDraft:
         """Whether it restores something that the other repairs of its incident rely on."""
         return self.stage in (RepairStage.QUORUM, RepairStage.STORAGE, RepairStage.SERVICES)
 
+    @property
+    def provides(self) -> set[PlanCondition]:
+        """The conditions that its steps establish."""
+        return {change for planned in self.steps for change in planned.changes if change.holds}
+
+    def take_over(self, other: "RepairDraft") -> None:
+        """Answer the findings of a repair that this one makes unnecessary, and keep its cautions."""
+        self._findings += other.finish().findings
+        self.shown.cautions |= other.shown.cautions
+
     def append_starts(self, starts: Sequence[Need]) -> None:
         """Append the steps for guests that share a procedure."""
         self.writer.write(starts)
@@ -75,7 +87,7 @@ class RepairDraft:
             steps=tuple(planned.step for planned in self.shown.steps),
             afterward=tuple(self.shown.afterward),
             table=(tuple(self.procedure.table), *map(self._table_row, self.needs)) if self.has_table else (),
-            findings=tuple(dict.fromkeys(finding.id for need in self.needs for finding in need.findings)),
+            findings=tuple(dict.fromkeys(self._findings)),
             guests=tuple(self.guests),
             requires=tuple(draft.id for draft in self.requires),
         )

@@ -22,7 +22,7 @@ def order_drafts(drafts: Sequence[RepairDraft], at_start: PlanChecker) -> list[R
 def _position_by_stage(draft: RepairDraft) -> tuple[int, bool, bool, float]:
     """Return a sort key. All data is protected before a node returns, and a guest is corrected before it starts."""
     closing = ConditionKind.ONLINE if draft.stage is RepairStage.DATA else ConditionKind.RUNNING
-    ends_stage = not draft.is_shared and any(change.kind is closing for change in _provided_by(draft))
+    ends_stage = not draft.is_shared and any(change.kind is closing for change in draft.provides)
     waits_for_cluster = draft.stage is RepairStage.DATA and any(other.is_shared for other in draft.requires)
     return draft.stage.rank, ends_stage, waits_for_cluster, _rank(draft)
 
@@ -35,13 +35,9 @@ def _rank(draft: RepairDraft) -> float:
     return draft.incidents[0].rank if draft.incidents else math.inf
 
 
-def _provided_by(draft: RepairDraft) -> set[PlanCondition]:
-    return {change for planned in draft.steps for change in planned.changes if change.holds}
-
-
 def _link_by_conditions(drafts: Sequence[RepairDraft], at_start: PlanChecker) -> None:
     """Let each repair require those that establish a need of its steps, unless it does so itself."""
-    providers = group_by_key((change, draft) for draft in drafts for change in _provided_by(draft))
+    providers = group_by_key((change, draft) for draft in drafts for change in draft.provides)
     for draft in drafts:
         for need in dict.fromkeys(need for planned in draft.steps for need in at_start.unmet(planned)):
             candidates = (*providers[need], *providers[PlanCondition(need.kind)])

@@ -27,7 +27,8 @@ def find_alternative(context: StateContext, needs: Sequence[Need]) -> list[tuple
     if not waiting or any(need.facts.get("is_pacemaker") for need in waiting):
         return []
     running = {need.subject for need in waiting if need.facts.get("power") == "on"}
-    lost = [node for node in sort_names(context.nodes) if node not in running and _may_be_dead(context, node)]
+    missing = set(context.nodes) if _is_quorum_lost(context) else {need.subject for need in waiting}
+    lost = [node for node in sort_names(missing - running) if _may_be_dead(context, node)]
     online = context.nodes_in(NodeState.ONLINE)
     survivors = [node for node in online if node not in context.without_quorum]
     votes = 0
@@ -40,17 +41,18 @@ def find_alternative(context: StateContext, needs: Sequence[Need]) -> list[tuple
     guests = evacuation.facts(needs)
     if not votes and not any(guests[name] for name in ("moved", "restored", "relaxed", "on_replica")):
         return []
-    facts: RepairFacts = {**guests, "lost": lost, "survivor": sort_names(survivors)[0], "votes": str(votes or "")}
+    facts: dict[str, Fact] = {**guests, "lost": lost, "survivor": sort_names(survivors)[0], "votes": str(votes or "")}
+    facts["is_disarmed"] = any(need.facts.get("is_disarmed") for need in waiting)
     replaced = next((need for need in waiting if need.subject in lost), waiting[0])
     return [(Need("node-stays-down", lost[0], facts, replaced.findings), replaced)]
 
 
 def _may_be_dead(context: StateContext, name: str) -> bool:
-    """Return whether a node has left the cluster, and neither a log line nor command output of it is later."""
+    """Return whether a missing node is off, or has left neither a log line nor command output since."""
     node = context.nodes[name]
     if node.state is not NodeState.UNKNOWN:
         return node.state in _OFF
-    if not (node.absent or _is_quorum_lost(context)) or context.index.has_current_log(name):
+    if context.index.has_current_log(name):
         return False
     left_at = _when_lost(context, name)
     outputs = (dump.at for dump in context.view.snapshots_of(name, "collect_manifest", "quorum_status"))

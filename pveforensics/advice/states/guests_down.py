@@ -21,6 +21,9 @@ def find_guests_down(context: StateContext) -> Iterator[Need]:
     """Yield one need for each such guest. Its findings explain the downtime, but a start does not answer them."""
     found = {guest: (GUEST_IN_DOUBT, [cause]) for guest, cause in _without_logged_restart(context)}
     for guest, shutdown in find_guests_left_stopped(context.index):
+        incident = context.incident_of(shutdown)
+        if incident is None or not incident.has_failed:
+            continue  # Planned work needs no repair. The status says which guests have stayed off.
         listings = context.index.record_of(guest).listings
         is_stopped = any(listing.fields.get("status") == "stopped" for listing in listings)
         found[guest] = (GUEST_STOPPED if is_stopped else GUEST_IN_DOUBT, [shutdown])

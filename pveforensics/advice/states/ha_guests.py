@@ -77,8 +77,7 @@ class _HaGuests:
             "all_jobs": [job.id for job in jobs],
             "failure": _last_reason(findings),
         }
-        if facts["jobs"]:
-            yield Need("stranded-guest-replication", guest, facts, findings, guests=(guest,))
+        yield Need("stranded-guest-replication", guest, facts, findings, guests=(guest,))
         yield Need("return-to-newer-data", guest, facts, findings, guests=(guest,), settles=(guest,))
 
     def lacks_disk(self, guest: str, findings: Sequence[Finding]) -> bool:

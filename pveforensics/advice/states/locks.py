@@ -55,7 +55,7 @@ def _need(context: StateContext, guest: str, lock: Interval, findings: Sequence[
             "is_stale": lock.state == "set" and lock.fields["held"] == "no",
             "was_interrupted": lock.fields["held"] == "no" and bool(lock.fields.get("task")),
             "is_incomplete": is_incomplete,
-            "repeats_start": bool(refused_starts) and may_be_stopped,
+            "repeats_start": bool(refused_starts) and may_be_stopped and not is_incomplete,
             "task_nodes": sorted({node, *peers}),
         },
         findings=(*findings, *refused_starts),

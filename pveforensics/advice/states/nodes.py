@@ -15,6 +15,8 @@ from pveforensics.model.wording import sort_names
 
 _LOSES_A_NODE = NODE_ENDING_CLASSES | {"hardware_error", "network_failure", "planned_shutdown"}
 _QUORUM_RULES = ("lost-quorum", "start-without-quorum", "etc-pve-read-only")
+_DISARMED = "not-recovered-while-disarmed"
+_WAITING_FOR_A_NODE = ("recovery-without-node", _DISARMED)
 _OFF = (NodeState.DOWN, NodeState.SHUT_DOWN)
 
 
@@ -24,6 +26,8 @@ def find_missing_nodes(context: StateContext) -> Iterator[Need]:
     by_node = group_by_key((node, finding) for finding in losses for node in finding.nodes)
     hosts = {guest.node for guest in context.case.at_end.guests if guest.state is GuestState.DOWN}
     lost_quorum = context.open_findings(*_QUORUM_RULES) if _is_quorum_lost_to_stops(context) else []
+    unrecovered = context.open_findings(*_WAITING_FOR_A_NODE)
+    waiting = group_by_key((context.node_of(guest), finding) for finding in unrecovered for guest in finding.guests)
     returned = _brought_back_for_data(context)
     for node in context.nodes.values():
         loss = _findings_of_loss(context, node, by_node.get(node.name, ()))
@@ -38,8 +42,9 @@ def find_missing_nodes(context: StateContext) -> Iterator[Need]:
                     **rejoin_facts(context, node.name),
                     **_node_facts(context, node, loss),
                     "is_brought_back": node.name in returned,
+                    "is_disarmed": any(finding.rule == _DISARMED for finding in waiting[node.name]),
                 },
-                findings=(*loss, *lost_quorum),
+                findings=(*loss, *lost_quorum, *waiting[node.name]),
                 nodes=(node.name,),
             )
 
@@ -138,6 +143,7 @@ def find_lost_quorum(context: StateContext) -> Iterator[Need]:
         "links": network_of(context.view, node).interfaces_with(addresses),
         "may_be_back": context.nodes[node].state is NodeState.UNKNOWN,
         "are_peers_running": len(context.nodes) > 1 and not context.nodes_in(*_OFF, NodeState.UNKNOWN),
+        "is_cut_off": any(finding.rule == "node-cut-off" for finding in findings),
         "has_qdevice": cluster.qdevice,
     }
     yield Need("no-quorum", subject=node, facts=facts, findings=tuple(findings), nodes=tuple(nodes))

@@ -37,6 +37,7 @@ fix:
   - text: "Check the free space on the backup storage, the connection to the backup server and its API token, then run the backup again"
     explained: false
   - text: "Run the backup again once the cause is fixed"
+    acts: ["retry backup"]
     explained: true
 why: |
   A failed backup creates no new restore point for the guest.

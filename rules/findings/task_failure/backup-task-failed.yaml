@@ -39,6 +39,7 @@ avoid: []
 fix:
   - text: "Run the backup again once the cause is fixed"
     where: {saved: "", reason: {lacks: unable to find VM}}
+    acts: ["retry backup"]
 why: |
   A backup that fails before it finishes creates no new restore point, and it can leave the guest locked.
 not_to_confuse:

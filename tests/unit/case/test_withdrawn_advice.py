@@ -57,3 +57,27 @@ def test_an_insufficient_protection_stays_with_one_note() -> None:
     once = parse_document(stored("newer-data-on-old-node", {"text": "Disable it", "command": "pvesr disable 100-0"}))
     (step,) = parse_document(msgspec.to_builtins(once)).steps
     assert (step.remedy.command, step.remedy.caution.count(NOTE)) == ("pvesr disable 100-0", 1)
+
+
+@pytest.mark.parametrize(
+    ("procedure", "command", "beside"),
+    [
+        ("ha-error-state", "ha-manager set vm:100 --state started", "newer-data-undecided"),
+        ("newer-data-undecided", "ha-manager set vm:100 --failback 0", "ha-error-state"),
+        ("guest-running-twice", "pkill -F /run/qemu-server/100.pid", ""),
+        ("pmxcfs-hung", "systemctl restart pve-cluster", "file-system-read-only"),
+        ("root-without-space", "du -axh /run/root; umount /run/root", ""),
+    ],
+)
+def test_a_harmful_repair_keeps_only_its_protection(procedure: str, command: str, beside: str) -> None:
+    steps = [{"text": "Do it", "command": typed} for typed in ("pvesr disable 100-0", command)]
+    repair = {"id": "r-1", "procedure": procedure, "goal": "Repair it.", "steps": steps}
+    report = {
+        "schema": schema.SCHEMA,
+        "repairs": [repair, {"id": "r-2", "procedure": beside, "goal": "Repair more."}],
+        "steps": [{"haste": "off", "remedy": step, "repair": "r-1"} for step in steps],
+    }
+    shown = repr(parse_document(report))
+    assert (shown.count(command), shown.count(NOTE), shown.count("pvesr disable")) == (0, 2, 2)
+    checked = [entry | {"requires": []} for entry in report["repairs"]]
+    assert NOTE not in repr(parse_document(report | {"repairs": checked}))

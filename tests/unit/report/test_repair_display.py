@@ -86,6 +86,14 @@ def test_repairs_and_actions_form_one_numbered_list(write: Output) -> None:
     assert text.index("Test") < text.index("Save shop")
 
 
+@pytest.mark.parametrize(("stage", "is_brief"), [("guests", True), ("data", False)])
+def test_a_long_plan_loses_its_fallbacks_unless_data_is_at_risk(stage: str, *, is_brief: bool) -> None:
+    steps = [replace(step, role="verify", expect="Listed.", otherwise="Ask.") for step in FIRST.steps]
+    text = terminal_answer(report(replace(FIRST, steps=steps, stage=stage)), 100)
+    assert (counts(text, FIRST), text.count("Listed.")) == ({1}, len(steps))
+    assert (len(text.splitlines()) < 40, "Ask." not in text) == (is_brief, is_brief)
+
+
 def test_a_command_for_several_nodes_appears_once() -> None:
     steps = [replace(FIRST.steps[0], node=node, continues=node != "alpha") for node in ("alpha", "beta", "gamma")]
     text = terminal_answer(report(replace(FIRST, steps=steps)))
