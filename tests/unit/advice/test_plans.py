@@ -17,6 +17,7 @@ from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.clauses import Example
 
 shipped_pack = cache(load_pack)
+OOM = "kernel: oom-kill:constraint=CONSTRAINT_NONE,nodemask=(null),cpuset=/,mems_allowed=0,global_oom"
 CRM, LRM = "pve-ha-crm[2061]:", "pve-ha-lrm[2300]:"
 BRINGS_BACK = re.compile("Bring alpha back|power state and console of alpha")
 
@@ -69,7 +70,7 @@ class BrokenCluster:
     def _kill(self, vmid):
         self.lines += [
             f"01:12:30 pvedaemon[1600]: VM {vmid} started with PID 4{vmid}.",
-            f"01:15:00 systemd[1]: {vmid}.scope: Deactivated successfully.",
+            f"01:15:00 {OOM},task_memcg=/qemu.slice/{vmid}.scope,task=kvm,pid=4{vmid},uid=0",
             f"01:15:01 qmeventd[6822]: Starting cleanup for {vmid}",
         ]
         self.down.append(vmid)
@@ -197,5 +198,5 @@ def test_without_quorum_the_scheduler_is_stopped_until_the_job_is_disabled():
 def test_guests_start_in_their_startup_order(count, expected):
     cluster = BrokenCluster()
     for number in range(count):
-        cluster.killed(f"10{number}", f"onboot: 1\nstartup: order={9 - number},up=5")
+        cluster.killed(f"10{number}", f"startup: order={9 - number},up=5")
     assert [command for command in commands_of(cluster.plan()).splitlines() if " start" in command] == expected
