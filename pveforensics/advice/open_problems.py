@@ -29,11 +29,15 @@ class OpenProblems:
         serious = [finding for finding in incident if finding.criticality is not Criticality.INFO] or incident
         self.leading = {finding.id for finding in serious}
         self.faults = {name: position for position, name in enumerate(dict.fromkeys(faults))}
-        root_rules = {self.findings[name].rule for name in faults[:1] if name in self.findings}
-        self.roots = {finding.id for finding in incident if finding.rule in root_rules} or self.leading
+        self.roots = self._find_roots(faults) or self.leading
         self._worst_rank = max((finding.criticality.rank for finding in serious), default=0)
         self._has_recovered = status is Status.RECOVERED
         self._running = {guest.guest for guest in at_end.guests if guest.state is GuestState.RUNNING}
+
+    def _find_roots(self, faults: Sequence[str]) -> set[str]:
+        """Return the root cause, and the findings of the same rule on other nodes."""
+        rules = {self.findings[name].rule for name in faults[:1] if name in self.findings}
+        return {name for name in self.incident if self.findings[name].rule in rules}
 
     def is_side_effect(self, name: str) -> bool:
         """Return whether a finding only results from the leading incident, so that fixing it prevents nothing."""

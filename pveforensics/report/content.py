@@ -91,12 +91,16 @@ class ReportContent:
         self.lead = self.summaries.get(doc.summary.incident) if doc.summary.incident else None
         self.stories = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
-        preceding = find_preceding_steps(doc.steps)
+        self.repairs, self.actions = self._read_advice()
+        self.first_repairs = select_repairs(self.repairs)
+
+    def _read_advice(self) -> tuple[list[DisplayedRepair], list[Action]]:
+        """Return the repairs, which include the actions that must precede them, and all other actions."""
+        preceding = find_preceding_steps(self.doc.steps)
         first_actions = {repair: list(map(self._action, steps)) for repair, steps in preceding.items()}
         in_repairs = [step for steps in preceding.values() for step in steps]
-        self.repairs = display_repairs(doc.repairs or (), first_actions)
-        self.first_repairs = select_repairs(self.repairs)
-        self.actions = [self._action(step) for step in doc.steps if not step.repair and step not in in_repairs]
+        others = [self._action(step) for step in self.doc.steps if not step.repair and step not in in_repairs]
+        return display_repairs(self.doc.repairs or (), first_actions), others
 
     @property
     def immediate(self) -> list[Action]:

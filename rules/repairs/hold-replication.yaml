@@ -9,6 +9,13 @@ cautions:
 steps:
   - role: protect
     each: enabled_jobs
+    when: is_blocked
+    text: Disable replication, so that no run starts before the disks on {target} are safe.
+    on: "{any_node}"
+    command: pvesr disable {item}
+  - role: protect
+    each: enabled_jobs
+    unless: is_blocked
     text: "Disable replication, because its next run[[, due at {next_run},]] overwrites the disks on {target}."
     on: "{any_node}"
     command: pvesr disable {item}

@@ -1,6 +1,6 @@
 id: newer-data-on-replica
 stage: data
-goal: Save the data of {guest} that exists only on {target} before replication overwrites it.
+goal: Save the data of {guest} that exists only on {target}.
 goal_many: Save the data of {subjects} before replication overwrites it.
 forbids:
   - {text: "pvesr enable {item}", each: jobs}

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from functools import cached_property
 from itertools import count
 
-from pveforensics.advice.placeholders import Fact, RepairFacts
+from pveforensics.advice.placeholders import Fact, RepairFacts, names_in
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.history.cluster_config import Guest
 from pveforensics.history.cluster_config.affinity import affinity_of, node_priorities, nodes_taken_by_others
@@ -18,6 +18,7 @@ from pveforensics.timebase import MINUTE, Instant, upper_bound_words
 
 _WAITING_FOR_NODES = ("node-down", "no-quorum")
 _OFF = (NodeState.DOWN, NodeState.SHUT_DOWN)
+_GAINS = ("votes", "moved", "restored", "relaxed", "on_replica")
 _STARTS = ("ok", "stale")
 
 
@@ -26,25 +27,33 @@ def find_alternative(context: StateContext, needs: Sequence[Need]) -> list[tuple
     waiting = [need for need in needs if need.procedure in _WAITING_FOR_NODES]
     if not waiting or any(need.facts.get("is_pacemaker") for need in waiting):
         return []
-    running = {need.subject for need in waiting if need.facts.get("power") == "on"}
-    missing = set(context.nodes) if _is_quorum_lost(context) else {need.subject for need in waiting}
-    lost = [node for node in sort_names(missing - running) if _may_be_dead(context, node)]
-    online = context.nodes_in(NodeState.ONLINE)
-    survivors = [node for node in online if node not in context.without_quorum]
-    votes = 0
-    if not online:
-        survivors = context.nodes_in(NodeState.NO_QUORUM)
-        votes = _votes_to_expect(context, survivors, lost)
-    if not (lost and survivors and (online or votes)):
+    facts = _facts_without(context, _find_lost(context, waiting), needs)
+    is_disarmed = any(need.facts.get("is_disarmed") for need in waiting)
+    if not facts or not (is_disarmed or any(map(facts.get, _GAINS))):
         return []
-    evacuation = _Evacuation(context, lost, sort_names(survivors))
-    guests = evacuation.facts(needs)
-    if not votes and not any(guests[name] for name in ("moved", "restored", "relaxed", "on_replica")):
-        return []
-    facts: dict[str, Fact] = {**guests, "lost": lost, "survivor": sort_names(survivors)[0], "votes": str(votes or "")}
-    facts["is_disarmed"] = any(need.facts.get("is_disarmed") for need in waiting)
+    lost = names_in(facts, "lost")
+    facts["is_disarmed"] = is_disarmed
     replaced = next((need for need in waiting if need.subject in lost), waiting[0])
     return [(Need("node-stays-down", lost[0], facts, replaced.findings), replaced)]
+
+
+def _facts_without(context: StateContext, lost: Sequence[str], needs: Sequence[Need]) -> dict[str, Fact]:
+    """Return the facts for continuing without the lost nodes, or none if the other nodes cannot do so safely."""
+    survivors = sort_names(set(context.nodes_in(NodeState.ONLINE)) - context.without_quorum)
+    votes = 0
+    if _is_quorum_lost(context):
+        votes = _votes_to_expect(context, context.nodes_in(NodeState.NO_QUORUM), lost)
+        survivors = sort_names(context.nodes_in(NodeState.NO_QUORUM)) if votes else []
+    if not lost or not survivors:
+        return {}
+    guests = _Evacuation(context, lost, survivors).facts(needs)
+    return {**guests, "lost": lost, "survivor": survivors[0], "votes": str(votes or "")}
+
+
+def _find_lost(context: StateContext, waiting: Sequence[Need]) -> list[str]:
+    running = {need.subject for need in waiting if need.facts.get("power") == "on"}
+    missing = set(context.nodes) if _is_quorum_lost(context) else {need.subject for need in waiting}
+    return [node for node in sort_names(missing - running) if _may_be_dead(context, node)]
 
 
 def _may_be_dead(context: StateContext, name: str) -> bool:
@@ -163,7 +172,7 @@ class _Evacuation:
             yield {"rule": bound.id, "kind": "nodes" if guest.sid in configuration.rules_by_sid else "group"}
         if set(allowed or self._survivors).issubset(nodes_taken_by_others(configuration, resource)):
             partners = {guest.sid, *configuration.together.get(guest.sid, ())}
-            for rule in configuration.apart_rules:
+            for rule in configuration.separations:
                 if not partners.isdisjoint(rule.resources):
                     yield {"rule": rule.id, "kind": "apart"}
 

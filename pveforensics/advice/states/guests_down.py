@@ -20,10 +20,7 @@ _BLOCKING_CLASSES = frozenset({"storage_failure", "ha_failure", "ha_replication_
 def find_guests_down(context: StateContext) -> Iterator[Need]:
     """Yield one need for each such guest. Its findings explain the downtime, but a start does not answer them."""
     found = {guest: (GUEST_IN_DOUBT, [cause]) for guest, cause in _without_logged_restart(context)}
-    for guest, shutdown in find_guests_left_stopped(context.index):
-        incident = context.incident_of(shutdown)
-        if incident is None or not incident.has_failed:
-            continue  # Planned work needs no repair. The status says which guests have stayed off.
+    for guest, shutdown in _stopped_during_a_failure(context):
         listings = context.index.record_of(guest).listings
         is_stopped = any(listing.fields.get("status") == "stopped" for listing in listings)
         found[guest] = (GUEST_STOPPED if is_stopped else GUEST_IN_DOUBT, [shutdown])
@@ -56,6 +53,14 @@ def find_start_obstacles(context: StateContext, guest: str) -> list[Finding]:
         if is_lasting_fault or (has_start_failed and not needs_only_a_start):
             obstacles.append(failure)
     return obstacles
+
+
+def _stopped_during_a_failure(context: StateContext) -> Iterator[tuple[str, Finding]]:
+    """Yield the guests that a shutdown left stopped, unless it was planned work that went well."""
+    for guest, shutdown in find_guests_left_stopped(context.index):
+        incident = context.incident_of(shutdown)
+        if incident is not None and incident.has_failed:
+            yield guest, shutdown
 
 
 def _without_logged_restart(context: StateContext) -> Iterator[tuple[str, Finding]]:

@@ -46,7 +46,7 @@ class _HaGuests:
         self._on_unused_replica = {interval.fields["guest"] for interval in unused}
 
     def needs_of(self, guest: str, findings: Sequence[Finding]) -> Iterator[Need]:
-        """Yield the needs of one guest, given the findings about its failed starts and its error state."""
+        """Return the needs of one guest, given the findings about its failed starts and its error state."""
         current = [finding for finding in findings if self._context.may_persist(finding)]
         errors = [finding for finding in findings if finding.rule == _ERROR_RULE]
         is_in_error = bool(errors) and self.is_in_error(guest, errors[-1])
@@ -59,9 +59,7 @@ class _HaGuests:
             needs = self.return_needs(guest, current or findings[-1:])
         elif is_in_error:
             needs = [self.error_need(guest, current or errors[-1:])]
-        ha_state = PlanCondition(ConditionKind.HA_READY, guest.partition(":")[2], holds=not is_in_error)
-        for need in needs:
-            yield replace(need, facts={**need.facts, "is_in_error": is_in_error}, conditions=(ha_state,))
+        return _with_error_state(needs, is_in_error=is_in_error)
 
     def return_needs(self, guest: str, findings: Sequence[Finding]) -> Iterator[Need]:
         """Yield the needs of a guest that never started on its replica, so that moving it back loses nothing."""
@@ -193,6 +191,12 @@ class _HaGuests:
         can_keep_rules = (self._manager.version or ()) >= _FIRST_VERSION_WITH_PURGE
         may_have_rules = self._context.major_version(self._context.node_of(guest)) not in VERSIONS_WITH_HA_GROUPS
         return {"purge": "0" if can_keep_rules else "", "may_lose_rules": may_have_rules and not can_keep_rules}
+
+
+def _with_error_state(needs: Iterable[Need], *, is_in_error: bool) -> Iterator[Need]:
+    for need in needs:
+        state = PlanCondition(ConditionKind.HA_READY, str(need.facts["vmid"]), holds=not is_in_error)
+        yield replace(need, facts={**need.facts, "is_in_error": is_in_error}, conditions=(state,))
 
 
 def _last_reason(findings: Sequence[Finding]) -> str:

@@ -1,6 +1,6 @@
 """Finds the nodes that are down, have no corosync or have no quorum at the end of the logs."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
@@ -26,8 +26,7 @@ def find_missing_nodes(context: StateContext) -> Iterator[Need]:
     by_node = group_by_key((node, finding) for finding in losses for node in finding.nodes)
     hosts = {guest.node for guest in context.case.at_end.guests if guest.state is GuestState.DOWN}
     lost_quorum = context.open_findings(*_QUORUM_RULES) if _is_quorum_lost_to_stops(context) else []
-    unrecovered = context.open_findings(*_WAITING_FOR_A_NODE)
-    waiting = group_by_key((context.node_of(guest), finding) for finding in unrecovered for guest in finding.guests)
+    waiting = _unrecovered_by_node(context)
     returned = _brought_back_for_data(context)
     for node in context.nodes.values():
         loss = _findings_of_loss(context, node, by_node.get(node.name, ()))
@@ -47,6 +46,12 @@ def find_missing_nodes(context: StateContext) -> Iterator[Need]:
                 findings=(*loss, *lost_quorum, *waiting[node.name]),
                 nodes=(node.name,),
             )
+
+
+def _unrecovered_by_node(context: StateContext) -> Mapping[str, list[Finding]]:
+    """Return the findings about the guests that HA cannot recover, which the return of their node resolves."""
+    findings = context.open_findings(*_WAITING_FOR_A_NODE)
+    return group_by_key((context.node_of(guest), finding) for finding in findings for guest in finding.guests)
 
 
 def _brought_back_for_data(context: StateContext) -> set[str]:

@@ -147,6 +147,7 @@ class _ReplicaStates:
         findings = (*self._findings_by_guest.get(route.guest, ()), *of_jobs)
         was_recovered = any(finding.rule == "came-back-with-old-data" for finding in findings)
         facts["next_run"] = self._next_run(route)
+        facts["is_blocked"] = route.guest in self._blocked
         facts["was_recovered"] = was_recovered
         facts["newer_backup"] = self._newer_backups.get(route.guest, "") if was_recovered else ""
         facts["is_start_unproven"] = was_recovered and self._guest_states.get(route.guest) is not GuestState.RUNNING
@@ -169,6 +170,12 @@ class _ReplicaStates:
             failback=str(facts["vmid"] if facts["fails_back_by_rule"] else facts["failback_group"]),
             may_rebalance=bool(facts["ha_may_migrate"]),
         )
+
+    @cached_property
+    def _blocked(self) -> set[str]:
+        """The recovered guests whose reversed job has no common snapshot."""
+        recoveries = (recovery.fields for recovery in self._states("guest", "restored"))
+        return {fields["guest"] for fields in recoveries if fields.get("blocked") == "yes"}
 
     @cached_property
     def _in_error(self) -> set[str]:

@@ -344,7 +344,6 @@ class Configuration(Struct, frozen=True, dict=True):
     devices: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     syncs: tuple[ReplicationState, ...] = ()
     recovery_clears: frozenset[str] = RECOVERY_CLEARS
-    apart_rules: tuple[AffinityRule, ...] = ()
     whole: bool = False
     has_all_nodes: bool = False
     """Whether `nodes` comes from the cluster configuration. Otherwise the cluster may have more nodes."""

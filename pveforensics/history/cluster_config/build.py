@@ -77,7 +77,6 @@ def configuration_of_view(view: TimelineIndex) -> Configuration:
         resources=_ha_resources(copies),
         groups=groups,
         rules=guests_bound_to_nodes(valid_rules) if rule_sections is not None else None,
-        apart_rules=tuple(rule for rule in valid_rules if rule.kind == "apart"),
         apart=guests_kept_apart(valid_rules),
         separations=tuple(rule for rule in valid_rules if rule.kind == "apart"),
         together=guests_kept_together(valid_rules),

@@ -19,6 +19,10 @@ from pveforensics.rulepack.clauses import Example
 shipped_pack = cache(load_pack)
 OOM = "kernel: oom-kill:constraint=CONSTRAINT_NONE,nodemask=(null),cpuset=/,mems_allowed=0,global_oom"
 CRM, LRM = "pve-ha-crm[2061]:", "pve-ha-lrm[2300]:"
+GUEST_LIST = """### [beta] qm list ###
+# began 2026-03-14T01:20:00+0000, limit 10 s
+VMID NAME STATUS MEM(MB) BOOTDISK(GB) PID
+"""
 BRINGS_BACK = re.compile("Bring alpha back|power state and console of alpha")
 
 
@@ -107,7 +111,9 @@ class BrokenCluster:
         self._fail(vmid, 15)
 
     def plan(self, pack=None):
-        log = "".join(f"Mar 14 {line[:8]} beta{line[8:]}\n" for line in sorted(self.lines))
+        log = "".join(f"2026-03-14T{line[:8]}+00:00 beta{line[8:]}\n" for line in sorted(self.lines))
+        rows = "".join(f" {vmid} g{vmid} stopped 512 8.00 0\n" for vmid in sorted(set(self.down)))
+        self.files["beta/qm-list.txt"] = GUEST_LIST + rows
         example = Example(name="broken", base="three-nodes", lines={"beta": log}, files=self.files, fires=True)
         case = case_of_example(example, pack or shipped_pack())
         assert not list(repairs_that_protect_data_come_first_and_whole(case))
