@@ -5,7 +5,7 @@ from itertools import islice
 
 from msgspec.structs import replace
 
-from pveforensics.common.marks import MASK
+from pveforensics.common.marks import MASK, WITHHELD
 from pveforensics.history.by_node import remembered
 from pveforensics.history.dependencies.node_defects import (
     NodeDefect,
@@ -63,7 +63,7 @@ def _account_of(view: TimelineIndex, refusal: Event) -> str:
     Names other than root are masked, because people mistype passwords there. The only blocked account is then meant.
     """
     name = refusal.fields.get("user", "")
-    if name and MASK not in name:
+    if name and name not in (MASK, WITHHELD):
         return name if "@" in name else f"{name}@pam"
     blocked = [*islice((user for user in _accounts(view, refusal.node) if user != "root@pam"), 2)]
     return blocked[0] if len(blocked) == 1 and _stated_problem(refusal) in ("disabled", "expired") else ""

@@ -32,7 +32,7 @@ headline:
   since: "has been unavailable"
   now: "is unavailable"
   because: "{part.fields.problem}"
-  consequence: "[[The apt hook {part.fields.hook} edits it.]]"
+  consequence: "[[The apt hook {part.fields.hook} edits it.]][[ {guests} did not start.]]"
   reason: "{part.fields.problem}[[ on {elsewhere}]]"
   weight: 20
 impact: {effect: down, text: "Not started at boot", interrupts: cluster}

@@ -1,0 +1,271 @@
+"""The state of a node shows what is broken, and an unusual setup that works raises no alarm."""
+
+import os
+from datetime import datetime
+
+import pytest
+from cluster_story import write_tree
+from collected_state import DAY, PACK, log, manifest, output
+from invariants import find_contradictions
+from query_outputs import query_output
+
+from pveforensics.pipeline import analyze
+
+UNITS = ("pve-cluster", "pvedaemon", "pvestatd", "pveproxy", "pve-guests", "pvescheduler")
+SCRIPT = "/usr/share/javascript/proxmox-widget-toolkit/proxmoxlib.js"
+STATIC = "iface vmbr0 inet static\n\taddress 10.0.0.11/24\n\tgateway 10.0.0.1\n\tbridge-ports nic0\n"
+ROUTES = "default via 10.0.0.1 dev vmbr0\n10.0.0.0/24 dev vmbr0 proto kernel scope link\n"
+PERL_ERROR = "09:00:20 pveproxy[9]: syntax error at /usr/share/perl5/PVE/API2/Nodes.pm line 41, near x"
+REFUSAL = "10:25:00 pvedaemon[9]: authentication failure; rhost=::ffff:10.0.0.9 user={} msg={}"
+
+
+def epoch(time):
+    return int(datetime.fromisoformat(f"{DAY}T{time}+00:00").timestamp())
+
+
+def query(kind, *rows):
+    return {f"commands/{kind.replace('_', '-')}.txt": query_output("oak", kind, rows, f"{DAY}T10:29:00+0000")}
+
+
+def command(line, text):
+    return {f"commands/{line.replace(' ', '-')}.txt": output(line, text)}
+
+
+def logged(*lines):
+    return {"var/log/syslog": log("08:59:59 kernel: Linux version 6.8.12-4-pve", *lines)}
+
+
+def status(**states):
+    """Return `systemctl status`. Units are active unless they are `failed`, `inactive`, `masked` or `disabled`."""
+    text = ""
+    for unit in UNITS:
+        state = states.get(unit.replace("-", "_"), "active")
+        startup = state if state in ("masked", "disabled") else "enabled"
+        active = f"{state} since Mon {DAY} 09:00:20 UTC; 1h ago" if state in ("active", "failed") else "inactive (dead)"
+        text += f"* {unit}.service\n  Loaded: loaded (/lib/{unit}.service; {startup}; preset: enabled)\n  Active: {active}\n"
+    return command("systemctl status", text)
+
+
+def network(stanza=STATIC, address="inet 10.0.0.11/24", routes=ROUTES, links=("nic0 master vmbr0", "vmbr0 ")):
+    listing = "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 state UNKNOWN\n    inet 127.0.0.1/8 scope host lo\n"
+    for number, (name, _, master) in enumerate((link.partition(" ") for link in links), 2):
+        listing += f"{number}: {name}: <BROADCAST,UP,LOWER_UP> mtu 1500 {master} state UP\n"
+    listing += f"    {address} scope global\n"
+    return {"etc/network/interfaces": stanza, **command("ip address", listing), **command("ip route", routes)}
+
+
+def containers(*nics, states=("running", "running")):
+    files = {}
+    listing = "VMID       Status     Lock         Name\n"
+    for vmid, nic, state in zip((200, 201), nics, states, strict=False):
+        config = f"hostname: web\nnet0: name=eth0,bridge=vmbr0,{nic}\nonboot: {int(vmid == 200)}\nostype: debian\n"
+        files[f"etc/pve/nodes/oak/lxc/{vmid}.conf"] = config
+        listing += f"{vmid}        {state}                 web\n"
+    return files | command("pct list", listing)
+
+
+def firewall(rules="", clients="10.9.0.0/24", last="09:59:00"):
+    config = {"etc/pve/firewall/cluster.fw": f"[OPTIONS]\nenable: 1\n{rules}"}
+    return config | query("web_clients", {"network": clients, "requests": 9, "last": epoch(last)})
+
+
+def unit(name, active, **properties):
+    return {"unit": f"{name}.service", "active": active, "startup": "enabled", **properties}
+
+
+def report_on(folder, changes):
+    """Analyze a healthy node in which some files are replaced."""
+    files = logged() | status() | network() | containers("ip=10.0.0.50/24,gw=10.0.0.1")
+    files |= {"etc/hosts": "127.0.0.1 localhost\n10.0.0.11 oak\n", "etc/timezone": "Etc/UTC\n"} | changes
+    rows = (("ok" if path.startswith("commands/") else "taken", path, "") for path in files)
+    files["collect/manifest.tsv"] = manifest(*rows)
+    write_tree({f"oak/{path}": text.encode() for path, text in files.items()}, folder)
+    for path in files:
+        modified = epoch("10:00:00" if path.endswith(".fw") else "08:00:00" if path.startswith("etc/") else "10:29:00")
+        os.utime(folder / "oak" / path, (modified, modified))
+    case = analyze([str(folder)], PACK)
+    assert find_contradictions(case) == []
+    return case
+
+
+NOT_STARTED = containers("ip=dhcp", states=["stopped"])
+FAULTS = {
+    "masked autostart": (
+        status(pve_guests="masked") | NOT_STARTED,
+        "because pve-guests is masked. CT 200",
+        ["unmask pve-guests", "pct start 200"],
+    ),
+    "ordering cycle": (
+        status(pve_cluster="inactive", pve_guests="failed")
+        | NOT_STARTED
+        | query(
+            "unit_properties",
+            unit("pve-cluster", "inactive", after="rrdcached.service"),
+            unit("rrdcached", "active", after="nas.service"),
+            unit("nas", "active", after="pve-cluster.service"),
+        )
+        | query(
+            "custom_units",
+            {
+                "unit": "nas.service",
+                "path": "/etc/systemd/system/nas.service",
+                "number": 4,
+                "directive": "Before",
+                "value": "cron.service rrdcached.service",
+            },
+        ),
+        "ordering cycle through nas.service kept pve-cluster",
+        ["4cBefore=cron.service /etc/systemd/system/nas.service", "start pve-cluster", "pct start 200"],
+    ),
+    "start that never ends": (
+        status(pve_guests="inactive")
+        | NOT_STARTED
+        | query(
+            "unit_properties",
+            unit("pve-guests", "inactive", job="9", after="nas.service"),
+            unit("nas", "activating", job="8"),
+        ),
+        "pve-guests is waiting for nas.service",
+        ["stop nas.service"],
+    ),
+    "taken port": (
+        status(pveproxy="failed") | query("listening_ports", {"protocol": "tcp", "port": 8006, "process": "nginx"}),
+        "nginx is using port 8006",
+        ["Move nginx", "start pveproxy"],
+    ),
+    "unfinished package": (
+        status(pveproxy="failed")
+        | logged(PERL_ERROR)
+        | query("package_states", {"package": "qemu-server", "status": "unpacked"}),
+        "package qemu-server is only partly installed",
+        ["--no-remove -f install", "start pveproxy"],
+    ),
+    "edited module": (
+        status(pveproxy="failed")
+        | logged(PERL_ERROR)
+        | query(
+            "package_files",
+            {"package": "pve-manager", "path": "/usr/share/perl5/PVE/API2/Nodes.pm", "state": "modified"},
+        ),
+        "an edit broke Nodes.pm",
+        ["--reinstall pve-manager", "start pveproxy"],
+    ),
+    "broken script": (
+        query(
+            "package_files",
+            {"package": "proxmox-widget-toolkit", "path": SCRIPT, "state": "modified", "syntax_error": 9},
+        )
+        | query("apt_hooks", {"path": "/etc/apt/apt.conf.d/patch", "files": SCRIPT}),
+        "an edit broke proxmoxlib.js",
+        ["/etc/apt/apt.conf.d/patch /root/", "--reinstall proxmox-widget-toolkit"],
+    ),
+    "wrong key": (
+        logged(
+            "10:20:00 pveproxy[9]: /etc/pve/local/pveproxy-ssl.key: failed to load local private key (key_file or key) at x"
+        )
+        | query(
+            "certificate_files",
+            {"path": "/etc/pve/local/pveproxy-ssl.pem", "state": "present", "private": "present", "matches": "no"},
+        ),
+        "the key of pveproxy-ssl.pem is for another certificate",
+        ["pveproxy-ssl.key /root/", "restart pveproxy"],
+    ),
+    "firewall without a rule": (firewall(), "unreachable from 10.9.0.0/24", ["--source 10.9.0.0/24"]),
+    "rule in a security group": (
+        firewall("[RULES]\nGROUP strict\n[group strict]\nIN DROP -p tcp -dport 8000:9000\n", "10.0.0.0/24"),
+        "rule in line 6",
+        ["--source 10.0.0.0/24"],
+    ),
+    "expired user": (
+        logged(REFUSAL.format("ada@pve", "user 'ada@pve' access expired"))
+        | query("accounts", {"user": "ada@pve", "expires": 9}),
+        "because the account has expired",
+        ["modify ada@pve --expire 0"],
+    ),
+    "locked root": (
+        logged(
+            "10:25:00 sshd[9]: pam_faillock(sshd:auth): Consecutive login failures for user root account temporarily locked"
+        ),
+        "root@pam has been unable to log in",
+        ["faillock --user root --reset"],
+    ),
+    "wrong clock": (
+        logged(REFUSAL.format("root@pam", "failed 2nd factor"))
+        | command("chronyc tracking", "System time     : 95.0 seconds fast of NTP time\n"),
+        "the clock is 95.0 s fast",
+        ["chronyc makestep"],
+    ),
+    "mistyped gateway": (
+        network(STATIC.replace("y 10.0.0", "y 10.7.0"), routes=ROUTES.partition("\n")[2]),
+        "gateway 10.7.0.1 is outside the subnet 10.0.0.0/24",
+        ["10.7.0.1 in line 3", "ifreload -a"],
+    ),
+    "no lease": (
+        network("iface vmbr0 inet dhcp\n\tbridge-ports nic0\n", "inet6 fe80::1/64", ""),
+        "vmbr0 has received no address from DHCP",
+        ["DHCP server"],
+    ),
+    "renamed port": (
+        network(links=("nic1 ", "vmbr0 ")) | command("ip neigh", "10.0.0.1 dev vmbr0 FAILED\n"),
+        "port nic0",
+        ["Replace nic0 with nic1", "ifreload -a"],
+    ),
+    "address of the node": (containers("ip=10.0.0.11/24"), "node oak uses the same IP address", ["pct set 200"]),
+    "copied MAC address": (containers(*["hwaddr=BC:24:11:00:00:01"] * 2), "the same MAC address", ["pct set 201"]),
+}
+
+
+@pytest.mark.parametrize(("changes", "cause", "corrections"), FAULTS.values(), ids=FAULTS)
+def test_the_headline_names_the_broken_part_and_one_repair_corrects_it(tmp_path, changes, cause, corrections):
+    case = report_on(tmp_path, changes)
+    assert cause in case.summary.headline
+    assert (case.summary.status, case.summary.other_problems) == ("ongoing", ())
+    (repair,) = case.repairs
+    remaining = "\n".join(f"{step.text} {step.command}" for step in repair.steps)
+    for correction in corrections:
+        assert correction in remaining
+        remaining = remaining.partition(correction)[2]
+
+
+UNUSUAL = {
+    "DHCP": network("iface vmbr0 inet dhcp\n\tbridge-ports nic0\niface usb0 inet dhcp\n"),
+    "IPv6 only": network(
+        "iface vmbr0 inet6 static\n\taddress fd00::11/64\n\tgateway fe80::1\n\tbridge-ports nic0\n",
+        "inet6 fd00::11/64",
+        "",
+    )
+    | {"etc/hosts": "127.0.0.1 localhost\nfd00:0::11 oak\n"},
+    "VLAN on a bond": network(
+        "iface bond0\n\tbond-slaves nic0\niface vmbr0\n\tbridge-ports bond0\niface vmbr0.5\n\taddress 10.0.0.11/24\n\tgateway 10.0.0.1\n",
+        routes=ROUTES.replace("vmbr0", "vmbr0.5"),
+        links=("nic0 master bond0", "bond0 master vmbr0", "vmbr0 ", "vmbr0.5@vmbr0 "),
+    )
+    | containers("ip=10.0.0.11/24,tag=6"),
+    "gateway of a hosting provider": network(STATIC.replace("/24", "/32"), "inet 10.0.0.11/32"),
+    "stopped clone": containers(*["ip=10.0.0.50/24"] * 2, states=("running", "stopped")),
+    "harmless edit": query("package_files", {"package": "proxmox-widget-toolkit", "path": SCRIPT, "state": "modified"}),
+    "guests started manually": status(pve_guests="disabled"),
+    "firewall admits one workstation": firewall("[ALIASES]\npc 10.9.0.20\n[IPSET management]\ndc/pc\n"),
+    "firewall has a rule": firewall(
+        "[RULES]\n|IN DROP\nIN ACCEPT -source +sdn/office -p tcp -dport 22,8006\nIN DROP\n"
+    ),
+    "clients get past the firewall": firewall(last="10:28:00"),
+    "mistyped password": logged(REFUSAL.format("root@pam", "Authentication failure")),
+    "root is disabled for safety": logged(
+        REFUSAL.format("root@pam", "user 'root@pam' is disabled"),
+        "10:26:00 pvedaemon[9]: <root@pam> successful auth for user 'ada@pve'",
+    ),
+}
+
+
+@pytest.mark.parametrize("changes", UNUSUAL.values(), ids=UNUSUAL)
+def test_an_unusual_setup_that_works_is_no_failure(tmp_path, changes):
+    case = report_on(tmp_path, changes)
+    assert (case.summary.status, case.requirements) == ("no_failure", ())
+
+
+def test_an_all_clear_states_its_scope(tmp_path):
+    facts = {fact.topic: fact for fact in report_on(tmp_path, firewall(clients="10.0.0.0/24")).summary.facts}
+    assert facts["working"].answer == "The guest that should be running, bridges and services."
+    assert facts["not_checked"].answer.startswith("Storages, the gateway, the time source, package files, the inside")
+    assert facts["not_checked"].detail == "The firewall of oak admits the web interface only from 10.0.0.0/24."
