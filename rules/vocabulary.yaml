@@ -124,7 +124,7 @@ states:
     switch_lost: {fields: interface count}
     renamed: {fields: user needs purpose chain defect expected actual problem former guests sids types storages clustered, shown_by: guest_config}
     misaddressed: {fields: user needs purpose chain defect expected actual problem number new_line, shown_by: ip_addresses}
-    without_route: {fields: user needs purpose chain defect expected actual problem basis iface file number gateway subnet clustered sids, shown_by: ip_routes}
+    without_route: {fields: user needs purpose chain defect expected actual problem basis iface file number gateway subnet port clustered sids, shown_by: ip_routes}
     without_time: {fields: user needs purpose chain defect expected actual problem, shown_by: chrony_sources}
     without_link_address: {fields: user needs purpose chain defect expected actual problem address redundant iface file number, shown_by: ip_addresses}
     address_conflict: {fields: user needs purpose defect actual basis address family bridge users newest owner key nic type vmid disconnected sids, shown_by: qm_list pct_list}
@@ -236,7 +236,7 @@ states:
     short: {fields: killed count closed_by has_zfs}
 
   bridge:
-    without_port: {fields: bridge port how unconfigured unused guests partly count closed_by}
+    without_port: {fields: bridge port how unconfigured successor iface file number unused guests partly count closed_by}
     cuts_off_guests: {fields: bridge how port tag vlans guests, shown_by: ip_addresses}
 
   card:

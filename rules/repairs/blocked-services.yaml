@@ -1,16 +1,18 @@
 id: blocked-services
 rules: [services-blocked]
-answers: [daemon-crashed, daemon-start-limit, unit-in-bad-state, ordering-cycle, perl-modules-broken, package-missing, broken-upgrade, proxy-without-certificate]
+answers: [daemon-crashed, daemon-start-limit, unit-in-bad-state, ordering-cycle, perl-modules-broken, package-missing, broken-upgrade, proxy-without-certificate, guest-not-running]
 subject: "{part.fields.needs}"
 stage: quorum
 goal: Restore the Proxmox VE services[[ on {node}]]. Use the console if SSH refuses your key.
 cautions:
-  - text: Do not reboot {node} before the package is repaired, and do not confirm a removal of proxmox-ve.
+  - text: Do not let apt remove proxmox-ve to resolve the conflict.
     when: part.fields.problem=package_unfinished|package_removed
+forbids:
+  - {text: apt-get install -f, when: part.fields.problem=package_unfinished|package_removed}
 steps:
   - role: change
     when: part.fields.problem=package_unfinished
-    text: Complete the installation of {part.fields.package}[[, which needs {part.fields.lacks}]]. This restarts services.
+    text: Complete the installation of {part.fields.package}[[, which needs {part.fields.lacks}]]. Move any running HA guests off the node first, because this can restart the cluster services.
     on: "{node}"
     command: ["dpkg --configure -a || true", apt-get update, apt-get --no-remove -f install]
   - role: change

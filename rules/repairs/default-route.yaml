@@ -32,8 +32,12 @@ steps:
     command: ifquery --list; systemctl is-enabled networking
     expect: no error, a list that has {route.fields.iface}, and `enabled`.
     otherwise: Correct the reported line, add `auto {route.fields.iface}` to {route.fields.file}, or enable the service. If the commands are missing, install ifupdown2.
-  - {include: before-power-on, when: route.fields.problem=no_address}
+  - {include: before-power-on, when: route.fields.problem=no_address|no_link}
   - role: change
+    when: route.fields.problem=no_link
+    text: Restore the cable and the switch port of {route.fields.port}.
+  - role: change
+    unless: route.fields.problem=no_link
     text: Apply the network configuration.
     on: "{node}"
     command: ifreload -a
@@ -42,7 +46,7 @@ steps:
     on: "{node}"
     command: ip route show default; ip -6 route show default; ip neigh
     expect: a default route whose gateway is not listed as `FAILED`.
-  - {include: after-power-on, when: route.fields.problem=no_address}
+  - {include: after-power-on, when: route.fields.problem=no_address|no_link}
 cautions:
   - text: Do not change an address that corosync.conf uses without changing that file too. The node would lose quorum.
     when: route.fields.clustered

@@ -3,8 +3,6 @@ rules: [guests-under-former-name]
 stage: quorum
 starts: node_waits
 goal: Make the guests of {renamed.fields.former} available again.
-cautions:
-  - Do not recreate these guests or delete their disks. The rename does not affect their data.
 steps:
   - role: change
     when: renamed.fields.clustered

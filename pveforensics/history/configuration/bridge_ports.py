@@ -5,15 +5,16 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.history.cluster_config import Configuration
-from pveforensics.history.cluster_config.interfaces import GUEST_PORT, network_of
+from pveforensics.history.cluster_config.interfaces import GUEST_PORT, NodeNetwork, network_of
 from pveforensics.history.configuration.cut_off_guests import GuestsBehindPorts
 from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.dependencies.network_users import is_spare_bridge
+from pveforensics.history.dependencies.node_defects import locate_option
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import NodeEpisodes
 from pveforensics.model import ClosedBy, Event, Interval, Snapshot, join_names
-from pveforensics.model.dependencies import DefectKind, ResourceKind
+from pveforensics.model.dependencies import DefectKind, ResourceKind, UnmetRequirement
 from pveforensics.timebase import FOREVER_US, SECOND
 
 _STATE = "without_port"
@@ -91,6 +92,16 @@ def _listed_losses(view: TimelineIndex, node: str) -> Iterator[Interval]:
             "port": unmet.resource.name,
             "how": _HOW_BY_DEFECT[unmet.defect.kind],
             "unconfigured": join_names(unmet.defect.similar),
+            **_correction(network, unmet),
         }
         lines = distinct_lines(network.live[bridge].evidence, *unmet.evidence)
         yield Interval(f"bridge:{bridge}@{node}", _STATE, None, None, fields, lines)
+
+
+def _correction(network: NodeNetwork, unmet: UnmetRequirement) -> dict[str, str]:
+    """Return the likely `successor` of a missing NIC, and the line to change. Both names go into a sed script."""
+    master = network.stanzas.get(unmet.chain[-1].user.name)
+    successor = next(iter(unmet.defect.similar), "")
+    if master is None or not (unmet.resource.name.isalnum() and successor.isalnum()):
+        return {}
+    return {**locate_option(master, master.ports_key), "successor": successor}

@@ -8,6 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_config import Configuration, Guest
 from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.dependencies.node_defects import NodeDefect, NodeFunction, last_boot_start, listed_status
+from pveforensics.history.dependencies.node_network import is_gateway_responding
 from pveforensics.history.dependencies.references import parse_properties
 from pveforensics.history.dependencies.service_table import AUTOSTART, SERVICES
 from pveforensics.history.dependencies.services import UNIT_OF_FUNCTION
@@ -17,7 +18,7 @@ from pveforensics.history.options import is_set
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_requests import requests_between
 from pveforensics.model import Interval
-from pveforensics.model.dependencies import Resource, ResourceKind, UnmetRequirement
+from pveforensics.model.dependencies import DefectKind, Resource, ResourceKind, UnmetRequirement
 from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, Instant
 
@@ -70,14 +71,35 @@ def _lost_network(view: TimelineIndex, node: str, guests: Sequence[Guest]) -> It
     broken = dependencies_of_view(view).unmet(NodeFunction.NETWORK.on(node))
     if not broken:
         yield from (_as_state("without_time", *found) for found in _find_defects(view, NodeFunction.CLOCK.on(node)))
-    if any(unmet.resource.kind is ResourceKind.NIC and len(unmet.chain) > 1 for unmet in broken):
-        return
+    for unmet in broken:
+        if unmet.resource.kind is ResourceKind.NIC and unmet.defect.actual == "NO-CARRIER":
+            yield from _lost_carrier(view, unmet, guests)
+            return
+        if (
+            unmet.resource.kind is ResourceKind.NIC
+            and len(unmet.chain) > 1
+            and unmet.defect.kind is not DefectKind.DOWN
+        ):
+            return  # The bridge that lacks this port has a state of its own.
     for unmet, defect in _find_defects(view, NodeFunction.NETWORK.on(node)):
         running = (guest for guest in guests if defect.problem == "silent" and listed_status(view, guest) == "running")
         behind = (guest.sid for guest in running if _uses_gateway(guest, defect.facts["gateway"]))
         yield _as_state(
             "without_route", unmet, defect, sids=" ".join(behind), clustered="yes" if node in view.numbered else ""
         )
+
+
+def _lost_carrier(view: TimelineIndex, unmet: UnmetRequirement, guests: Sequence[Guest]) -> Iterator[Interval]:
+    """Yield an uplink without a carrier, unless the log or the guests behind it already report that."""
+    port = unmet.resource
+    interfaces = {resource.name for resource in unmet.resources}
+    has_guests = any(guest.bridges & interfaces and listed_status(view, guest) == "running" for guest in guests)
+    booted = last_boot_start(view, port.node)
+    losses = view.events_with(port.node, "ifname", port.name, "nic_link_down")
+    is_logged = any(booted is None or booted.us <= at.us for at, _ in losses)
+    if not has_guests and not is_logged and is_gateway_responding(view, port.node) is not True:
+        defect = NodeDefect(unmet.defect.kind, unmet.defect.expected, unmet.defect.actual, problem="no_link")
+        yield _as_state("without_route", unmet, defect, port=port.name)
 
 
 def _uses_gateway(guest: Guest, gateway: str) -> bool:

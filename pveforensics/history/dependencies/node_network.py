@@ -34,6 +34,7 @@ def uplink_of(network: NodeNetwork) -> Stanza | None:
     stanzas = [stanza for stanza in network.stanzas.values() if "vrf" not in stanza.options]
     static = sorted((stanza for stanza in stanzas if stanza.gateway), key=lambda stanza: ":" in stanza.gateway)
     dynamic = [stanza for stanza in stanzas if stanza.options.get("method") == "dhcp"]
+    dynamic.sort(key=lambda stanza: stanza.name not in network.live_ips.values())
     return next(iter(static + dynamic), None)
 
 

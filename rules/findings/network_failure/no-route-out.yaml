@@ -4,6 +4,7 @@ title: "{node} has no working default route"
 summary: "{node} cannot reach other networks because {route.fields.problem}."
 phrases:
   route.fields.problem:
+    no_link: "{route.fields.port} has no link"
     no_address: "{route.fields.iface} does not have its address {route.fields.expected}"
     no_lease: "{route.fields.iface} has received no address from DHCP"
     no_route: "the default route through gateway {route.fields.gateway} is missing"

@@ -32,7 +32,7 @@ def command(line, text):
 
 
 def logged(*lines):
-    return {"var/log/syslog": log("08:59:59 kernel: Linux version 6.8.12-4-pve", *lines)}
+    return {"var/log/syslog": log("08:59:59 kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP", *lines)}
 
 
 def status(**states):
@@ -204,6 +204,12 @@ FAULTS = {
         network("iface vmbr0 inet dhcp\n\tbridge-ports nic0\n", "inet6 fe80::1/64", ""),
         "vmbr0 has received no address from DHCP",
         ["DHCP server"],
+    ),
+    "no carrier": (
+        {path: text.replace("nic0: <", "nic0: <NO-CARRIER,") for path, text in network().items()}
+        | command("pct list", ""),
+        "nic0 has no link",
+        ["cable and the switch port of nic0"],
     ),
     "renamed port": (
         network(links=("nic1 ", "vmbr0 ")) | command("ip neigh", "10.0.0.1 dev vmbr0 FAILED\n"),

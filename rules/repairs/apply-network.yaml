@@ -1,0 +1,15 @@
+id: apply-network
+steps:
+  - {include: before-power-on}
+  - role: change
+    text: Apply the network configuration.
+    on: "{node}"
+    command: ifreload -a
+    acts: [reconnect nodes]
+  - role: verify
+    text: Verify the ports of the bridge.
+    on: "{node}"
+    command: bridge link
+    expect: "`state forwarding` for the uplink, and for the port of each running guest."
+    otherwise: Check the cable. If the port of a guest is missing, shut that guest down and start it again.
+  - {include: after-power-on}

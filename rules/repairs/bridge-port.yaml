@@ -1,0 +1,40 @@
+id: bridge-port
+rules: [bridge-without-port]
+unless: loss.fields.unused
+subject: "{loss.fields.bridge} {node}"
+stage: quorum
+goal: Restore the uplink of {loss.fields.bridge}[[ on {node}]]. Use the console, because the connection may drop.
+steps:
+  - role: check
+    when: loss.fields.successor
+    text: Check that {loss.fields.successor} is the NIC with the cable of {loss.fields.port}.
+    on: "{node}"
+    command: ip link set {loss.fields.successor} up; sleep 5; ip -br link show {loss.fields.successor}
+    allow: {checkdiagnose: an unused NIC shows its carrier only once it is up}
+    expect: "`LOWER_UP`."
+    otherwise: Repeat this for the other unused NICs in `ip -br link`, and use that name in the next step.
+  - role: change
+    when: loss.fields.successor
+    text: Replace {loss.fields.port} with {loss.fields.successor} in {loss.fields.file}[[, where line {loss.fields.number} makes it a port]].
+    on: "{node}"
+    command: sed -i s/\\b{loss.fields.port}\\b/{loss.fields.successor}/g {loss.fields.file}
+  - role: check
+    when: loss.fields.how=absent
+    unless: loss.fields.successor
+    text: Find the current name of the NIC.
+    on: "{node}"
+    command: ip -br link
+    expect: a NIC that /etc/network/interfaces does not list.
+    otherwise: Stop. Check with `lspci -k` that the NIC is present, has a driver and is not passed through to a guest.
+  - role: change
+    when: loss.fields.how=absent
+    unless: loss.fields.successor
+    text: Replace {loss.fields.port} in /etc/network/interfaces with that name.
+    on: "{node}"
+  - {include: apply-network}
+examples:
+  - name: only the log is known
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha networking[139]: error: vmbr0: bridge port enp2s0 does not exist
+    expect: {commands: [ip -br link, ifreload -a], never: [sed]}
