@@ -9,7 +9,7 @@ programs: >-
   postqueue printf proxmox-boot-tool ps pve-efiboot-tool
   pve-firewall pvecm pvenode pveperf pveproxy pvereport pvesh pvesm pvesr pveversion pvs qm qmrestore readlink rm sed showmount smartctl sort
   sqlite3 ss ssh stat sync sysctl systemctl systemd-analyze systemd-delta systemd-tmpfiles tail tar tee test timedatectl timeout touch tr
-  chage faillock ifquery passwd pveum sleep true umount uname uniq update-initramfs uptime vgs vzdump wc xargs zfs zpool
+  chage faillock ifquery passwd pveum true umount uname uniq update-initramfs uptime vgs vzdump wc xargs zfs zpool
 
 # These commands need a `caution` that explains the risk. In a user's pack, only the `strict` entries are errors.
 # Do not add that key to further entries, because packs that pass today would then fail.

@@ -194,6 +194,7 @@ class _Plan:
         conditions: RepairFacts = {
             "prohibition": self._prohibitions.reason_against(commands),
             "obstacle": obstacles[-1].title.rstrip(".") if obstacles and not before else "",
+            "follows_repair": bool(before),
             "waits_for_repair": any(need in draft.writer.unfinished for need, draft in before.items()),
             "is_ha": facts["is_ha"] and not any(map(suspends_ha, before)),
         }

@@ -5,13 +5,17 @@ subject: "{loss.fields.bridge} {node}"
 stage: quorum
 goal: Restore the uplink of {loss.fields.bridge}[[ on {node}]]. Use the console, because the connection may drop.
 steps:
+  - role: change
+    when: loss.fields.successor
+    text: Bring up the unused NIC {loss.fields.successor}.
+    on: "{node}"
+    command: ip link set {loss.fields.successor} up
   - role: check
     when: loss.fields.successor
-    text: Check that {loss.fields.successor} is the NIC with the cable of {loss.fields.port}.
+    text: Check that it has the cable of {loss.fields.port}.
     on: "{node}"
-    command: ip link set {loss.fields.successor} up; sleep 5; ip -br link show {loss.fields.successor}
-    allow: {checkdiagnose: an unused NIC shows its carrier only once it is up}
-    expect: "`LOWER_UP`."
+    command: ip -br link show {loss.fields.successor}
+    expect: "`LOWER_UP` within a few seconds."
     otherwise: Repeat this for the other unused NICs in `ip -br link`, and use that name in the next step.
   - role: change
     when: loss.fields.successor

@@ -5,7 +5,7 @@ goal_many: Start {subjects}.
 cautions:
   - text: Leave {every_guest} stopped if someone powered it off on purpose from inside.
     when: ended_as=ended
-    unless: stays_down=start_at_boot_failed|start_failed
+    unless: [stays_down=start_at_boot_failed|start_failed, follows_repair]
 steps:
   - include: start-guest-if-safe
 examples:
