@@ -9,7 +9,7 @@ from pveforensics.model import History, Interval, cite_sample
 _FULL_PERCENT = 90
 """A failed backup removes its partial archive, so the samples often miss the last percent."""
 _LEAST_RISE_PERCENT = 5
-_MARGIN_S = 60
+_MARGIN_S = 120  # This includes the first average of a whole minute after a failure.
 _LOOKED_BACK_S = 1800
 
 

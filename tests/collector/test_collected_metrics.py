@@ -1,6 +1,10 @@
 """Which metrics `collect` takes, and from which node."""
 
+import contextlib
+import shutil
+import socketserver
 import tarfile
+import threading
 
 from fake_node import QUIET, tree
 from metric_files import DB, JOURNAL
@@ -80,3 +84,29 @@ def test_logs_have_priority_and_a_long_journal_keeps_its_end(make_node):
     assert len(files[f"alpha/{JOURNAL}"]) < 100_000
     assert files[f"alpha/{JOURNAL}"].endswith(b"update newest\n")
     assert b"older samples were left out" in files["alpha/collect/manifest.tsv"]
+
+
+class PendingSamples(socketserver.StreamRequestHandler):
+    """Responds like an rrdcached that holds two samples of each node and none of any other subject."""
+
+    def handle(self):
+        for request in self.rfile:
+            has_samples = request.startswith(b"PENDING /") and b"-node/" in request
+            self.wfile.write(
+                b"2 updates pending\n1773565700:1\n1773565710:2\n" if has_samples else b"-1 No such file\n"
+            )
+
+
+def test_without_a_journal_the_samples_in_the_memory_of_rrdcached_are_taken(make_node):
+    node = make_node(stubs={**QUIET, "perl": f'exec {shutil.which("perl")} "$@"'})
+    for series in ("pve2-node/alpha", "pve2-vm/100"):
+        add_file(node.root, f"{DB}/{series}", size=100)
+    (node.root / "run").mkdir(exist_ok=True)
+    with contextlib.chdir(node.root):  # The absolute path may be too long for a socket.
+        daemon = socketserver.UnixStreamServer("run/rrdcached.sock", PendingSamples)
+    with daemon:
+        threading.Thread(target=daemon.handle_request, daemon=True).start()
+        files = read_archive(node.bundle("pending.tgz"))
+    (journal,) = (text.decode() for name, text in files.items() if "/rrd.journal." in name)
+    samples = [line.rpartition(f"/{DB}/")[2] for line in journal.splitlines()]
+    assert samples == ["pve2-node/alpha 1773565700:1", "pve2-node/alpha 1773565710:2"]

@@ -84,12 +84,42 @@ choose_journals() {
     done <"$work/sorted"
 }
 
+# take_pending KIB: Save the samples that rrdcached holds only in memory, which are those of the last five minutes if it
+# has no journal. Unlike a flush, this request writes nothing.
+take_pending() {
+    for socket in run/rrdcached.sock var/run/rrdcached.sock ''; do [ ! -S "$socket" ] || break; done
+    [ -n "$socket" ] && [ "$1" -gt 0 ] || return 0
+    path=$RRDCACHED/journal/rrd.journal.$(date +%s).pending
+    mkdir -p "$base/${path%/*}"
+    # shellcheck disable=SC2016  # Perl expands them
+    bounded 10 "$base/$path" /dev/null perl -MCwd=abs_path -MIO::Socket::UNIX -e '
+        my ($socket, $database, $room, $node) = @ARGV;
+        my $daemon = IO::Socket::UNIX->new(Peer => $socket) or exit 1;
+        my @series = $node ? "pve*-node*/$node" : qw(pve*-node*/* pve*-storage*/*/* pve*-vm*/*);
+        for my $file (grep { !/\s/ } map { abs_path($_) } map { glob "$database/$_" } @series) {
+            print $daemon "PENDING $file\n";
+            my ($count) = <$daemon> =~ /^(\d+)/ or next;
+            my $updates = join "", map { "update $file " . <$daemon> } 1 .. $count;
+            $room -= length $updates;
+            last if $room < 0;
+            print $updates;
+        }' "$socket" "$RRDCACHED/db" $(($1 * 1024)) "${own_metrics_kib:+$node}"
+    if [ -s "$base/$path" ]; then
+        note part "$path" 'the samples in the memory of rrdcached, which has no journal'
+        allowance=$((allowance - $(find "$base/$path" -printf %k)))
+    else
+        rm -f "$base/$path"
+    fi
+}
+
 # Select the metrics within what the logs have left of the size limit. Each kind leaves room for the following ones.
 metrics() {
     [ -d "$RRDCACHED" ] || return 0
     allowance=${own_metrics_kib:-$RECORDER_KIB}
     [ "$allowance" -le $((most - taken)) ] || allowance=$((most - taken))
     choose_journals $((allowance / 3))
+    # The journal of Proxmox VE 8 remains after an upgrade, so only a recent one counts.
+    if [ -z "$(find "$RRDCACHED/journal" -name 'rrd.journal.*' -mmin -5 2>/dev/null)" ]; then take_pending $((allowance / 3)); fi
     if [ -n "$own_metrics_kib" ]; then
         choose_series node "$allowance" -name "$node"
         note 'left out' "$RRDCACHED/db" 'another node was asked for the metrics of the other nodes, the guests and the storages'

@@ -41,6 +41,7 @@ _MOST_STORAGES = 2
 _FINE_PERIOD_S = 3600
 _COARSE_PERIOD_S = 12 * 3600
 _USUAL_PERIOD_S = 3 * 86400
+_MINUTE_S = 60
 _HALF_HOUR_S = 1800
 _STORAGE_DELAY_S = 15
 """A write fails at once, but only the next sample shows that the storage is full."""
@@ -142,9 +143,9 @@ class _LeadUpMaker:
         members = (self._findings[member] for member in (summary.head, *self._members.get(summary.incident, ())))
         names = dict.fromkeys(name for finding in members if node in finding.nodes for name in finding.storages)
         is_about_storage = bool(self._findings[summary.head].storages)
-        until = period.failure.plus(_STORAGE_DELAY_S)
         for name in islice(names, _MOST_STORAGES):
             samples, earlier = self._read(MetricSubject("storage", name, node), period)
+            until = _first_sample_after(samples, period.failure)
             for course in _follow_gauges((STORAGE,), samples, earlier, period.start, until):
                 if is_about_storage or course.behavior is not Behavior.UNREMARKABLE:
                     yield _ChartDraft(f"Storage {name}", [course])
@@ -189,6 +190,13 @@ def _failure_time(summary: IncidentSummary, head: Finding) -> Instant | None:
     """Return when an incident's main failure happened. A task fails at its end."""
     is_task = head.start is not None and head.start.meaning is Meaning.TASK_START
     return head.end if is_task and head.end else summary.start
+
+
+def _first_sample_after(samples: Sequence[MetricSample], failure: Instant) -> Instant:
+    """Return by when the samples show the usage at a failure. Without a journal, that takes a whole further minute."""
+    sampled = failure.plus(_STORAGE_DELAY_S)
+    minutes = (sample for sample in samples if sample.is_average and sample.resolution_s <= _MINUTE_S)
+    return next((minute.at for minute in minutes if 0 <= minute.start.seconds_since(failure) < _MINUTE_S), sampled)
 
 
 def _follow_gauges(

@@ -13,6 +13,7 @@ from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.nodes import NodeDeath, losses_by_start, may_have_gone_down
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_explanations import end_of_logs_us
+from pveforensics.metrics.columns import HEARTBEAT_S
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity, SampleRun
 from pveforensics.model import BootManner, ClosedBy, Evidence, Interval, cite_sample
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
@@ -63,6 +64,7 @@ class SampledGuest:
         self._stays = stays
         self._deaths = deaths
         subject = MetricSubject("guest", guest.partition(":")[2])
+        self._subject = subject
         store = view.timeline.metric_store
         until_us = end_of_logs_us(view) + _ROUND_US
         self._runs = [run for run in store.runs(subject) if run.first.at.us <= until_us]
@@ -166,7 +168,19 @@ class SampledGuest:
         returns = [(run.first.at, run.first) for run in self._runs if run.first.is_running]
         if down.fields["end_basis"] != "start_logged":
             returns += _starts_by_uptime(self._statuses)
+        if down.fields["end_basis"] in ("", "seen_running") and (average := self._first_running_average(down)):
+            returns.append((average.at, average))
         return sorted(returns, key=lambda found: found[0].us)
+
+    def _first_running_average(self, down: Interval) -> MetricSample | None:
+        """Return the first minute of a downtime in which the guest ran, for the times that no journal covers."""
+        if down.start is None:
+            return None
+        # Until then, the old process may have run, and rrdtool may have bridged the gap after it.
+        since = down.start.plus(int(down.fields["lag_s"]) + HEARTBEAT_S + _PROVING_S)
+        until = min(filter(None, (down.end, Instant(end_of_logs_us(self._view)))))
+        samples = self._view.timeline.metric_store.samples(self._subject, since, until, coarsest_s=_PROVING_S)
+        return next((sample for sample in samples if sample.is_average and sample.is_running), None)
 
     def _unlogged_downtime(self, gap: _SampleBreak) -> Interval | None:
         """Return the downtime in a break, or None if there is no second witness."""
