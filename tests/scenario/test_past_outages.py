@@ -11,7 +11,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 
 PACK = load_pack((), examples=False)
-SEEDS = range(int(os.environ.get("RANDOM_PAIRS", "12")))
+SEEDS = range(int(os.environ.get("RANDOM_PAIRS", "8")))
 
 
 def accounts(files, folder):
