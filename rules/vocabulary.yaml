@@ -38,6 +38,7 @@ files:  # Display names of files, keyed by the type of command output or configu
   hosts: /etc/hosts
   interfaces: /etc/network/interfaces
   ha_rules: /etc/pve/ha/rules.cfg
+  ha_status: output of `ha-manager status`
   ha_groups: /etc/pve/ha/groups.cfg
   datacenter: /etc/pve/datacenter.cfg
   storage_cfg: /etc/pve/storage.cfg
@@ -134,6 +135,7 @@ states:
     locked_out: {fields: user needs purpose chain defect expected actual problem account login}
     quorum_forced: {fields: votes needed members}
     bearing: {fields: guests, seen_by: any}
+    removed: {seen_by: any}
     kept_fenced: {seen_by: any}
     fallen_in_turn: {fields: guest}
     kernel_fault: {fields: function module comm kernel rebooted}
@@ -174,6 +176,8 @@ states:
     dead: {fields: age_s source startup closed_by, seen_by: any}
     silent: {fields: age_s source startup closed_by, seen_by: any}
     disarmed: {seen_by: any}
+    left_disarmed: {seen_by: any}
+    left_in_maintenance: {shown_by: ha_status}
     flagged: {fields: role status quorate, seen_by: any}
     restart_stalled: {fields: stage guests task closed_by, seen_by: any}
     active: {fields: armed regained to closed_by}
@@ -213,6 +217,7 @@ states:
     restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten blocked saved saved_in job_basis closed_by, seen_by: any}
     on_unused_replica: {fields: guest node_before node_after jobid, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
+    kept_apart: {fields: guest other rule, shown_by: ha_rules}
     failback: {fields: guest to by id, shown_by: ha_resources}
     doubled: {fields: guest vmid other by kept surplus rejoined forced basis wait, seen_by: any}
     unresponsive: {fields: guest sporadic backing_up count closed_by}

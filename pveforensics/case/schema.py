@@ -470,6 +470,7 @@ class NodeAtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     state: str = "unknown"
     since: Time = None
     absent: bool = False
+    removed: bool = False
     evidence: list[str] = []
 
 

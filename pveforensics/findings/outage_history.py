@@ -50,10 +50,11 @@ class ResourceOutage(Struct, frozen=True):
 class OutageHistory:
     """The outages of all resources, for lookups by finding."""
 
-    def __init__(self, intervals: Iterable[Interval], node_periods: Mapping[str, Sequence[NodePeriod]]) -> None:
+    def __init__(self, intervals: Sequence[Interval], node_periods: Mapping[str, Sequence[NodePeriod]]) -> None:
         outages = list(filter(None, map(_read_outage, intervals)))
+        removed_us = {state.node: state.start.us for state in intervals if state.state == "removed" and state.start}
         for node, periods in node_periods.items():
-            outages += _outages_of_node(node, periods)
+            outages += _outages_of_node(node, periods, removed_us.get(node, FOREVER_US))
         outages.sort(key=lambda outage: outage.start_us)
         self._by_resource = {
             resource: SpanIndex(_join_relapses(own), lambda outage: (outage.start_us - _LEAD_UP_US, outage.end_us))
@@ -124,8 +125,8 @@ def _read_outage(state: Interval) -> ResourceOutage | None:
     return None
 
 
-def _outages_of_node(node: str, periods: Sequence[NodePeriod]) -> Iterator[ResourceOutage]:
-    """Yield each time from a bad state of a node until it was online again."""
+def _outages_of_node(node: str, periods: Sequence[NodePeriod], removed_us: int) -> Iterator[ResourceOutage]:
+    """Yield each time from a bad state of a node until it was online again or was removed."""
     bad: list[NodePeriod] = []
     for period in periods:
         if period.start is None:
@@ -136,7 +137,7 @@ def _outages_of_node(node: str, periods: Sequence[NodePeriod]) -> Iterator[Resou
             yield _outage_of_periods(node, bad, period.start.us)
             bad = []
     if bad:
-        yield _outage_of_periods(node, bad, FOREVER_US)
+        yield _outage_of_periods(node, bad, removed_us)
 
 
 def _outage_of_periods(node: str, bad: Sequence[NodePeriod], end_us: int) -> ResourceOutage:

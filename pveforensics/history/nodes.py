@@ -610,7 +610,7 @@ def nodes_missed_by_crm(view: TimelineIndex) -> Sequence[NodeDeath]:
             lag_s=WATCHDOG_S,
         )
         for at, event in sorted(view.events_of_all("crm_node_state_changed"), key=lambda each: each[0].us)
-        if (event.fields.get("from"), event.fields.get("to")) == ("online", "unknown")
+        if event.fields.get("from") in ("online", "maintenance") and event.fields.get("to") == "unknown"
     ]
 
 

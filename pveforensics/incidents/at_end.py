@@ -8,6 +8,7 @@ from pveforensics.history.last_period import CURRENT_US, node_at_end
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_current_failed_start, is_failure
 from pveforensics.incidents.guests_at_end import find_guests_at_end, find_nodes_of_guests
+from pveforensics.incidents.recovery import has_gone_with_its_nodes
 from pveforensics.incidents.start_times import first_seen, mark_starts
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
@@ -33,7 +34,7 @@ def add_state_at_end(case: Case) -> Case:
     """
     case = mark_starts(case)
     index = CaseIndex(case)
-    nodes = tuple(node_at_end(index.nodes[name]) for name in sort_names(index.nodes))
+    nodes = tuple(_state_of_node(index, name) for name in sort_names(index.nodes))
     by_name = {node.name: node for node in nodes}
     ongoing = [finding for finding in case.findings if _persists(index, finding, by_name)]
     guests = find_guests_at_end(index, nodes, ongoing)
@@ -51,6 +52,15 @@ def add_state_at_end(case: Case) -> Case:
     ongoing_ids = unresolved.union(at_end.ongoing)
     at_end = replace(at_end, ongoing=tuple(each.id for each in findings if each.id in ongoing_ids))
     return replace(case, findings=findings, at_end=at_end)
+
+
+def _state_of_node(index: CaseIndex, name: str) -> NodeAtEnd:
+    """Return the last state of a node. One that was removed after it had left is neither down nor missing."""
+    node = node_at_end(index.nodes[name])
+    removals = index.intervals(f"node:{name}", "removed")
+    if not removals or not (node.is_unavailable or node.state is NodeState.UNKNOWN):
+        return node
+    return NodeAtEnd(name, since=removals[0].start, evidence=removals[0].evidence, removed=True)
 
 
 def _time_of_states(index: CaseIndex, nodes: Iterable[NodeAtEnd]) -> Instant | None:
@@ -72,6 +82,8 @@ def _persists(index: CaseIndex, finding: Finding, nodes: Mapping[str, NodeAtEnd]
     """
     is_open = finding.end is None and finding.recovered_by is None and finding.course is not Course.EVENT
     if not is_open or not is_failure(finding) or finding.confidence < POSSIBLE:
+        return False
+    if has_gone_with_its_nodes(finding, nodes):
         return False
     # Command output and configuration show the state at the time of collection.
     if not index.is_from_logs(finding):

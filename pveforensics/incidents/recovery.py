@@ -5,12 +5,23 @@ message shows that what failed is working. If its messages merely stop, the resu
 """
 
 from bisect import bisect_left
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.history.by_node import sort_times_by_name
-from pveforensics.model import NODE_ENDING_CLASSES, AtEnd, Boot, ClosedBy, Course, Ending, Finding, Interval, NodeState
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    AtEnd,
+    Boot,
+    ClosedBy,
+    Course,
+    Ending,
+    Finding,
+    Interval,
+    NodeAtEnd,
+    NodeState,
+)
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _STATES_AFTER_RETURN = (NodeState.ONLINE, NodeState.SHUT_DOWN, NodeState.CLUSTER_STOPPED)
@@ -19,6 +30,13 @@ _STATES_AFTER_RETURN = (NodeState.ONLINE, NodeState.SHUT_DOWN, NodeState.CLUSTER
 def is_quorum_gain(interval: Interval) -> bool:
     """Return whether an interval ends because its node gained quorum."""
     return interval.state == "inquorate" and interval.fields.get("closed_by") == ClosedBy.GAINED
+
+
+def has_gone_with_its_nodes(failure: Finding, nodes: Mapping[str, NodeAtEnd]) -> bool:
+    """Return whether a failure ended with the removal of its nodes. Their guests may still need a repair."""
+    is_about_guests = bool(failure.guests) and failure.class_ not in NODE_ENDING_CLASSES
+    are_removed = bool(failure.nodes) and all(name in nodes and nodes[name].removed for name in failure.nodes)
+    return are_removed and not is_about_guests
 
 
 class Recoveries:
@@ -36,7 +54,7 @@ class Recoveries:
             (down.subject, down.start) for down in intervals if down.state == "down" and down.start
         )
         self._ongoing = frozenset(at_end.ongoing)
-        self._states = {node.name: node.state for node in at_end.nodes}
+        self._nodes = {node.name: node for node in at_end.nodes}
 
     def _note_return(self, interval: Interval) -> None:
         """Record the rejoin or quorum gain of a node or the latest start of a guest, if the interval shows one."""
@@ -59,7 +77,7 @@ class Recoveries:
         """Return whether there is positive evidence that a failure is over. `dated_at` dates one that has no time."""
         if finding.id in self._ongoing:
             return False
-        if finding.recovered_by is not None:
+        if finding.recovered_by is not None or has_gone_with_its_nodes(finding, self._nodes):
             return True
         failed_at = finding.start or finding.end or dated_at
         if finding.course is Course.EVENT:
@@ -90,7 +108,7 @@ class Recoveries:
             return False
         # A boot alone is no recovery, because the node may have been waiting for quorum ever since.
         was_in_cluster = self._last_working_us.get(name, -FOREVER_US) >= returns[position].us
-        return was_in_cluster or self._states.get(name) in _STATES_AFTER_RETURN
+        return was_in_cluster or (name in self._nodes and self._nodes[name].state in _STATES_AFTER_RETURN)
 
     def _have_guests_restarted(self, finding: Finding) -> bool:
         """Return whether a finding took guests down or kept them from starting, and each was started afterward."""

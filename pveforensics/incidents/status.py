@@ -57,7 +57,7 @@ def rests_on_partial_export(index: CaseIndex) -> bool:
 
 def _is_reset_node_missing(index: CaseIndex) -> bool:
     """Return whether a node was fenced, and the logs end before anything shows that it came back."""
-    unknown = {node.name for node in index.case.at_end.nodes if node.state is NodeState.UNKNOWN}
+    unknown = {node.name for node in index.case.at_end.nodes if node.state is NodeState.UNKNOWN and not node.removed}
     for finding in index.case.findings:
         if finding.class_ != "fencing" or finding.start is None or not is_failure(finding):
             continue

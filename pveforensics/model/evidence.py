@@ -187,7 +187,7 @@ class Interval(Struct, frozen=True, gc=False):
         """The node the subject belongs to, or an empty string."""
         kind, _, rest = self.subject.partition(":")
         if kind in ("node", "ha", "crm", "qdevice", "clock"):
-            return "" if self.subject == "ha:master" else rest
+            return "" if self.subject in ("ha:master", "ha:cluster") else rest
         if kind in ("link", "setting"):
             return rest.partition("/")[0]
         return rest.rpartition("@")[2] if "@" in rest else ""

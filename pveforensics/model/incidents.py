@@ -143,11 +143,13 @@ class NodeAtEnd(Struct, frozen=True):
     since: Instant | None = None
     evidence: tuple[Evidence, ...] = ()
     absent: bool = False
+    removed: bool = False
+    """True if it was removed from the cluster, so that it is not expected back."""
 
     @property
     def is_unavailable(self) -> bool:
         """Whether no command can be expected to run on the node."""
-        return self.absent or self.state in (NodeState.DOWN, NodeState.SHUT_DOWN)
+        return self.absent or self.removed or self.state in (NodeState.DOWN, NodeState.SHUT_DOWN)
 
 
 class GuestAtEnd(Struct, frozen=True):

@@ -50,6 +50,7 @@ _BAD_NODES = {
 _GOOD_NODES = {
     "online": ("{} is online.", "{} are online."),
     "shut_down": ("{} was shut down.", "{} were shut down."),
+    "removed": ("{} was removed from the cluster.", "{} were removed from the cluster."),
 }
 _UNKNOWN_NODES = {"unknown": ("It is unknown whether {} is online.", "It is unknown whether {} are online.")}
 _BAD_GUESTS = {
@@ -335,6 +336,8 @@ def _is_shown_by_states(finding: Finding, at_end: AtEnd) -> bool:
 
 def _label(node: NodeAtEnd) -> str:
     """Return the key of a node's sentence: its state, or `absent` if it is only known to have left the cluster."""
+    if node.removed:
+        return "removed"
     return "absent" if node.absent and node.state is NodeState.UNKNOWN else node.state.value
 
 

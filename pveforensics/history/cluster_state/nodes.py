@@ -43,7 +43,9 @@ def _node(view: TimelineIndex, corosync: FileSettings, member: Member, history: 
     periods = history.node_periods.get(name, ())
     lrm = newest(_lrm_statuses(view, name))
     ha_states = list(_states_for_ha(view, name))
-    reports = [Observation(state.at_us, state.value in _OFFLINE_FOR_HA, state.evidence) for state in ha_states]
+    # HA keeps a node in `maintenance` after it has gone down, so that state shows nothing about it.
+    decisive = (state for state in ha_states if state.value != "maintenance")
+    reports = [Observation(state.at_us, state.value in _OFFLINE_FOR_HA, state.evidence) for state in decisive]
     reports += _offline_by_member_lists(view, member)
     offline = newest((*reports, *_returns(name, history.intervals), *_offline_by_record(periods)))
     maintenance = _maintenance(newest(ha_states), lrm)

@@ -8,14 +8,15 @@ from pveforensics.history.outdated_copies import is_outdated_status
 from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.ha_dumps import DEAD, DEAD_AFTER_S
+from pveforensics.history.trackers.cluster.lrm_modes import is_outdated_mode
 from pveforensics.model import Interval, NodeClock, Snapshot
 from pveforensics.timebase import Instant
 
 _DRIFT = "detected time drift"
 _BAD_DAEMON_STATES = (DEAD, "lost_agent_lock", "wait_for_agent_lock", _DRIFT, "unable to read")
 """How the bad states of the master and the LRMs begin (pve-ha-manager:src/PVE/API2/HA/Status.pm)."""
-_BAD_GUEST_STATES = ("fence", "recovery", "freeze")
-_PLANNED_MODES = ("restart mode", "shutdown mode")
+_BAD_GUEST_STATES = ("fence", "recovery", "freeze", "not found")
+_PLANNED_MODES = ("restart mode", "shutdown mode", "disarm mode")
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
@@ -26,6 +27,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     return (
         *(state for dump in dumps for state in _ha_daemons(view, dump)),
         *(state for dump in dumps for state in _ha_guests(view, dump)),
+        *(state for dump in dumps for state in _nodes_in_maintenance(view, dump)),
         *(state for node in view.nodes for state in _units(view, node)),
     )
 
@@ -84,6 +86,14 @@ def _ha_guests(view: TimelineIndex, dump: Snapshot) -> Iterator[Interval]:
             subject = f"guest:{row['name']}@{view.resolve(row.get('node', ''))}"
             fields = {"guest": row["name"], "status": row["status"]}
             yield Interval(subject, "flagged", None, None, fields, lines_of_rows(dump, row))
+
+
+def _nodes_in_maintenance(view: TimelineIndex, dump: Snapshot) -> Iterator[Interval]:
+    """Yield `ha:<n>` left_in_maintenance for each running node in that mode."""
+    for row in dump.rows:
+        if row["status"] == "maintenance mode" and not is_outdated_mode(view, dump, row):
+            subject = f"ha:{view.resolve(row['name'])}"
+            yield Interval(subject, "left_in_maintenance", None, None, evidence=lines_of_rows(dump, row))
 
 
 def _container_of(unit: str) -> str:

@@ -13,6 +13,7 @@ from pveforensics.history.trackers.cluster import (
     lrm_restarts,
     membership,
     quorum,
+    removed_nodes,
     stopped_pmxcfs,
     undated_losses,
 )
@@ -100,6 +101,7 @@ TRACKERS = tuple(
         packet_sizes,
         statistics,
         listed_members,
+        removed_nodes,
         flagged_rows,
         announced_stops,
     )

@@ -9,6 +9,8 @@ headline:
   since_many: "have been in the HA state {row.fields.status}"
   now: "is in the HA state {row.fields.status}"
   now_many: "are in the HA state {row.fields.status}"
+phrases:
+  row.fields.status: {not found: "“not found”"}
 component: ha
 check:
   name: "States of HA guests in status output"
@@ -27,7 +29,8 @@ find:
     absence:
       any:
         - {state: [guest.stuck, ha.dead, ha.restart_stalled, node.missed, node.unreachable, node.stopping, node.fence_claimed], on: same}
-        - {event: [ha_service_recovery_failed, ha_disarmed], on: any}
+        - {event: ha_service_recovery_failed, on: any}
+        - {state: ha.left_disarmed, on: any}
     coverage: best_effort
 guests: "{row.fields.guest}"
 diagnose:
@@ -40,6 +43,7 @@ fix: []
 why: |
   In `fence`, HA waits until the guest's node is fenced. In `recovery`, it is looking for a node that may run the guest.
   In `freeze`, it waits for the LRM of the guest's node to return. Each state normally lasts a few minutes at most.
+  `not found` means that no node has the configuration of the guest.
 not_to_confuse:
   - "Guests that are frozen during a reboot of their node or an upgrade of the HA packages."
 references:

@@ -1,11 +1,11 @@
 id: move-refused-by-affinity
 class: ha_failure
 title: "HA refused to move {guests} to {refused.fields.target}"
-summary: "HA refused to move {guests} to {refused.fields.target}[[ at {refused.start}]]. A negative resource affinity rule keeps it apart from {refused.fields.other}, which was on that node or moving to it."
+summary: "HA refused to move {guests} to {refused.fields.target}[[ at {refused.start}]]. A negative resource affinity rule[[ ({apart.fields.rule})]] keeps it apart from {refused.fields.other}, which was on that node or moving to it."
 headline:
   subject: "HA"
   says: "refused to move {guests} to {refused.fields.target}"
-  because: "a negative affinity rule keeps it apart from {refused.fields.other}"
+  because: "a negative affinity rule[[ ({apart.fields.rule})]] keeps it apart from {refused.fields.other}"
   reason: "HA refused to move {guests}"
 check: "Moves refused by an HA affinity rule"
 component: ha
@@ -17,6 +17,7 @@ per: node
 merge: 10m
 find:
   - {as: refused, event: ha_move_refused_by_affinity, on: same}
+  - {as: apart, state: guest.kept_apart, where: {guest: "{refused.fields.sid}", other: "{refused.fields.other}"}, on: any, optional: true}
 guests: "{refused.fields.sid}"
 causes:
   - {name: configuration, cause: configuration, prior: 3.0, decided_by: "the rules in /etc/pve/ha/rules.cfg"}

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from msgspec import Struct, field
+from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import first_lines, for_every_node
@@ -40,7 +41,9 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
         masters.append(
             Interval("ha:master", term.subject.partition(":")[2], term.start, end, term.fields, term.evidence)
         )
-    return (*states, *masters, *times_disarmed(view), *_nodes_declared_lost(view), *_kept_fences(view))
+    disarmed = times_disarmed(view)
+    left_disarmed = (replace(period, state="left_disarmed", start=None) for period in disarmed if period.end is None)
+    return (*states, *masters, *disarmed, *left_disarmed, *_nodes_declared_lost(view), *_kept_fences(view))
 
 
 @for_every_node

@@ -5,9 +5,10 @@ from collections.abc import Iterator, Mapping
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.cluster.lrm_modes import UNFLAGGED_MODES, is_outdated_mode
 from pveforensics.model import Interval, Snapshot
 
-_LIVE_LRM = ("active", "idle", "maintenance mode")
+_LIVE_LRM = ("active", "idle", *UNFLAGGED_MODES)
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
@@ -34,13 +35,13 @@ def member_rows(dump: Snapshot) -> list[Mapping[str, str]]:
 def _live_resource_managers(view: TimelineIndex) -> Iterator[Interval]:
     """Yield the nodes whose LRM `ha-manager status` shows as working.
 
-    Such a node is online, because an LRM needs quorum to write its status and an outdated status would be flagged.
+    Such a node is online, because an LRM needs quorum to write its status.
     """
     for dump in view.dumps("ha_status"):
         if dump.fields.get("quorate") != "yes":
             continue
         for row in dump.rows:
-            if row.get("type") == "lrm" and row.get("status") in _LIVE_LRM:
+            if row.get("type") == "lrm" and row.get("status") in _LIVE_LRM and not is_outdated_mode(view, dump, row):
                 subject = f"node:{view.resolve(row['name'])}"
                 at = dump.at or row_time(view, dump.node, row.get("at", ""))
                 yield Interval(subject, "listed", at, at, evidence=lines_of_rows(dump, row))

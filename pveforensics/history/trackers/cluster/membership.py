@@ -12,6 +12,7 @@ from pveforensics.history.evidence import distinct_lines, line_of_field, lines_o
 from pveforensics.history.rings import RingMembership, leaves_by_node, losses_by_ring, ring_memberships
 from pveforensics.history.sorted_times import SortedSpans, SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.cluster.lrm_modes import is_outdated_mode
 from pveforensics.history.trackers.cluster.pmxcfs_departures import pmxcfs_departures
 from pveforensics.history.trackers.cluster.quorum import GAINED, LOST, windows_without_quorum
 from pveforensics.history.trackers.node.boot_records import runs_by_uptime
@@ -145,7 +146,9 @@ def _missed_node(view: TimelineIndex, dump: Snapshot, node: str, lines: tuple[Ev
 def _missing_nodes(view: TimelineIndex, dump: Snapshot) -> Iterator[tuple[str, tuple[Evidence, ...]]]:
     """Yield the name and the evidence of each node that the output shows as offline, being fenced or not listed."""
     for row in dump.rows:
-        if row.get("online") == "no":
+        # Disarmed HA fences no node, so only the age of its status shows the loss.
+        is_lost_while_disarmed = row.get("status") == "disarm mode" and is_outdated_mode(view, dump, row)
+        if row.get("online") == "no" or is_lost_while_disarmed:
             yield row.get("name", ""), lines_of_rows(dump, row)
     for row in dump.rows:
         if row.get("type") == "service" and "fence" in (row.get("status"), row.get("state")):

@@ -1,0 +1,35 @@
+"""Finds the nodes that were removed from the cluster. Nobody waits for their return, so their outages are over."""
+
+from collections.abc import Iterator
+
+from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.rings import ring_memberships
+from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.model import Interval
+
+
+def track(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return `node:<n>` removed for each node that has not joined again, as it does after a reinstallation."""
+    signs = sorted(_signs_of_removal(view), key=lambda sign: sign.start.us if sign.start else 0)
+    joins = ((ring.at.us, name) for node in view.nodes for ring in ring_memberships(view, node) for name in ring.joined)
+    last_join_us = {name: at_us for at_us, name in sorted(joins)} if signs else {}
+    # A node that is still configured has been added again, or its removal failed.
+    members = {member.name for member in view.cluster.members} if view.cluster.is_from_corosync_conf else set()
+    removals: dict[str, Interval] = {}
+    for sign in signs:
+        if sign.start and sign.start.us > last_join_us.get(sign.node, 0) and sign.node not in members:
+            removals.setdefault(sign.node, sign)
+    return tuple(removals.values())
+
+
+def _signs_of_removal(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield each `pvecm delnode`, and each time that HA found a node missing from the configured members."""
+    for at, event in view.events_of_all("change.node_removed", "crm_node_deleted", "crm_node_state_changed"):
+        if event.fields.get("to", "gone") == "gone":
+            node = view.resolve(event.fields.get("node", ""))
+            yield Interval(f"node:{node}", "removed", at, None, evidence=event.evidence[:1])
+    for dump in view.dumps("manager_status"):
+        for row in dump.rows:
+            if row.get("type") == "node" and row.get("status") == "gone":
+                node = view.resolve(row.get("name", ""))
+                yield Interval(f"node:{node}", "removed", dump.at, None, evidence=lines_of_rows(dump, row))

@@ -1,0 +1,91 @@
+"""What the states of the HA manager do and do not show about nodes and guests."""
+
+import re
+
+import pytest
+from cluster_story import Story, write_tree
+
+from pveforensics.model import Options
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
+
+PACK = load_pack((), examples=False)
+NODES = ("oak", "elm", "fir")
+PEERS = NODES[1:]
+
+
+@pytest.fixture
+def case_of(tmp_path):
+    def analyze_files(files):
+        write_tree(files, tmp_path)
+        return analyze([str(tmp_path)], PACK, Options(logs=False))
+
+    return analyze_files
+
+
+@pytest.fixture
+def story():
+    """A cluster in which oak runs an HA guest until it loses power at second 1000."""
+    cluster = Story(*NODES)
+    cluster.start_all(ha=NODES, master="fir")
+    cluster.say("oak", 80, "pve-ha-lrm", "service status vm:100 started")
+    cluster.quiet(90, 1000, every=100)
+    cluster.lose((PEERS,), 1000, quorate=PEERS)
+    return cluster
+
+
+@pytest.mark.parametrize(
+    ("mode", "written", "state", "status"),
+    [
+        ("maintenance", "01:00:00", "unknown", "no_failure"),
+        ("disarm", "01:00:00", "unknown", "ongoing"),
+        ("disarm", "02:29:55", "online", "no_failure"),
+    ],
+)
+def test_the_mode_of_an_lrm_shows_its_node_online_only_if_it_is_recent(case_of, mode, written, state, status):
+    output = (
+        "quorum OK\nmaster fir (active, Sat Mar 14 02:30:00 2026)\nlrm fir (idle, Sat Mar 14 02:30:00 2026)\n"
+        f"lrm oak ({mode} mode, watchdog released, Sat Mar 14 {written} 2026)\n"
+    )
+    case = case_of({"fir/status.txt": output.encode()})
+    assert {node.name: node.state for node in case.at_end.nodes} == {"fir": "online", "oak": state}
+    assert case.summary.status == status
+
+
+def test_the_outage_of_a_node_ends_with_its_removal(case_of, story):
+    story.fence_seen("fir", "oak", 1008, 1000, guest="vm:100", target="fir")
+    story.say("fir", 2000, "pve-ha-crm", "node 'oak': state changed from 'unknown' => 'gone'")
+    story.quiet(1000, 3000, nodes=PEERS)
+    files = story.tree(without=("oak",))
+    case = case_of({path: re.sub(rb"  node \{\n    name: oak[^}]*\}\n", b"", text) for path, text in files.items()})
+    assert case.summary.status == "recovered"
+    assert "oak was removed from the cluster" in case.at_end.statement
+    assert not case.repairs
+
+
+def test_guests_wait_for_disarmed_ha_although_their_node_is_back(case_of, story):
+    story.say("fir", 500, "pve-ha-crm", "HA stack fully disarmed, releasing CRM watchdog")
+    story.quiet(story.rejoin("oak", 1300, dirty=True), 2000)
+    case = case_of(story.tree())
+    assert case.summary.status == "ongoing"
+    assert "VM 100 cannot be recovered while HA is disarmed" in case.at_end.statement
+
+
+def test_a_guest_that_was_recovered_to_a_node_without_a_log_goes_down_again_with_it(case_of, story):
+    story.quiet(story.rejoin("oak", 1300, dirty=True), 3500)
+    formed = story.lose((("oak", "elm"),), 3000, quorate=("oak", "elm"))
+    story.fence_seen("elm", "fir", formed, 3000, guest="vm:100", target="elm")
+    first, second = case_of(story.tree(without=("fir",))).guest_outages
+    assert (first.node_before, second.node_before, second.node_after) == ("oak", "fir", "elm")
+    assert first.incident != second.incident
+
+
+def test_a_refused_move_names_the_affinity_rule(case_of):
+    refusal = "error - service 'vm:101' on node 'elm' in negative affinity with service 'vm:100'"
+    files = {
+        "var/log/syslog": f"Mar 14 02:13:07 fir pve-ha-crm[1950]: crm command 'migrate vm:100 elm' {refusal}\n",
+        "etc/pve/corosync.conf": Story(*NODES).corosync_conf(),
+        "etc/pve/ha/resources.cfg": "vm: 100\n\tstate started\n\nvm: 101\n\tstate started\n",
+        "etc/pve/ha/rules.cfg": "resource-affinity: dc-apart\n\taffinity negative\n\tresources vm:100,vm:101\n",
+    }
+    assert "dc-apart" in case_of({f"fir/{path}": text.encode() for path, text in files.items()}).summary.headline
