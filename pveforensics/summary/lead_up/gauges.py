@@ -95,7 +95,9 @@ class GaugeCourse(NamedTuple):
         values = sorted(point.value for point in self.before)
         # Load fluctuates, and pvestatd's first sample has 0 % CPU, so its lowest quarter is no level to rise from.
         floor = values[0 if self.gauge.quantity in _SIZES else len(values) // 4]
-        before_jump = min(point.value for point in self._latest(_JUMP_S))
+        # Averages spread a jump over two of their periods.
+        jump_s = 2 * _JUMP_S if self.last.sample.is_average else _JUMP_S
+        before_jump = min(point.value for point in self._latest(jump_s))
         if self.last.value - before_jump >= _JUMP_SHARE * (self.last.value - floor):
             floor = max(floor, before_jump)
         limit = floor + self.gauge.step / 10
