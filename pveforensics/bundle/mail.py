@@ -41,7 +41,11 @@ def begins_mail(head: bytes) -> bool:
     The first block of lines must consist of headers, with at least three typical ones, including `From` or
     `MIME-Version`. A byte order mark and the `From ` line of a mailbox are skipped.
     """
-    lines = head[:16_384].removeprefix(b"\xef\xbb\xbf").lstrip().split(b"\n")
+    beginning = head[:16_384]
+    lowercase = beginning.lower()
+    if b"from" not in lowercase and b"mime-version" not in lowercase:
+        return False
+    lines = beginning.removeprefix(b"\xef\xbb\xbf").lstrip().split(b"\n")
     names: set[bytes] = set()
     for line in lines[1:60] if lines[0].startswith(b"From ") else lines[:60]:
         if not line.strip():

@@ -37,6 +37,8 @@ MAY_HOLD_SECRET = "(?i)" + "|".join([*(hint for _, hint in _HINTS), *map(re.esca
 
 _LONGEST_CACHED = 500  # Longer texts would fill the memory.
 _DIGITS_TO_ZERO = bytes.maketrans(b"123456789", b"0" * 9)
+_NUMBERS_OF_TASK = re.compile(r":[0-9A-F]{8}:[0-9A-F]{8,9}:[0-9A-F]{8}:")
+"""The hexadecimal digits of a UPID would give each line of a task a shape of its own."""
 _SEARCHES = tuple((needed, LazyPattern(hint)) for needed, hint in _HINTS)
 """Each hint as a substring that a text must contain and its expression."""
 
@@ -48,6 +50,8 @@ def _may_hold_secret(text: str) -> bool:
         return False
     if len(text) > _LONGEST_CACHED:
         return _has_hint(text.lower())
+    if "UPID:" in text:
+        text = _NUMBERS_OF_TASK.sub(":0:0:0:", text)
     return _shape_has_hint(text.lower().encode("utf-8", "surrogatepass").translate(_DIGITS_TO_ZERO))
 
 

@@ -101,6 +101,17 @@ class MetricStore:
         by_time = {sample.at.us: sample for sample in found if first_us <= sample.at.us <= last_us}
         return [by_time[time_us] for time_us in sorted(by_time)]
 
+    def outline(self, subject: MetricSubject, start: Instant, coarsest_s: int) -> list[MetricSample]:
+        """Return the samples from `start` on, but only the first and the last of each run in the journals."""
+        period = self._stored_period(subject, start, None)
+        found = [
+            *self._averages(subject, period, range(coarsest_s + 1), self._index(subject), peaks=False),
+            *self.latest(subject),
+            *(sample for run in self.runs(subject) for sample in (run.first, run.last)),
+        ]
+        by_time = {sample.at.us: sample for sample in found if start.us <= sample.at.us}
+        return [by_time[time_us] for time_us in sorted(by_time)]
+
     def runs(self, subject: MetricSubject, longest_gap_s: float = 35) -> list[SampleRun]:
         """Return the runs of samples in the journals. A run ends at a longer gap, or when a guest starts or stops."""
         key = (subject, longest_gap_s)

@@ -28,6 +28,7 @@ from pveforensics.sources.documents.dumps import DATED, QUOTING, collect_manifes
 from pveforensics.sources.documents.dumps.command_output import is_terminal_session
 from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log, task_start_us, upid_of_file
 from pveforensics.sources.documents.dumps.task_text import dated_lines, stated_time
+from pveforensics.sources.documents.expected_kinds import is_job_log
 from pveforensics.sources.documents.known_paths import KnownPath, find_known_path
 from pveforensics.sources.documents.lone_error import read_lone_error
 from pveforensics.sources.documents.long_histories import PassingText
@@ -362,7 +363,9 @@ def _add_messages(
     scan = _own_messages(file, scan, document)
     problems = content.problems if isinstance(content, RestoredMember) else ()
     if scan is not None:
-        scan = replace(heed_words_above(scan, file.head), problems=(*scan.problems, *problems))
+        if not is_stored_task_log(stored.path) and not is_job_log(stored.path):
+            scan = heed_words_above(scan, file.head)
+        scan = replace(scan, problems=(*scan.problems, *problems))
     elif document is not None:
         document = replace(document, problems=(*document.problems, *problems))
     else:

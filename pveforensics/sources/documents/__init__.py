@@ -17,6 +17,7 @@ from pveforensics.sources.documents.cut_lists import mark_cut, read_noting_long_
 from pveforensics.sources.documents.derived_texts import mark_derived_texts
 from pveforensics.sources.documents.dumps import collect_manifest, queries
 from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log
+from pveforensics.sources.documents.expected_kinds import is_job_log, kinds_of_command
 from pveforensics.sources.documents.long_histories import shift_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader, make_page, within_page_limits
 from pveforensics.sources.documents.terminal_session import shown_files
@@ -165,17 +166,22 @@ def _page_with_readers(
     heading, page = collect_manifest.split_heading(make_page(path, data, link_target))
     if heading and (reader := queries.find_reader(heading)):
         return heading, page, [(1.0, reader)]
-    return heading, page, _recognizing_readers(page)
+    if heading and heading.outcome == "ok" and (kinds := kinds_of_command(heading.command)):
+        expected = _recognizing_readers(page, [reader for reader in ALL if reader.kind in kinds])
+        return heading, page, expected or _recognizing_readers(page)
+    return heading, page, _recognizing_readers(page, (TASK_LOGS,) if is_job_log(path) else ALL)
 
 
-def _recognizing_readers(page: DocumentPage) -> list[tuple[float, DocumentReader]]:
+def _recognizing_readers(
+    page: DocumentPage, readers: Sequence[DocumentReader] = ALL
+) -> list[tuple[float, DocumentReader]]:
     """Return the readers that recognize a page, with their scores. An empty file is recognized only by its name."""
     if not page.data and not page.link_target:
         return [(SURE_ENOUGH, EMPTY)] if page.name in MAY_BE_EMPTY else []
     if is_stored_task_log(page.path):
         return [(1.0, TASK_LOGS)]
     is_log = page.is_log()
-    scores = [(_score(reader, page), reader) for reader in ALL if reader.beside_logs or not is_log]
+    scores = [(_score(reader, page), reader) for reader in readers if reader.beside_logs or not is_log]
     return [pair for pair in scores if pair[0] >= SURE_ENOUGH]
 
 

@@ -114,7 +114,10 @@ class SampledGuest:
         surely_down = death.at.plus(death.lag_s)
         # Most guests return with their node, so the rest of the series is rarely decoded.
         for until in ((death.back or surely_down).plus(_COARSEST_S), None):
-            later = store.samples(before.subject, surely_down, until, coarsest_s=_COARSEST_S)
+            if until is None:
+                later = store.outline(before.subject, surely_down, _COARSEST_S)
+            else:
+                later = store.samples(before.subject, surely_down, until, coarsest_s=_COARSEST_S)
             later = [sample for sample in later if sample.start.us >= surely_down.us]
             if after := next((sample for sample in later if sample.is_running), None):
                 return _SampleBreak(before, None, after)

@@ -207,6 +207,8 @@ def _find_vmids(lines: Sequence[str], error: str, announced: str, named: re.Matc
         return (announced,)
     if named and named["tid"]:
         return (named["tid"],)
+    if not error and sum(line.startswith("INFO: Finished Backup of VM ") for line in lines) > 1:
+        return ()
     naming = [line for line in lines if _LIKE_A_VMID.search(line) and _GUEST_FILES.search(line)]
     return _guest_of_errors((error, *filter(is_trouble, naming))) or _guest_of_errors(naming)
 
@@ -259,7 +261,7 @@ def _find_containers(kind: str, vmids: Sequence[str], lines: Sequence[str]) -> s
     Container tasks have their own types, except for backups and HA requests. For those, the log must mention the
     container.
     """
-    if kind.startswith("vz") and kind != "vzdump":
+    if not vmids or (kind.startswith("vz") and kind != "vzdump"):
         return set(vmids)
     naming = (line for line in lines if any(vmid in line for vmid in vmids))
     mentions = (found for line in naming for found in _CONTAINER.finditer(line))

@@ -1,5 +1,6 @@
 """Parses log lines by trying each format, starting with the one that matched last."""
 
+import re
 from collections.abc import Sequence
 
 from msgspec.structs import replace
@@ -10,6 +11,12 @@ from pveforensics.sources.logs.formats.shapes import STRICT, WEAK
 
 _STAMPED_WEAK = tuple(shape for shape in WEAK if shape.decode is not None or shape.name.startswith("time-only"))
 _UNSTAMPED = tuple(shape for shape in WEAK if shape not in _STAMPED_WEAK)
+
+_WITHOUT_HEADER = re.compile(
+    r"INFO: (?:[a-z]{4,} |Backup |Starting |Finished |VM |CT | *\d+%)[^\[]*"
+    r'| *(?:"[\w:.-]+" : [^\s\[]+|[{}\],]+)'
+)
+"""The lines of backup logs and of indented JSON are so frequent that not every format is tried on them."""
 
 LONGEST_HEAD = 8_192
 """The number of characters of a line that are parsed. No signature can match beyond it."""
@@ -27,6 +34,8 @@ class LineReader:
         Offsets refer to `text` as given, including any pasted prefix.
         """
         text = text[:LONGEST_HEAD]
+        if _WITHOUT_HEADER.fullmatch(text):
+            return None
         found = self._stamped(text) if pasted_marks.has_time(text) else None
         return (
             found
@@ -55,7 +64,10 @@ class LineReader:
 
 
 def _first_that_fits(shapes: Sequence[LineFormat], text: str) -> tuple[LineFormat, ParsedLine] | None:
-    return next(((shape, line) for shape in shapes if (line := shape.parse(text)) is not None), None)
+    for shape in shapes:
+        if (line := shape.parse(text)) is not None:
+            return shape, line
+    return None
 
 
 def _first_behind_marks(shapes: Sequence[LineFormat], text: str, start: int) -> tuple[LineFormat, ParsedLine] | None:

@@ -318,7 +318,7 @@ class TextScan:
 
     def _line_without_head(self, number: int, text: str, found: set[int] | None) -> None:
         """Read a line without a header, either as the continuation of the current record or on its own."""
-        if _NOISE.match(text) or _STATUS_FIELD.match(text):
+        if self._open is not None and (_NOISE.match(text) or _STATUS_FIELD.match(text)):
             self._end_record()
         opened = self._open
         if opened is None:

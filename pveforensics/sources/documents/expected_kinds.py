@@ -1,0 +1,22 @@
+"""Says which readers can apply to a long or frequent file, because its command or path shows what wrote it."""
+
+import re
+
+_BY_COMMAND = {
+    "ha-manager status": ("ha_status",),
+    "pvesh get /cluster/resources --type storage": ("json_state", "storage_usage"),
+    "pvesr list": ("pvesr_list",),
+    "qm list": ("qm_list",),
+    "zfs list": ("zfs_list",),
+}
+_JOB_LOG = re.compile(r"var/log/(?:vzdump/(?:qemu|lxc)-\d+\.log|pve/replicate/\d+-\d+)$")
+
+
+def kinds_of_command(command: str) -> tuple[str, ...]:
+    """Return the kinds of readers to try first for a command of `collect`. Others may be needed for its errors."""
+    return next((kinds for beginning, kinds in _BY_COMMAND.items() if command.startswith(beginning)), ())
+
+
+def is_job_log(path: str) -> bool:
+    """Return whether a path is that of the last backup or replication log of a guest."""
+    return _JOB_LOG.search(path) is not None
