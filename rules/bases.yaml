@@ -289,3 +289,14 @@
       # began 2026-03-14T02:30:00+0000, limit 10 s
       address=0000:00:02.0	ids=8086:3e92	iommu_group=0
       # ended 2026-03-14T02:30:00+0000, ok, exit 0
+- name: pending-port
+  base: node-network
+  files:
+    alpha/syslog: |
+      2026-03-14T02:30:00+00:00 alpha CRON[900]: (root) CMD (true)
+    alpha/etc/network/interfaces.new: |
+      auto vmbr0
+      iface vmbr0 inet static
+          address 10.0.0.11/24
+          gateway 10.0.0.1
+          bridge-ports nic9

@@ -94,6 +94,8 @@ files:  # Display names of files, keyed by the type of command output or configu
 # shown_by        Lists the `files` that show a configuration state. If the bundle contains one of them,
 #                 the absence of the state can be confirmed regardless of the period that the logs cover.
 states:
+  change:
+    will_fail: {fields: user needs purpose defect guest changed lacks moment, shown_by: interfaces guest_config}
   node:
     running: {fields: boot_id kernel kernel_package}
     ended: {fields: manner by outcome carried_out who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with boot_to_select collected, start_is_bound: true}

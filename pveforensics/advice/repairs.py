@@ -21,6 +21,7 @@ from pveforensics.advice.states.dead_nodes import find_alternative
 from pveforensics.advice.states.guests_down import GUEST_STOPPED, find_guests_down, find_start_obstacles
 from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.advice.states.rejoining import rejoin_facts
+from pveforensics.advice.states.undo import GUEST_OPTION, find_undos, prefer_undos
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
@@ -40,7 +41,7 @@ class RepairPlanner:
         self._procedures = {procedure.id: procedure for procedure in procedures}
         self._view = view
         of_guests = (procedure for procedure in self._procedures.values() if procedure.stage is RepairStage.GUESTS)
-        self._corrections = {procedure.id for procedure in of_guests if procedure.rules}
+        self._corrections = {procedure.id for procedure in of_guests if procedure.rules} | {GUEST_OPTION}
 
     def add_repairs(self, case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident]) -> Case:
         """Return the case with its repairs, and without the remedies that these forbid."""
@@ -50,6 +51,7 @@ class RepairPlanner:
         notes = list(case.notes)
         needs: list[Need] = []
         needs += attempt(notes, (), find_matched_needs, context, self._procedures.values(), loss=_LOSS)
+        needs = prefer_undos(attempt(notes, (), find_undos, context, loss=_LOSS), needs)
         for finder in FINDERS:
             needs += attempt(notes, (), finder, context, loss="repairs may be missing")
         # A missing repair may be the one that has to precede the start of a guest.

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.history.bundle_time import newest_time
+from pveforensics.history.changes import pending_faults
 from pveforensics.history.changes.assemble import find_changes, newest_changes
 from pveforensics.history.changes.baselines import find_guest_starts_us
 from pveforensics.history.cluster_config import Configuration
@@ -92,6 +93,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     address_conflicts.track,
     unmounted_storages.track,
     working_things.track,
+    pending_faults.track,
     guest_diagnosis.track,
     storages_and_jobs.track,
 )

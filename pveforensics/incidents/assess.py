@@ -103,10 +103,10 @@ def _categorize(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow
 
 
 def _first_faults(view: IncidentView, root: Finding) -> list[Finding]:
-    """Return the root and the problems that no logged failure explains, if they are dated."""
+    """Return the root, and the dated problems that no logged failure explains."""
     logged = {finding.id for finding in view.problems if finding.start and is_failure(finding)}
     unexplained = (problem for problem in view.problems if logged.isdisjoint(view.causes_of.get(problem.id, ())))
-    return [fault for fault in (root, *unexplained) if fault.start]
+    return [root, *(fault for fault in unexplained if fault.start)]
 
 
 def _absent_nodes(index: CaseIndex, view: IncidentView) -> list[str]:

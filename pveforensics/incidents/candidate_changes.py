@@ -51,6 +51,7 @@ class ChangeIndex:
         self._boots_us = group_by_key(sorted((boot.node, boot.start.us) for boot in history.boots if boot.start))
         reloads = ((change.node, at.us) for at, change in dated if change.subject.startswith(_NETWORK_RELOAD))
         self._reloads_us = group_by_key(reloads)
+        self._end_us = max((boot.end.us for boot in history.boots if boot.end), default=FOREVER_US)
         newest_first = sorted((finding for finding in findings if finding.start), key=start_us, reverse=True)
         self._first_seen_us = {(finding.rule, finding.subject): start_us(finding) for finding in newest_first}
 
@@ -64,14 +65,16 @@ class ChangeIndex:
         if not self._by_key:
             return []
         needs = [(need, finding) for finding in findings for need in self._needs.get(finding.id, ())]
-        first_us = min(map(start_us, faults), default=FOREVER_US)
+        first_us = min((fault.start.us for fault in faults if fault.start), default=self._end_us)
         found = [
             candidate
             for need, finding in needs
             for candidate in self._touching(footing_of_need(need, finding), finding, first_us)
         ]
         for fault in _undiagnosed(faults, [need for need, _ in needs]):
-            found += self._touching(footing_of_fault(fault, self._history), fault, start_us(fault))
+            footing = footing_of_fault(fault, self._history)
+            if fault.start or footing.need:
+                found += self._touching(footing, fault, fault.start.us if fault.start else first_us)
         found += self._removed_autostarts(faults, outages)
         found.sort(key=lambda candidate: (candidate.role is ChangeRole.CANDIDATE, -candidate.at.us))
         return [equal[0] for equal in group_by_key((candidate.change, candidate) for candidate in found).values()]
@@ -107,6 +110,8 @@ class ChangeIndex:
         """Return whether a change had not yet proved harmless when a failure began."""
         at, change, fault = candidate.at, candidate.change, candidate.failure
         is_proven_by_value = candidate.role is ChangeRole.CAUSE and not footing.has_wear
+        if change.is_pending:
+            return is_proven_by_value
         if guests := _guests_that_cannot_start(footing, fault):
             is_before = is_proven_by_value or _earliest_us((at, change)) <= failed_us + SECOND
             return is_before and any(
@@ -120,7 +125,14 @@ class ChangeIndex:
         is_start_known = fault.start is not None and fault.start.meaning is not Meaning.OUTPUT
         is_used_rarely = bool(change.guest) and (change.kind == "task" or candidate.role is ChangeRole.CAUSE)
         worked_us = failed_us - (_SETTLING_US if is_start_known and not is_used_rarely else DAY)
-        return self._took_effect(candidate, footing, worked_us, failed_us)
+        # What was in effect in an earlier boot worked in that boot.
+        booted_us = 0 if change.guest else self._last_boot_us(change.node, failed_us)
+        return self._took_effect(candidate, footing, max(worked_us, booted_us), failed_us)
+
+    def _last_boot_us(self, node: str, before_us: int) -> int:
+        boots_us = self._boots_us.get(node, [])
+        position = bisect_right(boots_us, before_us + SECOND)
+        return boots_us[position - 1] if position else 0
 
     def _is_after_last_start(self, candidate: CandidateChange, guest: str, footing: Footing, failed_us: int) -> bool:
         """Return whether a change took effect after a guest last started. The logs may not reach back that far."""
@@ -166,7 +178,7 @@ class ChangeIndex:
         """Return the boot right after which an older change showed its effect."""
         for node in sorted(footing.nodes):
             for boot_us in _next_us(self._boots_us.get(node, []), candidate.at.us):
-                if 0 <= failed_us - boot_us <= _SETTLING_US:
+                if not candidate.change.is_pending and 0 <= failed_us - boot_us <= _SETTLING_US:
                     return Instant(boot_us)
         return None
 

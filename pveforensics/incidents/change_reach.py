@@ -142,6 +142,8 @@ def footing_of_need(need: RequirementRow, finding: Finding) -> Footing:
 
 def footing_of_fault(fault: Finding, history: History) -> Footing:
     """Return the footing of a logged failure: what it is about, and all that the model knows this to need."""
+    if need := _missing_port(fault, history):
+        return footing_of_need(need, fault)
     named = [subject for subject in (fault.subject, *fault.member_subjects) if subject]
     own = [subject for subject in named if not subject.startswith(("node:", "cluster:"))]
     is_of_guests = fault.class_.startswith(("task_failure", "replication_", "stuck_lock"))
@@ -158,6 +160,18 @@ def footing_of_fault(fault: Finding, history: History) -> Footing:
     words = {word for value in values for word in words_in(value) if _SPECIFIC_WORD.fullmatch(word)}
     things = _with_files([*own, *below]) | {f"firewall:{node}" for node in fault.nodes if PARTS["firewall"] in parts}
     return Footing(things, parts, frozenset(fault.nodes), frozenset(words.difference(fault.nodes)))
+
+
+def _missing_port(fault: Finding, history: History) -> RequirementRow | None:
+    """Return the port that a bridge still lacks, if the fault is about that bridge."""
+    if fault.end or not fault.subject.startswith("card:"):
+        return None
+    name, _, node = fault.subject.removeprefix("card:").partition("@")
+    for unmet in history.dependencies.unmet(Resource(ResourceKind.BRIDGE, name, node)):
+        if unmet.defect.kind is DefectKind.MISSING:
+            chain = tuple(map(str, unmet.resources))
+            return RequirementRow(chain[0], chain[-1], unmet.purpose, chain, unmet.defect.kind, evidence=unmet.evidence)
+    return None
 
 
 def _needs_of(subject: str, history: History) -> list[Resource]:

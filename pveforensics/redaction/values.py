@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics import model
 from pveforensics.case import schema
+from pveforensics.redaction.changed_names import collect_from_change
 from pveforensics.redaction.collect import ACTOR_FIELDS, KIND_OF_FIELD, Collector
 from pveforensics.redaction.name_map import NameMap
 from pveforensics.redaction.neighbors import NeighborFilter
@@ -83,6 +84,8 @@ def collect_names(value: Any, collector: Collector, owner: Any = None, key: str 
     """
     if isinstance(value, str):
         _collect_text(value, collector, owner, key)
+    elif isinstance(value, model.Change | schema.Change):
+        collect_from_change(value, collector)
     elif key == "fields":
         collector.read_fields(value)
     elif isinstance(value, Mapping | list | tuple | frozenset):

@@ -91,7 +91,8 @@ def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterato
     if candidate.role is ChangeRole.KEEPS_DOWN:
         yield f"This is why {guest_label(change.guest)} did not start at boot."
     elif _is_main_cause(incident, candidate):
-        yield "This change is the cause."
+        is_suspected = candidate.need is not None and candidate.need.basis == "suspected"
+        yield "This change is the likely cause." if is_suspected else "This change is the cause."
     elif candidate.role is ChangeRole.CAUSE:
         yield f"This change is the reason why {clause}."
     elif candidate.need:

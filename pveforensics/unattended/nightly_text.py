@@ -8,8 +8,10 @@ from msgspec.structs import replace
 
 from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.case.schema import Document, Finding
+from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.reports import ComparedReport
-from pveforensics.model.wording import count_words, list_nodes
+from pveforensics.model.changes import ChangeRole
+from pveforensics.model.wording import count_words, list_nodes, with_actor
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import OTHER_PROBLEMS
 from pveforensics.report.phrases import as_sentence, time_us
@@ -106,6 +108,9 @@ class _NewsScreen(TextScreen):
         super().__init__(clock, _WIDTH, verbose=False, colour=False)
         self.news = news
         self.document = document
+        self.causes = group_by_key(
+            (change.incident, change) for change in document.changes if change.role == ChangeRole.CAUSE
+        )
         self.now_us = now_us
         nodes = list_nodes(node.name for node in document.nodes)
         self.scope = f"cluster {document.cluster.name}" if document.cluster.name else nodes
@@ -236,6 +241,8 @@ class _NewsScreen(TextScreen):
         incident = self.report.incident_of.get(main.id)
         if incident and incident.kind == main.rule and incident.cause.brief:
             yield from self._wrap(f"Cause: {as_sentence(incident.cause.brief)}", _INDENT, near)
+        for change in self.causes[incident.incident if incident else None][:1]:
+            yield from self._wrap(f"Change: {as_sentence(with_actor(change.what, change.actor))}", _INDENT, near)
         if item.related:
             yield from self._wrap(self._describe_related(item.related), _INDENT, near)
 

@@ -1,13 +1,23 @@
 """Compares the versions of one configuration file, and records each difference as a change."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from functools import cached_property
 
 from msgspec import Struct, field
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.marks import WITHHELD
-from pveforensics.history.changes.settings import UNSET, FileId, SettingKey, Settings, SettingValue, properties_of
+from pveforensics.history.changes.settings import (
+    LINE_SEPARATOR,
+    UNSET,
+    FileId,
+    SettingKey,
+    Settings,
+    SettingValue,
+    properties_of,
+)
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.model.changes import SECTION_KEY, Change, ValueSource
 from pveforensics.timebase import SECOND, Instant
@@ -18,7 +28,7 @@ _OPTIONAL_NAME = LazyPattern(r"^(?:file|volume|model|macaddr|host|cputype|curren
 _BOOLEANS = {"true": "1", "yes": "1", "on": "1", "false": "0", "no": "0", "off": "0"}
 
 
-class FileVersion(Struct, frozen=True):
+class FileVersion(Struct, frozen=True, dict=True):
     """The content of a file from `since` at the latest to `until` at the earliest.
 
     A version from the log is a request, which has only the keys that it sets.
@@ -32,6 +42,12 @@ class FileVersion(Struct, frozen=True):
     node: str = ""
     in_effect: Settings = field(default_factory=dict)
     """The values that apply instead until the next start, reload or boot."""
+
+    @cached_property
+    def options_by_section(self) -> Mapping[str, list[str]]:
+        """The lines with which each section can be restored."""
+        options = ((subject, key, value.text) for (subject, key), value in self.settings.items())
+        return group_by_key((subject, f"{key} {text}") for subject, key, text in options if text and key != SECTION_KEY)
 
 
 class FileComparison:
@@ -102,6 +118,8 @@ class FileComparison:
     def _record(self, key: SettingKey, previous: FileVersion | None, version: FileVersion) -> None:
         old = previous.settings.get(key, UNSET) if previous else UNSET
         new = version.settings.get(key, UNSET)
+        if previous and key[1] == SECTION_KEY and not new.text:
+            old = old._replace(text=LINE_SEPARATOR.join((old.text, *previous.options_by_section[key[0]])))
         is_logged = version.source is ValueSource.LOG
         self._retire_replaced(key, new, version.since)
         self._standing[key].append(len(self.changes))

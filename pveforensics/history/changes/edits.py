@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.by_node import remembered
 from pveforensics.history.changes.baselines import baseline_versions, time_of_collection
 from pveforensics.history.changes.collected_versions import current_versions, earlier_versions
 from pveforensics.history.changes.differences import FileComparison, FileVersion
@@ -19,17 +20,20 @@ _LABELS = frozenset({"tags", "name", "protection", "keyboard", "alias", "mailto"
 """Nothing needs these keys in order to work."""
 
 
-def find_edits(view: TimelineIndex) -> Iterator[Change]:
-    """Yield the differences between all known versions of each file."""
+@remembered
+def find_edits(view: TimelineIndex) -> Sequence[Change]:
+    """Return the differences between all known versions of each file."""
     current = current_versions(view)
     earlier = group_by_key((*baseline_versions(view), *earlier_versions(view)))
+    edits: list[Change] = []
     for file in dict.fromkeys((*current, *earlier)):
         versions = sorted(earlier[file], key=lambda version: version.until.us if version.until else 0)
         if file in current:
             versions.append(current[file])
         if file.path != RUNNING_GUESTS:
             comparison = FileComparison(file, _with_plausible_times(versions, time_of_collection(view)))
-            yield from filter(None, map(_with_wording, comparison.changes))
+            edits += filter(None, map(_with_wording, comparison.changes))
+    return edits
 
 
 def compare_files(old: TimelineIndex, new: TimelineIndex) -> Iterator[Change]:

@@ -6,11 +6,12 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.changes.differences import FileVersion
 from pveforensics.history.changes.settings import FileId, SettingKey, Settings, SettingValue
+from pveforensics.history.cluster_config.interfaces import GUEST_PORT, network_of
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_listings import guests_listed_as_running
 from pveforensics.history.trackers.guest.tasks import tasks_of_node
 from pveforensics.model import Evidence
-from pveforensics.model.changes import ValueSource
+from pveforensics.model.changes import SECTION_KEY, ValueSource
 
 # A baseline stores these states like files.
 RUNNING_GUESTS = "running guests"
@@ -18,8 +19,8 @@ NIC_NAMES = "NIC names"
 PACKAGES = "packages"
 
 _BRIDGE = LazyPattern(r"(?<=\bbridge=)[\w.-]+")
+_BRIDGE_NAME = LazyPattern(r"vmbr\d+")
 _VLAN_SUFFIX = LazyPattern(r"(?<=\d)v\d+$")
-_GUEST_PORT = LazyPattern(r"(?:tap|veth|fwpr|fwln|fwbr)\d+[ip]\d+")
 
 
 @remembered
@@ -39,7 +40,7 @@ def find_live_bridges(view: TimelineIndex, node: str, guest: str, settings: Sett
         names = (f"fwpr{vmid}p{number}", f"tap{vmid}i{number}", f"veth{vmid}i{number}") if configured else ()
         row, line = next((live[name] for name in names if name in live), ({"master": ""}, None))
         master = row["master"]
-        if not configured or master in ("", "ovs-system") or _GUEST_PORT.fullmatch(master):
+        if not configured or master in ("", "ovs-system") or GUEST_PORT.fullmatch(master):
             continue
         # A tag on a bridge that is not VLAN aware creates a bridge such as vmbr0v20.
         if master != configured[0] and not master.startswith(f"{configured[0]}v"):
@@ -54,7 +55,7 @@ def find_live_network(view: TimelineIndex, node: str, file: FileVersion) -> Sett
     applied = max(filter(None, (*reloads, *(boot.start for boot in view.boots_of(node)))), default=None)
     if file.since is None or (applied and file.since.us <= applied.us):
         return {}
-    found = {}
+    found = dict(_unconfigured_bridges(view, node)) if ("interface:lo", SECTION_KEY) in file.settings else {}
     for (subject, key), value in file.settings.items():
         live, line = _live_values(view, node, subject.removeprefix("interface:"), key)
         # The kernel writes IPv6 addresses in its own way, and older files have the netmask apart.
@@ -62,6 +63,17 @@ def find_live_network(view: TimelineIndex, node: str, file: FileVersion) -> Sett
         if live and configured and configured.isdisjoint(word.partition("/")[0] for word in live):
             found[subject, key] = SettingValue(" ".join(live), line)
     return found
+
+
+def _unconfigured_bridges(view: TimelineIndex, node: str) -> Iterator[tuple[SettingKey, SettingValue]]:
+    """Yield the settings of the bridges that exist although no file has them any longer."""
+    for name, (row, line) in _interfaces_of(view, node).items():
+        if _BRIDGE_NAME.fullmatch(name) and row["type"] == "bridge" and name not in network_of(view, node).stanzas:
+            values = {key: " ".join(_live_values(view, node, name, key)[0]) for key in ("address", "gateway")}
+            values["bridge-ports"] = " ".join(_ports_by_master(view, node).get(name, ["none"]))
+            values["bridge-vlan-aware"] = "yes" if row["vlan_filtering"] == "1" else ""
+            values[SECTION_KEY] = "interface"
+            yield from (((f"interface:{name}", key), SettingValue(text, line)) for key, text in values.items())
 
 
 def _live_values(view: TimelineIndex, node: str, name: str, key: str) -> tuple[list[str], Evidence | None]:
@@ -82,7 +94,7 @@ def _live_values(view: TimelineIndex, node: str, name: str, key: str) -> tuple[l
 def _ports_by_master(view: TimelineIndex, node: str) -> Mapping[str, list[str]]:
     ports: dict[str, list[str]] = {}
     for name, (row, _) in _interfaces_of(view, node).items():
-        if not _GUEST_PORT.fullmatch(name):
+        if not GUEST_PORT.fullmatch(name):
             ports.setdefault(row["master"], []).append(name)
     return ports
 
@@ -120,5 +132,5 @@ def _nic_names(view: TimelineIndex, node: str) -> Settings:
         (f"nic:{row['mac']}", "name"): SettingValue(name, line)
         for name, (row, line) in interfaces.items()
         if row["mac"] and row["type"] in ("", "veth") and not row["parent"]
-        if row["master"] not in bonds and not _GUEST_PORT.fullmatch(name)
+        if row["master"] not in bonds and not GUEST_PORT.fullmatch(name)
     }

@@ -97,7 +97,8 @@ def _section_lines(kind: str) -> Callable[[Snapshot], Iterator[SettingLine]]:
             yield subject, SECTION_KEY, row.get("_type", kind), line
             for key, value in row.items():
                 if not key.startswith("_") and key not in ("iface", SECTION_KEY):
-                    yield subject, key, value, line
+                    own = {"line": row.get(f"_{key}_line", ""), "text": row.get(f"_{key}_text", "")}
+                    yield subject, key, value, dump.line_of_row(own) if own["line"] else line
 
     return read
 

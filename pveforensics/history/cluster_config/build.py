@@ -237,6 +237,12 @@ def _guest(dump: Snapshot, kind: str, vmid: str) -> Guest:
     )
 
 
+def with_only_option(guest: Guest, key: str, value: str) -> Guest:
+    """Return a guest that has one option, to find out what a value that is not in effect refers to."""
+    disk = _disk(key, value, guest.sid.partition(":")[0], None)
+    return replace(guest, options={key: value}, disks=(disk,) if disk else (), lxc_entries=())
+
+
 def _lxc_entries(dump: Snapshot, rows: Iterable[Mapping[str, str]]) -> list[LxcEntry]:
     return [
         LxcEntry(row["key"], row["value"], evidence_of_row(dump, row)) for row in rows if row["key"].startswith("lxc.")

@@ -1,0 +1,181 @@
+"""Finds the changes that caused a failure and can be undone, because the old value is known and still valid."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.advice.placeholders import Fact
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.changes.collected_versions import current_versions
+from pveforensics.history.changes.settings import LINE_SEPARATOR, UNSET, FileId
+from pveforensics.history.changes.validity import find_missing, resources_in
+from pveforensics.incidents.candidate_changes import CandidateChange
+from pveforensics.model import Change
+from pveforensics.model.changes import SECTION_KEY, ChangeRole
+from pveforensics.model.dependencies import ResourceKind
+
+GUEST_OPTION = "undo-guest-option"
+_KERNEL = "previous-kernel"
+
+_TYPABLE = re.compile(r"[\w ,.:;=/+@|-]*")
+"""A value with other characters is masked, withheld, or not safe in an expression of sed."""
+_STORAGE_OPTIONS = ("content", "disable", "nodes", "is_mountpoint", "options", "smbversion")
+"""Other options say where the data is. It may have moved, and the old place then has an outdated copy."""
+
+
+def find_undos(context: StateContext) -> Iterator[Need]:
+    """Yield a need for each cause that is still in place, and for a new kernel with which something fails."""
+    for candidate in (candidate for incident in context.incidents for candidate in incident.changes):
+        change = candidate.change
+        is_open = candidate.need or candidate.role is ChangeRole.KEEPS_DOWN or context.may_persist(candidate.failure)
+        if (
+            not is_open
+            or change.reverted_at
+            or not change.old_source
+            or not _TYPABLE.fullmatch(change.old + change.new)
+        ):
+            continue
+        if change.subject == "boot:kernel":
+            yield from _previous_kernel(context, candidate)
+        elif candidate.role is not ChangeRole.CANDIDATE and not any(find_missing(context.view, change, change.old)):
+            find = _FINDERS.get(change.subject.partition(":")[0])
+            yield from find(context, candidate) if find else ()
+
+
+def prefer_undos(undos: Sequence[Need], corrections: Sequence[Need]) -> list[Need]:
+    """Return the undos, and the corrections that none replaces. An undo takes over what its correction answered."""
+    by_finding = group_by_key((need.findings[0].id, need) for need in corrections)
+    merged = []
+    replaced: set[Need] = set()
+    for undo in undos:
+        rivals = [need for finding in undo.findings for need in by_finding[finding.id] if _has_same_aim(undo, need)]
+        if undo.procedure == _KERNEL and rivals:
+            continue
+        replaced.update(rivals)
+        everything = (undo, *rivals)
+        findings = [finding for need in everything for finding in need.findings]
+        guests = list(dict.fromkeys(guest for need in everything for guest in need.guests))
+        merged.append(
+            replace(undo, findings=findings, guests=guests, nodes=[node for need in rivals for node in need.nodes])
+        )
+    return [*merged, *(need for need in corrections if need not in replaced)]
+
+
+def _has_same_aim(undo: Need, correction: Need) -> bool:
+    """Return whether both are for the same guest and resource. One finding can report several."""
+    needed = [value for name, value in correction.facts.items() if name.endswith(".fields.needs")]
+    is_same_guest = undo.procedure != GUEST_OPTION or undo.guests[0] in correction.guests
+    return is_same_guest and (not needed or undo.facts["needs"] in needed)
+
+
+def _need(procedure: str, candidate: CandidateChange, **facts: Fact) -> Need:
+    change = candidate.change
+    common: dict[str, Fact] = {
+        "node": change.node or next(iter(candidate.failure.nodes), ""),
+        "name": change.name,
+        "key": change.key,
+        "old": change.old,
+        "new": change.new,
+        "is_pending": change.is_pending,
+        "needs": candidate.need.needs if candidate.need else "",
+    }
+    subject = f"{change.subject} {change.key} {change.node}"
+    guests = (change.guest,) if change.guest else candidate.failure.guests
+    return Need(procedure, subject, common | facts, (candidate.failure,), guests)
+
+
+def _guest_option(context: StateContext, candidate: CandidateChange) -> Iterator[Need]:
+    """Yield the undo unless it would swap a disk, whose former volume may be an outdated copy."""
+    change = candidate.change
+    file = current_versions(context.view).get(FileId(change.file))
+    restored = (
+        _without_change(file.settings.get((change.subject, change.key), UNSET).text, change) if file else change.old
+    )
+    resources = resources_in(context.view, change, restored)
+    is_disk = re.fullmatch(r"(?:ide|sata|scsi|virtio|efidisk|tpmstate|mp)\d+|rootfs", change.key)
+    is_bind_mount = change.key.startswith("mp") and all(value[:1] in ("", "/") for value in (restored, change.new))
+    is_cdrom = all("media=cdrom" in value for value in (restored, change.new) if value)
+    if (
+        (is_disk and not is_bind_mount and not is_cdrom)
+        or change.key.startswith("lxc.")
+        or not _TYPABLE.fullmatch(restored)
+    ):
+        return
+    paths = [resource.name for resource in resources if resource.kind in (ResourceKind.PATH, ResourceKind.DEVICE)]
+    yield _need(GUEST_OPTION, candidate, **context.guest_facts(change.guest), old=restored, paths=paths)
+
+
+def _without_change(current: str, change: Change) -> str:
+    """Return the current value with only this change undone. Later edits of other properties stay."""
+    if current == change.new or not change.old:
+        return change.old
+    before, after = change.old.split(","), change.new.split(",")
+    remaining = (part for part in current.split(",") if part in before or part not in after)
+    return ",".join(dict.fromkeys((*remaining, *(part for part in before if part not in after))))
+
+
+def _interface(context: StateContext, candidate: CandidateChange) -> Iterator[Need]:
+    change = candidate.change
+    file = current_versions(context.view).get(FileId(change.file, change.node))
+    if file is None:
+        return
+    is_draft = any(value.line and value.line.path.endswith(".new") for value in file.settings.values())
+    facts: dict[str, Fact] = {
+        "file": f"{change.file}.new" if is_draft else change.file,
+        "rejoins": change.node in context.without_quorum and not change.is_pending,
+    }
+    if change.key == SECTION_KEY and not change.new:
+        yield _need("undo-interface", candidate, stanza=_stanza_lines(change), **facts)
+    elif change.key not in (SECTION_KEY, "method") and (script := _sed_script(change)):
+        yield _need("undo-interface", candidate, script=script, **facts)
+
+
+def _stanza_lines(removal: Change) -> list[str]:
+    """Return the lines of a removed interface. Its old value has its type, followed by its options."""
+    options = dict(line.partition(" ")[::2] for line in removal.old.split(LINE_SEPARATOR)[1:])
+    lines = [f"auto {removal.name}", f"iface {removal.name} inet {options.pop('method', 'manual')}"]
+    for key, value in options.items():
+        lines += (f"  {key} {part}" for part in (value.split() if key in ("address", "gateway") else [value]))
+    return lines
+
+
+def _sed_script(change: Change) -> str:
+    """Return the expression that restores one option within its stanza, or the empty text if it takes several lines."""
+    old, new = change.old, change.new
+    if change.key in ("address", "gateway"):
+        # Each address has its own line.
+        old = " ".join(word for word in change.old.split() if word not in change.new.split())
+        new = " ".join(word for word in change.new.split() if word not in change.old.split())
+        if " " in old + new or not old + new:
+            return ""
+    heading = rf"/^iface {change.name}\( \|$\)/"
+    option = change.key.replace("-", "[-_]")
+    if not new:
+        return rf"{heading}a\  {change.key} {old}"
+    value = new.replace(" ", r"\s*")
+    return rf"{heading},/^iface/s#{option}\s*{value}\s*$#{change.key + ' ' + old if old else ''}#"
+
+
+def _storage(_context: StateContext, candidate: CandidateChange) -> Iterator[Need]:
+    if candidate.change.key in _STORAGE_OPTIONS:
+        yield _need("undo-storage-option", candidate)
+
+
+def _dataset(_context: StateContext, candidate: CandidateChange) -> Iterator[Need]:
+    if candidate.change.key in ("name", "quota", "refquota", "readonly") and candidate.change.old:
+        yield _need("undo-zfs-command", candidate)
+
+
+def _previous_kernel(context: StateContext, candidate: CandidateChange) -> Iterator[Need]:
+    """Yield a trial of the previous kernel for a failure that is ongoing, unless that kernel has been removed."""
+    change = candidate.change
+    listings = [dump for dump in context.view.uncut_dumps("boot_kernels") if dump.node == change.node]
+    installed = (row["version"] for dump in listings for row in dump.rows if row["installed"] == "yes")
+    is_ongoing = candidate.need is not None or candidate.failure.id in context.index.ongoing
+    if is_ongoing and not context.is_off(change.node) and (not listings or change.old in installed):
+        yield replace(_need(_KERNEL, candidate), guests=())
+
+
+_FINDERS = {"guest": _guest_option, "interface": _interface, "storage": _storage, "dataset": _dataset}
