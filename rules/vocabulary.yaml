@@ -228,10 +228,11 @@ states:
     placement: {fields: guest vmid name home nodes suitable row about verdict never_copied moved_there missing why disk storage first lower, shown_by: ha_resources}
 
   need:
+    unreached: {fields: user needs purpose chain defect expected actual, shown_by: ip_addresses}
     unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar option refers_to indirect storage mount mapping file file_line candidate new_value, shown_by: guest_config}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up guest_io lost_server unrelated_nics other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up guest_io lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
@@ -298,13 +299,13 @@ states:
     copies: {fields: what present why path version newer_path newer, shown_by: totem}
     tree: {fields: what present why version newer other since behind missing, shown_by: config_db}
     network: {fields: what present why addresses network user, shown_by: interfaces}
-    ha_guests: {fields: what present why guest rules, shown_by: vmlist}
+    ha_guests: {fields: what present why guest rules user needs purpose chain defect expected actual, shown_by: vmlist}
     paths: {fields: what present why addresses network interface, shown_by: interfaces}
     migration: {fields: what present why addresses network user, shown_by: datacenter}
     ceph: {fields: what present why addresses network user, shown_by: ceph_conf}
     versions: {fields: what present why installed, shown_by: pveversion}
     rules: {fields: what present why reason, shown_by: ha_rules}
-    groups: {fields: what present why strangers, shown_by: ha_groups ha_rules}
+    groups: {fields: what present why strangers user needs purpose chain defect expected actual, shown_by: ha_groups ha_rules}
     mounts: {fields: what present why storage path, shown_by: storage_cfg}
     growth: {fields: what present why storage percent daily_percent observed_days time_left, shown_by: storage_metrics}
     capacity: {fields: what present why storage percent metadata guests, shown_by: pvesm_status lvs}

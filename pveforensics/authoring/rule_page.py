@@ -400,7 +400,8 @@ def _times(count: int) -> str:
 
 
 def _node_and_window(clause: EventClause | StateClause | clauses.SnapshotClause | VerdictClause) -> str:
-    return _ON[clause.on] + _window(clause.between)
+    is_narrowed = isinstance(clause, EventClause | StateClause) and clause.dependency
+    return _ON[clause.on] + _window(clause.between) + (", apart from unrelated resources" if is_narrowed else "")
 
 
 def _setting_condition(clause: clauses.SettingClause) -> str:

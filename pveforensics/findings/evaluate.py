@@ -21,6 +21,7 @@ from pveforensics.findings.context import (
     resolve_window,
 )
 from pveforensics.findings.index import CannotTell, FactIndex, FactMatch, FactsByNode, NodeFacts, start_us
+from pveforensics.findings.resources import are_unrelated_facts
 from pveforensics.rulepack import clauses
 from pveforensics.rulepack.clauses import Clause, Where
 from pveforensics.timebase import SECOND
@@ -148,9 +149,19 @@ def _find_events(
     if not facts_of_nodes:
         return ()
     where = fill_tests(clause.where, context.sentence_words)
-    return _ordered(
-        facts_of_nodes, window, where, lambda match: check_fields(where, match.fields) is Passes.YES, clause.pick, limit
-    )
+
+    def passing(match: FactMatch) -> bool:
+        return check_fields(where, match.fields) is Passes.YES and not (
+            clause.dependency and _is_unrelated(match, context)
+        )
+
+    return _ordered(facts_of_nodes, window, where, passing, clause.pick, limit)
+
+
+def _is_unrelated(match: FactMatch, context: RuleContext) -> bool:
+    """Return whether a match is about a thing that is known to be independent of that of the rule's first step."""
+    first = next(iter(context.bound.values()), None)
+    return first is not None and are_unrelated_facts(context.facts.dependencies, first, match)
 
 
 def _facts_of_kinds(
@@ -270,6 +281,8 @@ def _evaluate_state(clause: clauses.StateClause, window: TimeWindow, context: Ru
     doubts: list[CannotTell] = []
 
     def passing(match: FactMatch) -> bool:
+        if clause.dependency and _is_unrelated(match, context):
+            return False
         answer = _state_answer(clause, where, match, context.facts)
         if isinstance(answer, CannotTell):
             doubts.append(answer)

@@ -32,7 +32,7 @@ from pveforensics.history.configuration import (
 )
 from pveforensics.history.configuration.checked_scope import find_scope
 from pveforensics.history.configuration.node_tasks import find_good_backups
-from pveforensics.history.configuration.storage_servers import find_lost_servers, find_unrelated_nic_errors
+from pveforensics.history.configuration.storage_servers import find_lost_servers
 from pveforensics.history.configuration.storage_uses import find_ceph_users, find_uses
 from pveforensics.history.diagnosis import guests as guest_diagnosis
 from pveforensics.history.diagnosis import storages_and_jobs
@@ -125,7 +125,6 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         recovered_guests.find_data_ages,
         find_uses,
         find_lost_servers,
-        find_unrelated_nic_errors,
         cut_off_guests.find_guests_behind_nics,
         find_ceph_users,
         replication_runs.find_refused_keys,

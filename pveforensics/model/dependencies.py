@@ -186,6 +186,20 @@ class UnmetRequirement(Struct, frozen=True):
         return self.chain[0].purpose
 
     @property
+    def state_fields(self) -> dict[str, str]:
+        """The fields with which a state gets a row among the `requirements` of the report."""
+        names = [part.name if part.kind is ResourceKind.GUEST else str(part) for part in self.resources]
+        return {
+            "user": names[0],
+            "needs": names[-1],
+            "purpose": self.purpose.value,
+            "chain": "\n".join(names),
+            "defect": self.defect.kind.value,
+            "expected": self.defect.expected,
+            "actual": self.defect.actual,
+        }
+
+    @property
     def evidence(self) -> tuple[Evidence, ...]:
         """The configuration lines from the top down, followed by the lines that show the defect."""
         configured = (step.evidence for step in self.chain if step.evidence is not None)
@@ -260,6 +274,12 @@ class Dependencies:
             return True
         is_known = all(self.state_of(each).is_complete and self._holds_at(each, at) for each in used)
         return False if is_known else None
+
+    def are_independent(self, one: Resource, other: Resource, at: Instant | None = None) -> bool:
+        """Return whether it is known that neither resource uses the other, and that no part lies below both."""
+        if self.depends_on(one, other, at) is not False or self.depends_on(other, one, at) is not False:
+            return False
+        return set(self.needs_of(one, at)).isdisjoint(self.needs_of(other, at))
 
     def users_of(
         self, resource: Resource, at: Instant | None = None, also_failed: Collection[Resource] = ()

@@ -93,6 +93,7 @@ def parse_field_tests(value: Any, origin: YamlPlace) -> tuple[tuple[str, FieldTe
 
 _parse_state = fields.accept_name("a state such as node.inquorate", r"[a-z]+\.[A-Za-z0-9_]+")
 _ON = fields.parse_one_of(("same", "other", "any"))
+_TRUE = fields.accept("true (otherwise, omit the key)", lambda value: value is True)
 _PICK = fields.parse_one_of(("first", "last"))
 
 
@@ -179,6 +180,7 @@ CLAUSES: dict[str, tuple[Table, Callable[[dict[str, Any], YamlPlace], Clause]]] 
             "on": _ON,
             "between": parse_between,
             "count": fields.parse_count,
+            "dependency": _TRUE,
             "pick": _PICK,
         },
         lambda values, _: clauses.EventClause(values.pop("event"), **values),
@@ -192,6 +194,7 @@ CLAUSES: dict[str, tuple[Table, Callable[[dict[str, Any], YamlPlace], Clause]]] 
             "min": fields.parse_duration,
             "max": fields.parse_duration,
             "count": fields.parse_count,
+            "dependency": _TRUE,
             "pick": _PICK,
         },
         _build_state_clause,
@@ -207,10 +210,7 @@ CLAUSES: dict[str, tuple[Table, Callable[[dict[str, Any], YamlPlace], Clause]]] 
             "below": fields.parse_number,
             "above": fields.parse_number,
             "on": _ON,
-            **dict.fromkeys(
-                ("missing", "differs_between_nodes"),
-                fields.accept("true (otherwise, omit the key)", lambda value: value is True),
-            ),
+            **dict.fromkeys(("missing", "differs_between_nodes"), _TRUE),
         },
         _build_setting_clause,
     ),

@@ -70,6 +70,8 @@ class EventClause(Struct, frozen=True, tag=True):
     between: ClauseWindow | None = None
     count: int = 1
     pick: str = "first"
+    dependency: bool = False
+    """Whether to skip a NIC, disk or storage that is known to be independent of what the first step matched."""
 
 
 class StateClause(Struct, frozen=True, tag=True):
@@ -89,6 +91,7 @@ class StateClause(Struct, frozen=True, tag=True):
     pick: str = "first"
     shown_by: Mapping[str, str] = NO_FIELDS
     seen_by_peers: bool = False
+    dependency: bool = False
 
 
 class AbsenceClause(Struct, frozen=True, tag=True):

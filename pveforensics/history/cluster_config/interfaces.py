@@ -125,7 +125,7 @@ class LiveInterface(Struct, frozen=True):
 
 
 class NodeNetwork(Struct, frozen=True, dict=True):
-    """The interfaces of a node. `listing` is the output of `ip address` if it has all of them, and otherwise None."""
+    """The interfaces of a node. `listing` is the output of `ip` if it has all of them, and otherwise None."""
 
     node: str
     stanzas: Mapping[str, Stanza]
@@ -222,7 +222,7 @@ def network_of(view: TimelineIndex, node: str) -> NodeNetwork:
     for file in view.snapshots_of(node, "interfaces"):
         for row in file.rows:
             stanzas[row["iface"]] = _merge_stanza(stanzas.get(row["iface"]), row, file)
-    outputs = view.snapshots_of(node, "ip_addresses")
+    outputs = view.snapshots_of(node, "ip_addresses") or view.snapshots_of(node, "ip_links")
     whole = [output for output in outputs if output.fields.get("is_whole") == "yes" and "is_cut" not in output.fields]
     live = {row["iface"]: _live_interface(output, row) for output in whole[-1:] or outputs for row in output.rows}
     return NodeNetwork(node, stanzas, live, whole[-1] if whole else None)

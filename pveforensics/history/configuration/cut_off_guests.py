@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
+from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
@@ -18,9 +19,22 @@ from pveforensics.history.guests import GuestRecord, guest_records
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import History, Interval
 from pveforensics.model.dependencies import DefectKind, RequirementPurpose, ResourceKind, UnmetRequirement
+from pveforensics.timebase import Instant
 
 _MOST_NAMED = 9
 _MOST_LINES = 12
+
+
+_PERHAPS_INTENDED = ("vlan", "no_link", "port_down")
+
+
+class _PathFault(NamedTuple):
+    """What the guests that are cut off for the same reason have in common."""
+
+    node: str
+    bridge: str
+    how: str
+    expected: str
 
 
 class GuestsBehindPorts:
@@ -69,15 +83,18 @@ class GuestsBehindPorts:
         if any(edge and record.was_running_at(edge) for edge in (fault.start, fault.end)):
             return True
         if fault.start is not None and fault.end is not None:
-            # A guest that is running now has been all along, unless the logs show a start or have a gap.
-            log_end = self._view.last_sign(fault.node)
-            if record.last_change and record.last_change.fields.get("basis") != "listed":
-                return False
-            if log_end is None or not self._view.covered(fault.node, fault.start, log_end):
-                return False
-        elif fault.start is None and fault.state != "without_port":
-            return False  # An undated message may be months old.
-        return _is_running(self._view, guest, fault.node)
+            holds_now = self._is_unchanged_since(record, fault.node, fault.start)
+        else:
+            # An undated message may be months old, whereas a listing of the ports is current.
+            holds_now = fault.start is not None or fault.state == "without_port"
+        return holds_now and _is_running(self._view, guest, fault.node)
+
+    def _is_unchanged_since(self, record: GuestRecord, node: str, since: Instant) -> bool:
+        """Return whether the logs show no start or stop of a guest, and have no gap from a time on."""
+        if record.last_change and record.last_change.fields.get("basis") != "listed":
+            return False
+        log_end = self._view.last_sign(node)
+        return log_end is not None and self._view.covered(node, since, log_end)
 
 
 def _nodes_of_stays(record: GuestRecord) -> Iterator[str]:
@@ -114,44 +131,54 @@ def find_guests_behind_nics(
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield the `cuts_off_guests` state of `bridge:<name>@<node>` for the faults that only command output shows.
+    """Yield `need:<sid>@<node>` unreached for each network device of a running guest that is cut off.
 
-    `how` is `no_link`, `port_down`, `unplugged` (the guests are not attached) or `vlan`.
+    A fault that no other state covers also gets the `cuts_off_guests` state of `bridge:<name>@<node>`.
     """
     logged = {(interval.node, _failed_nic(interval)) for interval in intervals if interval.end is None}
-    faults = (
-        ((unmet.user.node, bridge_of(guest.options[unmet.key]), how, unmet.defect.expected), unmet)
-        for unmet in dependencies_of_view(view).all_unmet(ResourceKind.GUEST)
-        if (how := _how_cut_off(unmet))
-        and _is_running(view, guest := configuration.guests[unmet.user.name], unmet.user.node)
-    )
-    for (node, bridge, how, _), chains in group_by_key(faults).items():
-        is_logged = any((node, resource.name) in logged for unmet in chains for resource in unmet.resources[2:])
-        if not is_logged and (how == "unplugged" or not _may_be_internal(view, chains)):
-            yield _cut_off_interval(bridge, how, chains)
+    for fault, chains in group_by_key(_find_path_faults(view, configuration)).items():
+        if fault.how in _PERHAPS_INTENDED and _may_be_internal(view, chains[0]):
+            continue
+        for unmet in chains:
+            yield Interval(
+                f"need:{unmet.user.name}@{fault.node}", "unreached", None, None, unmet.state_fields, unmet.evidence
+            )
+        is_logged = any((fault.node, resource.name) in logged for unmet in chains for resource in unmet.resources[2:])
+        if not is_logged and fault.how != "without_port":
+            yield _cut_off_interval(fault.bridge, fault.how, chains)
+
+
+def _find_path_faults(
+    view: TimelineIndex, configuration: Configuration
+) -> Iterator[tuple[_PathFault, UnmetRequirement]]:
+    for unmet in dependencies_of_view(view).all_unmet(ResourceKind.GUEST):
+        guest = configuration.guests[unmet.user.name]
+        node = unmet.user.node
+        if unmet.purpose is RequirementPurpose.REACH and unmet.key.startswith("net") and _is_running(view, guest, node):
+            yield (
+                _PathFault(node, bridge_of(guest.options[unmet.key]), _how_cut_off(unmet), unmet.defect.expected),
+                unmet,
+            )
 
 
 def _how_cut_off(unmet: UnmetRequirement) -> str:
-    """Return the kind of a network fault, or the empty text. A missing or detached uplink has its own state."""
-    if unmet.purpose is not RequirementPurpose.REACH or not unmet.key.startswith("net"):
-        return ""
+    """Return the kind of a network fault. With `unplugged`, the guest itself is not attached to its bridge."""
     if unmet.resource.kind is ResourceKind.VLAN_TAG:
         return "vlan"
     if unmet.defect.kind is DefectKind.DOWN:
         return "no_link" if unmet.defect.actual == "NO-CARRIER" else "port_down"
-    return "unplugged" if unmet.defect.kind is DefectKind.DETACHED and len(unmet.chain) == 1 else ""
+    return "unplugged" if len(unmet.chain) == 1 else "without_port"
 
 
-def _may_be_internal(view: TimelineIndex, chains: Sequence[UnmetRequirement]) -> bool:
+def _may_be_internal(view: TimelineIndex, unmet: UnmetRequirement) -> bool:
     """Return whether a network may need no uplink, because the node or a guest can route for it."""
-    first = chains[0]
-    node = first.user.node
-    own = network_of(view, node).stanzas.get(first.resources[1].name)
+    node = unmet.user.node
+    own = network_of(view, node).stanzas.get(unmet.resources[1].name)
     if own is not None and own.is_addressed:
         return not own.gateway and own.options.get("method") != "dhcp"
-    device = parse_properties(configuration_of_view(view).guests[first.user.name].options[first.key])
+    device = parse_properties(configuration_of_view(view).guests[unmet.user.name].options[unmet.key])
     tags = _tags_of_routers(view).get((node, device.get("bridge")), ())
-    if first.resource.kind is ResourceKind.VLAN_TAG:
+    if unmet.resource.kind is ResourceKind.VLAN_TAG:
         return "" in tags or device["tag"] in tags  # A device without a tag receives all VLANs.
     return bool(tags)
 

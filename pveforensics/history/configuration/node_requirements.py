@@ -52,16 +52,7 @@ def _find_defects(view: TimelineIndex, user: Resource) -> Iterator[tuple[UnmetRe
 
 
 def _as_state(state: str, unmet: UnmetRequirement, defect: NodeDefect, **facts: str) -> Interval:
-    fields = {
-        "user": str(unmet.user),
-        "needs": str(unmet.resource),
-        "purpose": unmet.purpose.value,
-        "chain": "\n".join(map(str, unmet.resources)),
-        "defect": defect.kind.value,
-        "expected": defect.expected,
-        "actual": defect.actual,
-        "problem": defect.problem,
-    }
+    fields = {**unmet.state_fields, "problem": defect.problem}
     subject = f"node:{unmet.user.node}"
     return Interval(subject, state, defect.since, None, {**fields, **defect.facts, **facts}, unmet.evidence)
 

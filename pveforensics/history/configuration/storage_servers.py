@@ -1,21 +1,13 @@
-"""Relates the outage of a storage to its server and to the network path that leads there."""
+"""Relates the outages of storages that are on the same server."""
 
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.by_node import first_field
 from pveforensics.history.cluster_config import Configuration
-from pveforensics.history.cluster_config.interfaces import network_of
 from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Interval, join_names
 from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.timebase import MINUTE
-
-_NIC_ERRORS = ("nic_link_down", "net.nic_reset", "net.nic_error", "nic_tx_hang")
-_BEFORE_US = 5 * MINUTE
-_AFTER_US = 2 * MINUTE
-"""The rules weigh these errors as the cause of an outage if they are this close to its start."""
 
 
 def server_of(view: TimelineIndex, storage: str, node: str) -> str:
@@ -48,22 +40,3 @@ def _is_open_outage(interval: Interval) -> bool:
     is_outage = interval.subject.startswith("storage:") and interval.state == "offline"
     is_open = interval.end is None and LAPSED_AT not in interval.fields
     return is_outage and is_open and not interval.fields.get("refused")
-
-
-def find_unrelated_nic_errors(
-    view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]
-) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield `unrelated_nics` for each outage whose storages use none of the NICs that had errors at that time."""
-    dependencies = dependencies_of_view(view)
-    for index, outage in enumerate(intervals):
-        if outage.state != "offline" or outage.start is None or not outage.fields.get("ids"):
-            continue
-        errors = view.events_between(
-            outage.node, outage.start.us - _BEFORE_US, outage.start.us + _AFTER_US, *_NIC_ERRORS
-        )
-        names = sorted({first_field(error, "ifname", "iface", "ifname2") for _at, error in errors})
-        nics = [network_of(view, outage.node).resource(name) for name in names]
-        storages = [Resource(ResourceKind.STORAGE, name, outage.node) for name in outage.fields["ids"].split()]
-        uses = {dependencies.depends_on(storage, nic, outage.start) for storage in storages for nic in nics}
-        if uses == {False} and all(nic in dependencies for nic in nics):
-            yield index, {"unrelated_nics": join_names(names)}

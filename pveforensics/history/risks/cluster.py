@@ -76,7 +76,7 @@ def _unknown_ha_nodes(view: TimelineIndex) -> Iterator[Interval]:
     by_rule = group_by_key((unmet.user, unmet) for unmet in of_rules if unmet.resource.kind is ResourceKind.NODE)
     for rule, entries in by_rule.items():
         strangers = ", ".join(sorted(entry.resource.name for entry in entries))
-        yield make_risk("groups", "", rule.name, entries[0].evidence, strangers=strangers)
+        yield make_risk("groups", "", rule.name, entries[0].evidence, strangers=strangers, **entries[0].state_fields)
 
 
 def _missing_ha_guests(view: TimelineIndex) -> Iterator[Interval]:
@@ -88,7 +88,7 @@ def _missing_ha_guests(view: TimelineIndex) -> Iterator[Interval]:
     for guest, entries in by_guest.items():
         rules = ", ".join(entry.user.name for entry in entries if entry.user.kind is ResourceKind.HA_RULE)
         lines = distinct_lines(*(line for entry in entries for line in entry.evidence))
-        yield make_risk("ha_guests", "", guest, lines, guest=guest, rules=rules)
+        yield make_risk("ha_guests", "", guest, lines, guest=guest, rules=rules, **entries[0].state_fields)
 
 
 def _faults_of_ha_rules(view: TimelineIndex, configuration: Configuration) -> Iterator[Interval]:

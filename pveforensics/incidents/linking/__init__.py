@@ -40,7 +40,7 @@ def _make_incidents(findings: tuple[Finding, ...], paths: Sequence[CausalPath], 
     groups: list[list[Finding]] = []
     loose: list[Finding] = []
     pairs = [(link.cause, link.effect) for link in links] + related
-    for group in group_findings(findings, pairs, periods):
+    for group in group_findings(findings, pairs, periods, history.dependencies):
         if len(group) == 1 and group[0].criticality is Criticality.INFO:
             loose += group
         else:

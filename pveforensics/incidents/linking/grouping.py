@@ -7,11 +7,13 @@ from functools import cache, partial
 from itertools import pairwise, product
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.resources import are_unrelated
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK
 from pveforensics.incidents.linking.separation import join_findings
 from pveforensics.model import Criticality, Ending, Finding
+from pveforensics.model.dependencies import Dependencies
 from pveforensics.timebase import DAY, SECOND
 
 OUTAGE_S = 120.0  # The kernel, pvestatd and other nodes report one storage outage up to this many seconds apart.
@@ -27,7 +29,7 @@ NO_FAILURES = ("misconfiguration", "evidence_gap", "planned_shutdown")
 
 
 def group_findings(
-    findings: Sequence[Finding], pairs: Iterable[tuple[str, str]], periods: CausePeriods
+    findings: Sequence[Finding], pairs: Iterable[tuple[str, str]], periods: CausePeriods, dependencies: Dependencies
 ) -> list[list[Finding]]:
     """Return the findings that `pairs` connect or that describe one failure as groups, each in order of time."""
     failures = [
@@ -38,7 +40,7 @@ def group_findings(
         *_on_several_nodes(findings),
         *_same_storage(findings),
         *_undated_on_same_storage(findings),
-        *_on_adjoining_lines([each for each in failures if not _is_status(each)]),
+        *_on_adjoining_lines([each for each in failures if not _is_status(each)], dependencies),
         *_statuses_of_guests(failures, periods),
         *_statuses_of_jobs(failures),
         *_of_moved_jobs(failures),
@@ -48,7 +50,7 @@ def group_findings(
     return join_findings(findings, related, periods.outages)
 
 
-def _on_adjoining_lines(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+def _on_adjoining_lines(failures: Sequence[Finding], dependencies: Dependencies) -> Iterator[tuple[str, str]]:
     """Yield the ids of pairs of failures that cite the same or neighboring log lines, and so are one incident.
 
     A dated failure is paired with every such neighbor that began at the same time on the same node. An undated failure
@@ -62,7 +64,9 @@ def _on_adjoining_lines(failures: Sequence[Finding]) -> Iterator[tuple[str, str]
         of_other_rules = (neighbor for rule, neighbors in by_rule if rule != finding.rule for neighbor in neighbors)
         near = (failures[index] for _, index in sorted(of_other_rules))
         alike = [other for other in near if _can_be_one_failure(finding, other)]
-        yield from ((finding.id, other.id) for other in _choose_partners(finding, alike))
+        for partner in _choose_partners(finding, alike):
+            if not are_unrelated(dependencies, finding, partner):
+                yield finding.id, partner.id
 
 
 def _choose_partners(finding: Finding, neighbors: Sequence[Finding]) -> Sequence[Finding]:

@@ -12,9 +12,9 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.findings.error_parts import UNRECOGNIZED_RULES
+from pveforensics.findings.resources import are_unrelated, share_a_server
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
-from pveforensics.incidents.linking.resources import may_depend_on, share_a_server
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     POSSIBLE,
@@ -438,7 +438,7 @@ def _fits_model(leads: CausalPath, cause: Finding, effect: Finding, dependencies
     """Return whether the resources of two findings are connected in the way that a path claims."""
     if leads.shared == "server":
         return share_a_server(dependencies, cause, effect)
-    return leads.shared != "dependency" or may_depend_on(dependencies, effect, cause)
+    return leads.shared != "dependency" or not are_unrelated(dependencies, cause, effect)
 
 
 def units_of(finding: Finding) -> set[str]:

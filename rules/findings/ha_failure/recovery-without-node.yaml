@@ -5,15 +5,10 @@ summary: "The HA manager tried to recover {guests}[[ from {failed.fields.node}]]
 headline:
   subject: "{guests}"
   says: "could not be recovered by HA"
-  because: "{excluded.fields.how}"
+  because: "no eligible node was available[[ under {excluded.fields.is_group} {excluded.fields.rule}]]"
   reason: "HA found no recovery node"
 phrases:
-  excluded.fields.how:
-    apart: "rule {excluded.fields.rule} excludes {excluded.fields.nodes}"
-    strict: "its node affinity ({excluded.fields.rule}) excludes {excluded.fields.nodes}"
-    maintenance: "maintenance mode excluded {excluded.fields.nodes}"
-    "": "no eligible node was available"
-    "*": "no eligible node was available"
+  excluded.fields.is_group: {"yes": group, "": rule}
 check: "HA recoveries without a target node"
 component: ha
 course: event

@@ -36,13 +36,13 @@ causes:
     cause: hardware
     prior: 0.5
     for:
-      - {weight: 2.5, because: "a disk of the node had I/O errors around that time", state: [disk.failing, disk.failing_together], on: same, between: [fs.start - 1h, fs.end + 10m]}
+      - {weight: 2.5, because: "a disk of the node had I/O errors around that time", state: [disk.failing, disk.failing_together], dependency: true, on: same, between: [fs.start - 1h, fs.end + 10m]}
     decided_by: "the SMART data of the underlying disk"
   - name: storage
     cause: storage_stall
     prior: -0.5
     for:
-      - {weight: 3.0, because: "a storage of the node was offline or full around that time", state: [storage.offline, storage.full], on: same, between: [fs.start - 1h, fs.end + 10m]}
+      - {weight: 3.0, because: "a storage of the node was offline or full around that time", state: [storage.offline, storage.full], dependency: true, on: same, between: [fs.start - 1h, fs.end + 10m]}
     decided_by: "the state of the underlying thin pool or network storage, if there is one"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the result of a file system check"}
 guests: "{fs.fields.guests}"

@@ -38,12 +38,7 @@ causes:
     cause: network
     prior: 0.5
     for:
-      - weight: 2.0
-        because: "a NIC, bond or link of the node had errors around that time"
-        all:
-          - {event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], on: same, between: [store.start - 5m, store.start + 2m]}
-          - absence: {state: storage.offline, where: {storage: "{store.fields.storage}", unrelated_nics: {not: ""}}, on: same, between: [store.start, store.start]}
-            coverage: best_effort
+      - {weight: 2.0, because: "a NIC, bond or link of the node had errors around that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], dependency: true, on: same, between: [store.start - 5m, store.start + 2m]}
       - {weight: 1.5, because: "an iSCSI portal did not respond", event: storage.iscsi_connect_failed, where: {reason: {contains: [route, timed out, unreachable]}}, on: same, between: [store.start - 5m, store.start + 5m]}
     decided_by: "the error counters and logs of the switch ports in the storage network"
   - name: target

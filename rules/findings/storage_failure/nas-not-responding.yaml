@@ -45,20 +45,15 @@ causes:
     cause: network
     prior: 0.0
     for:
-      - weight: 2.0
-        because: "a NIC, bond or link of the node had errors around that time"
-        all:
-          - {event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], on: same, between: [store.start - 5m, store.start + 2m]}
-          - absence: {state: storage.offline, where: {storage: "{store.fields.storage}", unrelated_nics: {not: ""}}, on: same, between: [store.start, store.start]}
-            coverage: best_effort
-      - {weight: 2.0, because: "the node had corosync or NIC errors around that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 2.0, because: "a NIC, bond or link of the node had errors around that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], dependency: true, on: same, between: [store.start - 5m, store.start + 2m]}
+      - {weight: 2.0, because: "the node had corosync or NIC errors around that time", state: node.network_trouble, where: {explained_by: ""}, dependency: true, on: same, between: [store.start - 5m, store.start + 2m]}
       - {weight: 1.5, because: "the same storage was unavailable on another node around that time", state: storage.offline, where: {storage: "{store.fields.storage}"}, on: other, between: [store.start - 2m, store.start + 2m]}
     decided_by: "the switch log, and the results of `ping` and `rpcinfo -t` or `nc -z` from the node to the server during an outage"
   - name: server
     cause: storage_stall
     prior: 0.5
     for:
-      - {weight: 1.0, because: "no link errors were detected on the node around that time", absence: {event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], on: same, between: [store.start - 5m, store.start + 2m]}, coverage: best_effort}
+      - {weight: 1.0, because: "no link that the storage may use had errors on the node around that time", absence: {event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang, knet_link_down], dependency: true, on: same, between: [store.start - 5m, store.start + 2m]}, coverage: best_effort}
     decided_by: "the log of the file server for a reboot, disk standby or a full pool, and whether the network path to it runs through a guest"
   - name: server-off
     cause: server_off

@@ -33,7 +33,7 @@ causes:
     cause: hardware
     prior: 0.3
     for:
-      - {weight: 2.0, because: "a disk of the node had I/O errors", state: disk.failing, on: same}
+      - {weight: 2.0, because: "a disk of the node had I/O errors", state: disk.failing, dependency: true, on: same}
       - {weight: 2.0, because: "`zpool status` shows a failed or missing device", snapshot: zpool_status, rows: {state: [FAULTED, UNAVAIL, REMOVED]}, on: same}
       - {weight: 1.5, because: "a USB device of the node disconnected", event: hardware.usb_gone, on: same, between: [store.start - 1m, store.start + 10s]}
     decided_by: "the output of `smartctl -a` for each disk of the pool, and the cables and controller of any missing disk"

@@ -1,8 +1,9 @@
-"""Readers of `ip address`, `ip route` and `ip neigh`."""
+"""Readers of `ip address`, `ip link`, `ip route` and `ip neigh`."""
 
 import itertools
 import re
 from collections.abc import Callable
+from functools import partial
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
@@ -11,6 +12,7 @@ from pveforensics.sources.readings import DocumentReading
 
 _IP = r"(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{0,4}:[0-9a-f:]{1,38})"
 _HEAD = re.compile(r"(?a)^\s*\d+: (?P<iface>[\w.-]{1,15})(?:@(?P<parent>\S+))?: <(?P<flags>[A-Z_,\d-]*)>")
+_LOOPBACK_LINK = re.compile(r"^\s*1: lo: <.* mode DEFAULT ")
 _ADDRESS = re.compile(rf"(?a)^\s*inet6? (?P<address>{_IP}(?:/\d{{1,3}})?)\s")
 _ROUTE = re.compile(
     rf"(?a)^\s*(?:unicast )?(?P<destination>default|{_IP}(?:/\d{{1,3}})?) (?:via|dev|nhid|proto) (?!.* uid )"
@@ -32,7 +34,7 @@ def _values_after(text: str, *keywords: str) -> dict[str, str]:
     return {keyword: following.get(keyword, "") for keyword in keywords}
 
 
-def _read_addresses(page: DocumentPage) -> DocumentReading:
+def _read_interfaces(kind: str, page: DocumentPage) -> DocumentReading:
     """Return a row for each interface. A listing `is_whole` if it begins with `lo` and no filter was typed."""
     output = CommandOutput(page)
     row: dict[str, str] | None = None
@@ -49,8 +51,9 @@ def _read_addresses(page: DocumentPage) -> DocumentReading:
         elif row is not None and text.strip():
             _add_detail(row, text, output)
     # `ip link` prints the same without addresses.
-    output.dumps = [dump for dump in output.dumps if any(interface["addresses"] for interface in dump.rows)]
-    return output.reading("ip_addresses")
+    has_addresses = kind == "ip_addresses"
+    output.dumps = [dump for dump in output.dumps if any(entry["addresses"] for entry in dump.rows) == has_addresses]
+    return output.reading(kind)
 
 
 def _interface_row(head: re.Match[str]) -> dict[str, str]:
@@ -117,7 +120,15 @@ def _table_reader(
 
 
 READERS = (
-    DocumentReader("ip_addresses", score_by_lines(_HEAD, _ADDRESS, sure=0.55), _read_addresses, pasted=True),
+    DocumentReader(
+        "ip_addresses",
+        score_by_lines(_HEAD, _ADDRESS, sure=0.55),
+        partial(_read_interfaces, "ip_addresses"),
+        pasted=True,
+    ),
+    DocumentReader(
+        "ip_links", score_by_lines(_LOOPBACK_LINK, sure=0.54), partial(_read_interfaces, "ip_links"), pasted=True
+    ),
     _table_reader("ip_neighbors", score_by_lines(_NEIGHBOR, sure=0.56), _neighbor_row),
     _table_reader("ip_routes", score_by_lines(_ROUTE, sure=0.55), _route_row),
 )
