@@ -194,6 +194,7 @@ def _run_stages(
     cut_paths = frozenset(log.path for log in sources.logs if log.is_cut)
     given = _DatedInput(sources, names, dated.common, alarms, cut_paths)
     case = _draw_conclusions(given, pack, options, entries)
+    case.history.dependencies.release_sources()
     if redactor:
         redactor.learn_sentences(partial(_conclude_with_placeholders, given, pack, case.options, entries))
     return _add_excerpts(case, sources, names, dated, pack)

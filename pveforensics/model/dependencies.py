@@ -77,6 +77,11 @@ class Resource(Struct, frozen=True, order=True, gc=False):
         """Return the subject, such as `disk:sda@pve1`."""
         return f"{self.kind}:{self.name}@{self.node}" if self.node else f"{self.kind}:{self.name}"
 
+    @property
+    def reported_name(self) -> str:
+        """The name in the JSON report, which is `vm:100` for a guest, and otherwise the subject."""
+        return self.name if self.kind is ResourceKind.GUEST and ":" in self.name else str(self)
+
 
 class RequirementPurpose(StrEnum):
     """What a resource is needed for. What is needed to run is also needed to start."""
@@ -109,7 +114,7 @@ class DefectKind(StrEnum):
     IN_USE = "in_use"
 
 
-_WRITE_DEFECTS = frozenset({DefectKind.FULL, DefectKind.NO_INODES, DefectKind.READ_ONLY})
+WRITE_DEFECTS = frozenset({DefectKind.FULL, DefectKind.NO_INODES, DefectKind.READ_ONLY})
 """A resource with one of these defects is still there and can be read."""
 
 
@@ -153,6 +158,14 @@ class ResourceState(Struct, frozen=True):
     """The last change or boot before which the requirements may have been different."""
     is_working: bool = False
     """Whether the resource is shown to work, so that nothing below it can be missing or down."""
+    has_space: bool = False
+    """Whether it has free space of its own, as a ZFS volume with a reservation has in a full pool."""
+
+    def disproves(self, defect: Defect) -> bool:
+        """Return whether the resource is shown to be unaffected by a defect below it."""
+        if defect.kind in WRITE_DEFECTS:
+            return self.has_space and defect.kind is DefectKind.FULL
+        return self.is_working
 
 
 class UnmetRequirement(Struct, frozen=True):
@@ -180,6 +193,8 @@ class UnmetRequirement(Struct, frozen=True):
     @property
     def purpose(self) -> RequirementPurpose:
         """What the user cannot do. A guest needs its bridge to start, but the bridge's port only to be reachable."""
+        if self.user.kind is ResourceKind.STORAGE:
+            return RequirementPurpose.RUN
         lasting = (step.purpose for step in self.chain if step.purpose is not RequirementPurpose.START)
         if next(lasting, None) is RequirementPurpose.REACH:
             return RequirementPurpose.REACH
@@ -188,7 +203,7 @@ class UnmetRequirement(Struct, frozen=True):
     @property
     def state_fields(self) -> dict[str, str]:
         """The fields with which a state gets a row among the `requirements` of the report."""
-        names = [part.name if part.kind is ResourceKind.GUEST else str(part) for part in self.resources]
+        names = [resource.reported_name for resource in self.resources]
         return {
             "user": names[0],
             "needs": names[-1],
@@ -232,6 +247,10 @@ class Dependencies:
     def __hash__(self) -> int:
         return hash(self.users)
 
+    def release_sources(self) -> None:
+        """Keep only what has been looked up so far, so that the index of the bundle can be freed."""
+        self._describe = None
+
     def guest(self, sid: str) -> Resource:
         """Return a guest, such as `vm:100`, on the node that has its configuration."""
         return self._guests.get(sid) or Resource(ResourceKind.GUEST, sid)
@@ -239,7 +258,7 @@ class Dependencies:
     def state_of(self, resource: Resource) -> ResourceState:
         """Return what the bundle shows about a resource itself, regardless of those below it."""
         if self._describe is None:
-            return ResourceState()
+            return self._states.get(resource, ResourceState())
         if resource not in self._states:
             self._states[resource] = self._describe(resource)
         return self._states[resource]
@@ -341,8 +360,8 @@ class Dependencies:
                 continue
             for unmet in (unmet for chains in by_resource for unmet in chains):
                 found.setdefault((unmet.key, unmet.resource), unmet)
-        is_working = self.state_of(user).is_working
-        self._unmet[user] = [unmet for unmet in found.values() if not is_working or unmet.defect.kind in _WRITE_DEFECTS]
+        state = self.state_of(user)
+        self._unmet[user] = [unmet for unmet in found.values() if not state.disproves(unmet.defect)]
         return self._unmet[user]
 
     def _follow(self, requirement: Requirement, resource: Resource, depth: int) -> list[UnmetRequirement]:
@@ -355,12 +374,12 @@ class Dependencies:
         if defect is not None and not any(_explains(unmet, defect) for unmet in below):
             found.insert(0, UnmetRequirement((requirement,), resource, defect))
         if requirement.purpose is RequirementPurpose.START:  # An ISO image or a script is only read.
-            return [unmet for unmet in found if unmet.defect.kind not in _WRITE_DEFECTS]
+            return [unmet for unmet in found if unmet.defect.kind not in WRITE_DEFECTS]
         return found
 
 
 def _explains(unmet: UnmetRequirement, defect: Defect) -> bool:
     """Return whether what a resource lacks accounts for its own defect. A full disk does not remove a volume."""
-    if unmet.defect.kind in _WRITE_DEFECTS:
-        return defect.kind in _WRITE_DEFECTS
+    if unmet.defect.kind in WRITE_DEFECTS:
+        return defect.kind in WRITE_DEFECTS
     return unmet.purpose is not RequirementPurpose.REACH

@@ -73,7 +73,7 @@ def describe_storage(view: TimelineIndex, resource: Resource) -> ResourceState:
         return ResourceState(defect=replace(defect, evidence=distinct_lines(line, *defect.evidence)), is_seen=True)
     is_active = configuration.status_of(resource.node, storage.id)[0] == "active"
     needs = tuple(
-        Requirement(resource, parts, RequirementPurpose.RUN, option_line(view, storage.evidence, key), key)
+        Requirement(resource, parts, _purpose_of(storage, key), option_line(view, storage.evidence, key), key)
         for key, parts in _parts_of(view, storage, resource.node, is_active=is_active)
     )
     return ResourceState(
@@ -85,6 +85,12 @@ def describe_storage(view: TimelineIndex, resource: Resource) -> ResourceState:
         # The server may be a guest of this node, which a bridge reaches even without an uplink.
         is_working=is_active and bool(storage.servers),
     )
+
+
+def _purpose_of(storage: Storage, key: str) -> RequirementPurpose:
+    """Return what a storage needs a part for. A directory of ISO images or templates may well be read-only."""
+    is_written = not {"images", "rootdir", "backup"}.isdisjoint(split_words(storage.options.get("content", "images")))
+    return RequirementPurpose.START if key == "path" and not is_written else RequirementPurpose.RUN
 
 
 def _undefined_storage(view: TimelineIndex, resource: Resource) -> Defect | None:
@@ -152,17 +158,28 @@ def _look_up_volume(view: TimelineIndex, storage: Storage, volume: Resource) -> 
     elif storage.type == "zfspool":
         parent, table = storage.options.get("pool"), _DATASETS
     else:
-        return state_of_path(listing_of(view, volume.node, "referenced_paths", "volume").rows.get(volume.name))
+        return _look_up_file(view, storage, volume)
     # The name of a linked clone follows that of its base image.
     name = volume.name.partition(":")[2].rpartition("/")[2]
     listing = listing_of(view, volume.node, *table)
     if row := listing.rows.get(f"{parent}/{name}"):
-        return ResourceState(defect=lack_of_space(row), is_seen=True)
+        return ResourceState(
+            defect=lack_of_space(row), is_seen=True, has_space=row["avail"] not in ("", "-", "0", "0B")
+        )
     if not parent or not listing.proof:
         return ResourceState()
     owned = _OWNED_VOLUME.match(name)
     unused = _unused_volumes(view, volume.node, table).get(owned["vmid"], ()) if owned else ()
     return ResourceState(defect=missing(name, (each.removeprefix(f"{parent}/") for each in unused), listing.proof))
+
+
+def _look_up_file(view: TimelineIndex, storage: Storage, volume: Resource) -> ResourceState:
+    """Return whether a file exists. If it does, a mount that only fstab expects is not needed for it."""
+    state = state_of_path(listing_of(view, volume.node, "referenced_paths", "volume").rows.get(volume.name))
+    is_usable = storage_defect(configuration_of_view(view), storage.id, volume.node) is None
+    return replace(
+        state, is_working=state.is_seen and is_usable and storage.type == "dir" and not storage.required_mount_point
+    )
 
 
 @remembered

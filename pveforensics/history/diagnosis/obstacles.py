@@ -9,6 +9,7 @@ from msgspec import Struct
 from pveforensics.history.diagnosis.symptoms import GuestSymptom, SymptomKind
 from pveforensics.model import Evidence, Interval
 from pveforensics.model.dependencies import (
+    WRITE_DEFECTS,
     Defect,
     DefectKind,
     Dependencies,
@@ -25,7 +26,6 @@ from pveforensics.rulepack.reasons import is_vague
 _HINTS = read_table(__file__, "error_hints.toml")
 _NO_SUCH_FILE = "2"
 """The pre-start hook of a container exits with errno."""
-WRITE_DEFECTS = (DefectKind.FULL, DefectKind.NO_INODES, DefectKind.READ_ONLY)
 
 
 class ObstacleRole(StrEnum):

@@ -2,9 +2,9 @@
 
 from collections.abc import Mapping
 
-from pveforensics.history.diagnosis.obstacles import WRITE_DEFECTS, Obstacle, ObstacleRole, blocks_start
+from pveforensics.history.diagnosis.obstacles import Obstacle, ObstacleRole, blocks_start
 from pveforensics.model import Interval, join_names
-from pveforensics.model.dependencies import DefectKind, Resource, ResourceKind, UnmetRequirement
+from pveforensics.model.dependencies import WRITE_DEFECTS, DefectKind, Resource, ResourceKind, UnmetRequirement
 from pveforensics.sources.identity import UNKNOWN
 
 _SPECIFIC_PROBLEMS = {
@@ -40,15 +40,9 @@ def state_of_obstacle(obstacle: Obstacle, node: str, details: Mapping[str, str],
     names = {resource.kind: resource.name for resource in unmet.resources}
     line = unmet.chain[0].evidence
     fields = {
-        "user": _subject_of(unmet.user),
+        **unmet.state_fields,
         "user_kind": str(unmet.user.kind),
         "user_name": unmet.user.name,
-        "needs": _subject_of(unmet.resource),
-        "purpose": str(unmet.purpose),
-        "chain": "\n".join(map(_subject_of, unmet.resources)),
-        "defect": str(defect.kind),
-        "expected": defect.expected,
-        "actual": defect.actual,
         "basis": obstacle.basis,
         "role": str(obstacle.role),
         "reported": "yes" if is_reported else "no",
@@ -77,12 +71,6 @@ def _effect_on_user(obstacle: Obstacle) -> str:
     if not blocks_start(obstacle.unmet):
         return "no_device"
     return "no_start" if obstacle.role is ObstacleRole.CAUSE else "no_next_start"
-
-
-def _subject_of(resource: Resource) -> str:
-    """Return a resource as the JSON report names it, which is `vm:100` for a guest."""
-    is_typed_guest = resource.kind is ResourceKind.GUEST and ":" in resource.name
-    return resource.name if is_typed_guest else str(resource)
 
 
 def _display_name(resource: Resource) -> str:

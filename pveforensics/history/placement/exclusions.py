@@ -11,7 +11,7 @@ from pveforensics.history.cluster_config import AffinityRule, Configuration, HaR
 from pveforensics.history.cluster_config.affinity import affinity_of, node_priorities
 from pveforensics.history.dependencies.listings import last_change_of
 from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.guests import location_records
+from pveforensics.history.guests import GuestRecord, location_records
 from pveforensics.history.setting_lines import lines_of_options
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, join_names
@@ -55,13 +55,20 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     for resource in configuration.resources or ():
         for attempts in group_neighbours(by_guest[resource.sid], _continues_attempts):
             at, failure = attempts[-1]
-            others = sorted(configuration.apart.get(resource.sid, frozenset()) & configuration.sids_to_keep_running)
-            neighbors = {records[sid].node_at(at): sid for sid in others if sid in records}
+            neighbors = _guests_kept_apart(configuration, records, resource.sid, at)
             absent = {absence.node: absence for absence in absences.touching(at.us, at.us)}
             nodes = [node for node in sort_names(configuration.nodes) if node != failure.fields.get("node")]
             exclusions = list(_find_exclusions(configuration, resource, nodes, absent, neighbors))
             if nodes and len(exclusions) == len(nodes) and not _were_rules_changed(view, failure.node, at):
                 yield _excluded_interval(view, configuration, attempts, exclusions)
+
+
+def _guests_kept_apart(
+    configuration: Configuration, records: Mapping[str, GuestRecord], sid: str, at: Instant
+) -> dict[str, str]:
+    """Return the HA guests that a guest must be kept apart from, by the node that had them at a time."""
+    others = sorted(configuration.apart.get(sid, frozenset()) & configuration.sids_to_keep_running)
+    return {records[other].node_at(at): other for other in others if other in records}
 
 
 def _continues_attempts(attempts: Sequence[tuple[Instant, Event]], attempt: tuple[Instant, Event]) -> bool:

@@ -56,9 +56,7 @@ def links(*without_carrier, **masters):
     for number, (name, master) in enumerate((MASTERS | masters).items(), 1):
         flags = "NO-CARRIER,BROADCAST,UP" if name in without_carrier else "BROADCAST,UP,LOWER_UP"
         if master is not None:
-            lines.append(
-                f"{number}: {name}: <{flags}> mtu 1500 qdisc mq{master and ' master '}{master} state UP mode DEFAULT qlen 1000\n"
-            )
+            lines.append(f"{number}: {name}: <{flags}> mtu 1500{master and ' master '}{master} mode DEFAULT qlen 1\n")
     return {"alpha/ip-link.txt": "".join(lines)}
 
 
@@ -173,6 +171,21 @@ def test_a_reference_is_followed_down_to_the_broken_part(line, files, expected):
 )
 def test_nothing_is_unmet_without_proof(line, files):
     assert model(line, files).all_unmet(ResourceKind.GUEST) == []
+
+
+def test_a_volume_that_is_shown_to_work_outweighs_what_lies_below_it():
+    reserved = ZFS.replace("1G  1G  1G", "1G  0  1G") + "rpool/data/vm-100-disk-0  1G  1G  1M  -\n"
+    stale_fstab = {
+        "alpha/etc/fstab": "/dev/sdb1 /mnt/said ext4 nofail 0 2\n",
+        "alpha/proc/self/mounts": "/dev/sda2 / ext4 rw 0 0\n",
+    }
+    files = {"alpha/zfs-list.txt": reserved} | stale_fstab | path("/a.raw", "present", volume="said:100/a.raw")
+    dependencies = model("scsi0: local-zfs:vm-100-disk-0\nscsi1: said:100/a.raw", files)
+    assert dependencies.all_unmet(ResourceKind.GUEST) == []
+    assert set(map(describe, dependencies.all_unmet(ResourceKind.STORAGE))) == {
+        "dataset:rpool/data full run",
+        "mount:/mnt/said inactive run",
+    }
 
 
 def test_a_missing_volume_has_its_line_and_the_unused_volume_of_its_guest():

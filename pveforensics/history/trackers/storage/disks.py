@@ -288,11 +288,11 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
     lost several devices just before.
     """
     episodes = NodeEpisodes(view, node, HOUR)
-    offline_volumes = _offline_volumes(view, node)
-    remote_outages = SortedTimes.build((*offline_volumes, *view.times_of(node, *REMOTE).at))
-    san_outages = SortedTimes.build((*offline_volumes, *view.times_of(node, *SAN_OUTAGES).at))
     # The outages that can explain each kind of report. A SAN or RAID controller sends sense data for its volumes.
-    explaining_outages = {"defect": SortedTimes.build(offline_volumes), "sense": san_outages}
+    explaining_outages = {
+        "defect": SortedTimes.build(_offline_volumes(view, node)),
+        "sense": _outage_times(view, node, SAN_OUTAGES),
+    }
     with_own_fault = []
     hub_losses = SortedTimes.build(at for losses in losses_by_hub(view, node).values() for at, _ in losses)
     last_error_us = 0
@@ -307,9 +307,7 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
             "phase": "starting" if is_starting(view, node, at) else "",
         }
         fields = episodes.add(at, event, f"disk:{dev}@{node}", "failing", initial).fields
-        # Neither NFS nor Ceph provides a disk that is known to be local.
-        is_local = dependencies_of_view(view).state_of(Resource(ResourceKind.DISK, dev, node)).is_complete
-        if _has_time_near(san_outages if is_local else remote_outages, at, before_us=NEAR_US, after_us=NEAR_US):
+        if _has_time_near(_outages_that_can_affect(view, node, dev), at, before_us=NEAR_US, after_us=NEAR_US):
             fields["remote"] = "yes"
         if _is_own_fault(event, explaining_outages):
             with_own_fault.append(fields)
@@ -324,6 +322,18 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
     for fields in with_own_fault:
         fields["remote"] = ""
     return episodes.close()
+
+
+def _outages_that_can_affect(view: TimelineIndex, node: str, dev: str) -> SortedTimes:
+    """Return the outages that may explain the errors of a disk. Neither NFS nor Ceph provides a local one."""
+    is_local = dependencies_of_view(view).state_of(Resource(ResourceKind.DISK, dev, node)).is_complete
+    return _outage_times(view, node, SAN_OUTAGES if is_local else REMOTE)
+
+
+@remembered
+def _outage_times(view: TimelineIndex, node: str, kinds: tuple[str, ...]) -> SortedTimes:
+    """Return when a RAID volume went offline or an event of these kinds was logged."""
+    return SortedTimes.build((*_offline_volumes(view, node), *view.times_of(node, *kinds).at))
 
 
 def _is_own_fault(event: Event, explaining_outages: Mapping[str, SortedTimes]) -> bool:
