@@ -109,10 +109,16 @@ def _source_of(view: TimelineIndex, node: str, mount: ListedRow) -> Resource | N
     return disk_resource(view, node, device) if device.startswith("/dev/") else None
 
 
+@remembered
+def _writable_devices(view: TimelineIndex, node: str) -> frozenset[str]:
+    """Return the devices with a writable mount. The sandbox of a service adds read-only views of them."""
+    return frozenset(row["device"] for row in _mounted(view, node).values() if not _READ_ONLY.search(row["text"]))
+
+
 def _write_defect(view: TimelineIndex, mount: Resource) -> Defect | None:
     """Return why a file system accepts no writes. Reserved blocks keep the usage of a full one below 100%."""
     mounted = _mounted(view, mount.node).get(mount.name)
-    if mounted and _READ_ONLY.search(mounted["text"]):
+    if mounted and mounted["device"] not in _writable_devices(view, mount.node):
         return mounted.defect(DefectKind.READ_ONLY, "rw", "ro")
     space = listing_of(view, mount.node, "df", "mount").rows.get(mount.name)
     if space and space["available"] == "0" and space["size"] != "0":

@@ -56,8 +56,10 @@ def links(*without_carrier, **masters):
     for number, (name, master) in enumerate((MASTERS | masters).items(), 1):
         flags = "NO-CARRIER,BROADCAST,UP" if name in without_carrier else "BROADCAST,UP,LOWER_UP"
         if master is not None:
-            lines.append(f"{number}: {name}: <{flags}> mtu 1500{master and ' master '}{master} mode DEFAULT qlen 1\n")
-    return {"alpha/ip-link.txt": "".join(lines)}
+            lines.append(
+                f"{number}: {name}: <{flags}> mtu 1500{master and ' master '}{master} mode DEFAULT qlen 1000\n    link/ether 02:00:00:00:00:0{number}\n"
+            )
+    return {"alpha/ip-link.txt": "root@alpha:~# ip link\n" + "".join(lines)}
 
 
 def query(kind, *rows, outcome="ok"):
@@ -120,6 +122,11 @@ def describe(unmet):
             {"alpha/zfs-list.txt": ZFS.replace("rpool", "tank")},
             "pool:rpool missing run",
         ),
+        (
+            "scsi0: said:100/a.raw",
+            {"alpha/proc/self/mounts": "/dev/sda2 / ext4 ro,relatime 0 0\n"},
+            "mount:/ read_only run",
+        ),
         ("scsi0: said:100/a.raw", {"alpha/df.txt": FULL_ROOT}, "mount:/ full run"),
         (
             "ide2: local:iso/a.iso,media=cdrom",
@@ -161,6 +168,11 @@ def test_a_reference_is_followed_down_to_the_broken_part(line, files, expected):
         pytest.param(f"net0: {NET}vmbr0,link_down=1", links(tap100i0=""), id="disconnected on purpose"),
         pytest.param(f"[before]\nnet0: {NET}vmbr7", links(), id="a snapshot"),
         pytest.param("scsi0: local-lvm:vm-100-disk-0", {"alpha/pasted.txt": LVS}, id="a pasted listing"),
+        pytest.param(
+            "scsi0: said:100/a.raw",
+            {"alpha/proc/self/mounts": "/dev/sda2 / ext4 rw 0 0\n/dev/sda2 /mnt ext4 ro 0 0\n"},
+            id="a sandbox",
+        ),
         pytest.param("unused0: gone:vm-100-disk-0", {}, id="an unused disk"),
         pytest.param("ide2: local-lvm:vm-100-cloudinit,media=cdrom", {"alpha/lvs.txt": LVS}, id="cloud-init"),
         pytest.param("ide2: local:iso/a.iso,media=cdrom", {"alpha/df.txt": FULL_ROOT}, id="an image is only read"),
