@@ -53,7 +53,7 @@ class RepairPlanner:
         needs += attempt(notes, (), find_matched_needs, context, self._procedures.values(), loss=_LOSS)
         needs = prefer_undos(attempt(notes, (), find_undos, context, loss=_LOSS), needs)
         for finder in FINDERS:
-            needs += attempt(notes, (), finder, context, loss="repairs may be missing")
+            needs += attempt(notes, (), finder, context, loss=_LOSS)
         # A missing repair may be the one that has to precede the start of a guest.
         starts = find_guests_down(context) if len(notes) == len(case.notes) else ()
         needs = combine_needs(_complete(needs, context), self._corrections)
@@ -159,7 +159,7 @@ class _Plan:
         hosted: list[tuple[tuple[RepairDraft, str], Need]] = []
         alone = []
         for start in _without_settled(starts, positions):
-            keys = (start.subject, self._context.node_of(start.subject), *self._incidents_of(start))
+            keys = (*self._context.required_by(start.subject), *self._incidents_of(start))
             before = {need: self._drafts[positions[need]] for key in keys for need in prerequisites[key]}
             informed = self._with_conditions(start, before, answered)
             host = before[max(before, key=positions.__getitem__)] if before else None
@@ -179,11 +179,11 @@ class _Plan:
         return not host.incidents or set(host.incidents).issuperset(self._context.incidents_of(start))
 
     def _list_prerequisites(self) -> Iterator[tuple[str, Need]]:
-        """Yield each need with the guests, nodes and incidents whose starts wait for it."""
+        """Yield each need with the guests, nodes, resources and incidents whose starts wait for it."""
         for draft in self._drafts:
             for need in draft.needs if draft.stage is not RepairStage.REDUNDANCY else ():
                 incidents = self._incidents_of(need) if draft.is_shared else ()
-                yield from ((key, need) for key in (*need.guests, *need.nodes, *incidents) if key)
+                yield from ((key, need) for key in (*draft.restored_by(need), *incidents))
 
     def _incidents_of(self, need: Need) -> list[str]:
         return [incident.id for incident in self._context.incidents_of(need)]

@@ -123,6 +123,8 @@ class RepairSelection(NamedTuple):
             return f"Data is at risk. Before you change anything else, follow the steps {where}:"
         if any(repair.is_immediate and not repair.is_alternative for repair in self.by_goal):
             return f"{'Then follow' if self.whole else 'Follow'} the steps {where}:"
+        if all(repair.is_alternative for repair in self.by_goal):
+            return f"If that is not possible, follow the steps {where}:"
         return f"Other repairs, with the steps {where}:"
 
 

@@ -16,14 +16,14 @@ steps:
     unless: home
     last: true
   - role: check
-    text: "Check that the disks of {guest} are on {home}[[, once {awaited} is online again]]."
+    text: "Check that the disks of {guest} are on {home}."
     on: "{home}"
     each: storages
     command: "timeout -k 5 20 pvesm list {item} --vmid {vmid}"
     expect: "the output lists {volumes}."
     otherwise: "Stop, and restore the latest backup to a new VMID."
   - role: check
-    text: "Check that the disks of {guest} are on {home}[[, once {awaited} is online again]]."
+    text: "Check that the disks of {guest} are on {home}."
     on: "{home}"
     command: "(timeout -k 5 20 lvs; timeout -k 5 20 zfs list; ls /var/lib/vz/images/*) 2>/dev/null | grep -e -{vmid}-disk-"
     expect: "the output lists every disk of the guest."

@@ -55,6 +55,15 @@ steps:
     when: is_replica
     text: Check the data of {guest}, whose replica lacks the writes since the last sync[[ (up to {age})]].
 
+  - role: check
+    each: moved
+    when: is_stranded
+    text: Check that {guest} is still on {old_node} and stopped.
+    on: "{old_node}"
+    command: "{tool} status {vmid}"
+    expect: "`status: stopped`."
+    otherwise: Stop, and collect again.
+  - {include: leave-ha, each: moved, when: [is_stranded, may_be_ha]}
   - role: change
     each: moved
     unless: is_replica
@@ -121,8 +130,7 @@ steps:
     text: Move the physical disks of {every_guest} to another node, or restore a backup under a new VMID. The bundle shows no backup.
   - role: protect
     each: restored
-    when: old_node
-    unless: is_ha
+    unless: [is_ha, is_stranded]
     text: Only for a guest that you have restored, set aside its old configuration, so that the original cannot start too.
     on: "{survivor}"
     command: mv --backup=numbered /etc/pve/nodes/{old_node}/{config_dir}/{vmid}.conf /root/
@@ -130,8 +138,13 @@ steps:
   - role: protect
     when: reversed
     text: >-
-      Before you ever power on {lost}, collect again for the steps that save the newer data there from replication
-      and HA failback. Keep the jobs disabled until then.
+      Before you ever power on {lost}, turn off HA failback and rebalancing for the replicated guests. Enable their jobs
+      only after you have renamed their disks there with the prefix `old-`, which saves the newer data.
+    hands_over: true
+  - role: change
+    each: moved
+    when: [is_stranded, may_be_ha]
+    text: Add {every_guest} to HA again once another node has the disks too.
     hands_over: true
   - role: protect
     each: relaxed

@@ -49,8 +49,9 @@ steps:
     command: "timeout -k 5 20 pvesm status"
     expect: "Every enabled storage is `active`."
     unless: ids
-afterward:
-  - {text: "Check for read-only file systems inside {users}.", when: users}
+  - role: change
+    text: Check for read-only file systems inside {users}.
+    when: users
 examples:
   - name: an NFS server does not respond
     lines:

@@ -38,6 +38,10 @@ steps:
     command: "timeout -k 5 20 df -h[[ {path}]]"
     expect: "`Use%` is below 90%."
     unless: is_id
+  - role: change
+    text: Resume any VM that shows `io-error` with `qm resume`.
+    when: users
+    unless: knows_pauses
   # With `--remove 0`, vzdump refuses to run once the retention limit is reached (pve-manager:PVE/VZDump.pm).
   - role: change
     text: Repeat the failed backup. This run prunes no older backups.
@@ -50,8 +54,6 @@ steps:
     command: "timeout -k 5 60 pvesm list {storage} --content backup --vmid {vmid}"
     expect: The new backup is listed.
     each: backups
-afterward:
-  - {text: "Resume any VM that shows `io-error` with `qm resume`.", when: users, unless: knows_pauses}
 examples:
   - name: a full mount that is no storage
     files:

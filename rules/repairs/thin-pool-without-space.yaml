@@ -43,9 +43,11 @@ steps:
     command: "lvs {pool}"
     expect: "`Data%` is below 100, and `Meta%` is below 90."
     otherwise: Do not resume or start guests. Extend the metadata with `lvextend --poolmetadatasize`. If it was full, the pool may need an offline repair.
-afterward:
-  - {text: "Resume any VM that shows `io-error` with `qm resume`.", unless: knows_pauses}
-  - Check the file systems of the guests that were running, because writes may have failed.
+  - role: change
+    text: Resume any VM that shows `io-error` with `qm resume`.
+    unless: knows_pauses
+  - role: change
+    text: Check the file systems of the guests that were running, because writes may have failed.
 examples:
   - name: the volume group has free space
     files:

@@ -20,8 +20,9 @@ steps:
     command: "zfs list -o name,used,avail[[ {pool}]]"
     expect: "`AVAIL` is at least a tenth of `USED`."
     otherwise: ZFS frees space in the background, so check again in a minute. If the pool is still full, repeat the first check. Snapshots (`USEDSNAP`) keep deleted data.
-afterward:
-  - {text: "Resume any VM that shows `io-error` with `qm resume`.", unless: knows_pauses}
+  - role: change
+    text: Resume any VM that shows `io-error` with `qm resume`.
+    unless: knows_pauses
 examples:
   - name: df shows a full pool
     files:

@@ -29,6 +29,7 @@ class RepairDraft:
         self.goal = write_goal(procedure, needs)
         self.procedure = procedure
         self.needs = needs
+        self._context = context
         self._findings = [finding.id for need in needs for finding in need.findings]
         self.starts: list[Need] = []
         self.stage = needs[0].stage or procedure.stage
@@ -64,6 +65,23 @@ class RepairDraft:
     def provides(self) -> set[PlanCondition]:
         """The conditions that its steps establish."""
         return {change for planned in self.steps for change in planned.changes if change.holds}
+
+    @property
+    def uses(self) -> set[str]:
+        """The guests, nodes and incidents that it deals with, and what the guests that it starts depend on."""
+        starting = self.needs if self.stage is RepairStage.GUESTS else self.starts
+        required = (name for need in starting for guest in need.guests for name in self._context.required_by(guest))
+        nodes = (planned.step.node for planned in self.steps)
+        return {*self.guests, *required, *nodes, *(incident.id for incident in self.incidents)}
+
+    def restored_by(self, need: Need) -> list[str]:
+        """Return the guests, nodes and resources that wait for one of its needs."""
+        names = [*need.guests, *need.nodes]
+        for finding in need.findings if self.is_shared else ():
+            names += (finding.subject, *finding.member_subjects)
+            names += (f"storage:{storage}@{node}" for storage in finding.storages for node in finding.nodes)
+            names += finding.guests if finding.class_ == "storage_failure" else ()
+        return list(filter(None, names))
 
     def take_over(self, other: "RepairDraft") -> None:
         """Answer the findings of a repair that this one makes unnecessary, and keep its cautions."""

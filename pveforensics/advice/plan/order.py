@@ -46,13 +46,11 @@ def _link_by_conditions(drafts: Sequence[RepairDraft], at_start: PlanChecker) ->
 
 
 def _link_by_resources(drafts: Sequence[RepairDraft]) -> None:
-    """Let each repair require the earlier ones for its guests, for its nodes and for the causes of its incident."""
+    """Let each repair require the earlier ones for what it uses, and for the causes of its incident."""
     positions = {draft: position for position, draft in enumerate(drafts)}
     earlier: dict[str, list[RepairDraft]] = defaultdict(list)
     for draft in drafts:
-        nodes = (planned.step.node for planned in draft.steps)
-        used = {*draft.guests, *nodes, *(incident.id for incident in draft.incidents)}
-        required = {*draft.requires, *(other for name in used for other in earlier[name])}
+        required = {*draft.requires, *(other for name in draft.uses for other in earlier[name])}
         # A repair that would have to come both before and after this one is left for the checker to refuse.
         preceding = (other for other in required if positions[other] < positions[draft])
         draft.requires = dict.fromkeys(sorted(preceding, key=positions.__getitem__))
@@ -63,7 +61,7 @@ def _link_by_resources(drafts: Sequence[RepairDraft]) -> None:
 def _restored_by(draft: RepairDraft) -> Iterator[str]:
     if draft.stage is RepairStage.REDUNDANCY:
         return
-    yield from (name for need in draft.needs for name in (*need.guests, *need.nodes) if name)
+    yield from (name for need in draft.needs for name in draft.restored_by(need))
     if draft.is_shared:
         yield from (incident.id for incident in draft.incidents)
 

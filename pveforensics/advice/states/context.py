@@ -137,6 +137,11 @@ class StateContext:
             "is_vm": is_vm,
         }
 
+    def required_by(self, guest: str) -> list[str]:
+        """Return a guest, its node and the subjects that it depends on, such as `storage:nas@pve1`."""
+        dependencies = self.case.history.dependencies
+        return [guest, self.node_of(guest), *map(str, dependencies.needs_of(dependencies.guest(guest)))]
+
     def in_startup_order(self, guests: Iterable[str]) -> list[str]:
         """Return the guests in the order of their `startup` options. Those without one come last."""
 

@@ -113,7 +113,7 @@ class _Evacuation:
         for sid in self._context.in_startup_order(self._configuration.guests):
             guest = self._configuration.guests[sid]
             if guest.node in self._lost and self._should_run(guest):
-                for name, record in self._evacuate(guest):
+                for name, record in self._evacuate(guest, self._context.guest_facts(sid)):
                     lists[name].append(record)
         for need in needs:
             for name, record in self._after_recovery(need):
@@ -137,13 +137,13 @@ class _Evacuation:
         if need.procedure == "return-to-newer-data":
             yield "on_replica", need.facts
         elif need.procedure == "guest-without-disk" and (guest := self._configuration.guests.get(need.subject)):
-            yield "restored", {**need.facts, **self._backup_facts(guest), "old_node": ""}
+            yield from self._evacuate(guest, {**need.facts, "is_ha": False, "is_stranded": True})
 
-    def _evacuate(self, guest: Guest) -> Iterator[tuple[str, RepairFacts]]:
-        facts = {**self._context.guest_facts(guest.sid), "old_node": guest.node}
-        lost_at = _when_lost(self._context, guest.node) or self._context.index.end
+    def _evacuate(self, guest: Guest, known: RepairFacts) -> Iterator[tuple[str, RepairFacts]]:
+        facts = {**known, "old_node": guest.node}
+        lost_at = _when_lost(self._context, str(known.get("home") or guest.node)) or self._context.index.end
         checks = {node: check_guest(self._configuration, guest, node, lost_at) for node in self._survivors}
-        targets = [node for node in self._survivors if _has_disks(guest, checks[node])]
+        targets = [node for node in self._survivors if node != guest.node and _has_disks(guest, checks[node])]
         if not targets:
             is_unknown = any(check.verdict == "unknown" for of_node in checks.values() for check in of_node)
             yield "restored", {**facts, **self._backup_facts(guest), "may_have_disks": is_unknown}
@@ -152,15 +152,23 @@ class _Evacuation:
             targets, key=lambda node: (len(_obstacles(checks[node])), _age(checks[node]), self._received[node])
         )
         self._received[target] += 1
-        jobs = [job.id for job in self._configuration.jobs_of(guest.vmid) if facts["is_ha"] or job.target == target]
+        yield from self._move(guest, {**facts, "node": target}, checks[target])
+
+    def _move(
+        self, guest: Guest, known: RepairFacts, checks: Sequence[PlacementCheck]
+    ) -> Iterator[tuple[str, RepairFacts]]:
+        # HA may choose another node, so any of the guest's jobs can be the one that reverses.
+        jobs = [
+            job.id for job in self._configuration.jobs_of(guest.vmid) if known["is_ha"] or job.target == known["node"]
+        ]
         yield from (("reversed", {"job": job}) for job in jobs)
-        age_s = math.ceil(_age(checks[target]))
-        facts |= {"node": target, "is_replica": bool(jobs), "age": upper_bound_words(age_s) if age_s > 0 else ""}
+        age_s = math.ceil(_age(checks))
+        facts = {**known, "is_replica": bool(jobs), "age": upper_bound_words(age_s) if age_s > 0 else ""}
         if facts["is_ha"]:
             yield "recovered", facts
             yield from (("relaxed", {**facts, **rule}) for rule in self._blocking_rules(guest))
         else:
-            yield "moved", {**facts, "obstacle": "; ".join(_obstacles(checks[target])), "lock": guest.lock}
+            yield "moved", {**facts, "obstacle": "; ".join(_obstacles(checks)), "lock": guest.lock}
 
     def _blocking_rules(self, guest: Guest) -> Iterator[RepairFacts]:
         """Yield the HA rules or the group that leave a guest none of the surviving nodes."""

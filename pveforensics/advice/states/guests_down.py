@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.history.options import is_set
 from pveforensics.incidents.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.rank import first_ranked
@@ -56,11 +57,16 @@ def find_start_obstacles(context: StateContext, guest: str) -> list[Finding]:
 
 
 def _stopped_during_a_failure(context: StateContext) -> Iterator[tuple[str, Finding]]:
-    """Yield the guests that a shutdown left stopped, unless it was planned work that went well."""
+    """Yield the guests that a shutdown left stopped, unless they are not meant to start with their node or all went well."""
     for guest, shutdown in find_guests_left_stopped(context.index):
         incident = context.incident_of(shutdown)
-        if incident is not None and incident.has_failed:
+        if incident is not None and incident.has_failed and _may_autostart(context, guest):
             yield guest, shutdown
+
+
+def _may_autostart(context: StateContext, sid: str) -> bool:
+    guest = context.configuration.guests.get(sid)
+    return guest is None or is_set(guest.options, "onboot") or sid in context.configuration.sids_to_keep_running
 
 
 def _without_logged_restart(context: StateContext) -> Iterator[tuple[str, Finding]]:

@@ -99,7 +99,6 @@ class _HaGuests:
             **context.guest_facts(guest),
             **self._removal_facts(guest),
             "home": home,
-            "awaited": home if home in context.nodes and context.nodes[home].is_unavailable else "",
             "may_be_ha": self._may_be_managed(guest),
             "storages": sorted({disk.storage for disk in disks}),
             "volumes": [disk.name for disk in disks],

@@ -206,3 +206,13 @@ def test_guests_start_in_their_startup_order(count, expected):
     for number in range(count):
         cluster.killed(f"10{number}", f"startup: order={9 - number},up=5")
     assert [command for command in commands_of(cluster.plan()).splitlines() if " start" in command] == expected
+
+
+@pytest.mark.parametrize(("storage", "comes_first"), [("nas", True), ("isos", False)])
+def test_an_older_storage_fault_precedes_only_the_start_of_a_guest_that_uses_it(storage, comes_first):
+    cluster = BrokenCluster()
+    cluster.killed("100")
+    times = (f"0{minute // 60}:{minute % 60:02}:00" for minute in range(81))
+    cluster.lines += [f"{time} pvestatd[1501]: storage '{storage}' is not online" for time in times]
+    commands = commands_of(cluster.plan())
+    assert (commands.index("pvesm status") < commands.index("qm start 100")) == comes_first
