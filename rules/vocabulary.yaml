@@ -16,6 +16,7 @@ files:  # Display names of files, keyed by the type of command output or configu
   collect_manifest: manifest of `pveforensics collect`
   process_waits: process list (`ps` with wchan)
   metrics: /etc/pve/.rrd
+  inodes: inode usage from `pveforensics collect`
   totem: corosync.conf
   ha_resources: /etc/pve/ha/resources.cfg
   guest_config: configuration of any guest
@@ -233,6 +234,7 @@ states:
 
   storage:
     offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up guest_io lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
+    without_inodes: {fields: storage mount, shown_by: inodes}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}

@@ -392,14 +392,19 @@ def _kept_down(incident: AssessedIncident) -> Iterator[Phrase]:
     if not down or incident.view.head.class_ not in NODE_ENDING_CLASSES:
         return
     subject = f"{list_guests(down)} {'is' if len(down) == 1 else 'are'}"
+    for reason in _reasons_to_stay_down(incident, down):
+        yield Phrase(f" {subject} still down {reason}.", strong=True)
+
+
+def _reasons_to_stay_down(incident: AssessedIncident, down: set[str]) -> Iterator[str]:
     if all(row.stays_down == "no_onboot" for row in incident.impact if row.guest in down):
         singular, plural = REASONS_TO_STAY_DOWN["no_onboot"]
-        yield Phrase(f" {subject} still down because {singular if len(down) == 1 else plural}.", strong=True)
+        yield f"because {singular if len(down) == 1 else plural}"
     for obstacle in (finding for finding in incident.view.findings if down.issubset(finding.guests)):
         if role_of_requirement(obstacle) == "cause" and not doubt_about(obstacle):
-            yield Phrase(f" {subject} still down because {obstacle.headline.reason}.", strong=True)
+            yield f"because {obstacle.headline.reason}"
         elif obstacle.class_ == "stuck_lock" and obstacle in incident.ongoing:
-            yield Phrase(f" {subject} still down and locked.", strong=True)
+            yield "and locked"
 
 
 def _next_obstacle(view: IncidentView) -> Iterator[Phrase]:

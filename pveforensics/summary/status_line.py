@@ -1,7 +1,7 @@
 """The status line: what is wrong at the end of the logs, then what is known to work, then what is unknown."""
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -127,7 +127,7 @@ def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: Sta
 
 def _describe_working(index: CaseIndex, at_end: AtEnd) -> list[str]:
     nodes = _node_sentences(at_end, _GOOD_NODES, index.count_nodes())
-    return [*nodes, *_running_guests(at_end), *_guest_sentences(at_end, _STOPPED_GUESTS)]
+    return [*nodes, *_running_guests(index, at_end), *_guest_sentences(at_end, _STOPPED_GUESTS)]
 
 
 def _describe_totals(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding], stated: StatedFacts) -> list[str]:
@@ -202,12 +202,7 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
     `has_known_effect` means that the status line already names something that is still wrong.
     """
     if {finding.class_ for finding in leading} - {"planned_shutdown", "misconfiguration"} == {"task_failure"}:
-        if all(_is_settled_by_listing(index, finding) for finding in leading):
-            return []
-        # Where the logs show a retry that failed too, only what followed that one is unknown.
-        is_repeated = any(each.intermittent for each in leading)
-        attempt = "an attempt after the last failure" if is_repeated else "a later attempt"
-        return [f"It is unknown whether {attempt} succeeded."]
+        return _describe_unknown_retry(index, leading)
     if all(finding.class_ == "evidence_gap" for finding in leading):
         return ["It is unknown whether the restart was planned."]
     if any(each.class_ in NODE_ENDING_CLASSES for each in leading):
@@ -222,6 +217,15 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
         silence = duration_words(silence_s)
         return [_NO_RECOVERY, f"No further such message was logged in the {silence} that followed."]
     return ["It is unknown whether the problem persists."]
+
+
+def _describe_unknown_retry(index: CaseIndex, leading: Sequence[Finding]) -> list[str]:
+    if all(_is_settled_by_listing(index, finding) for finding in leading):
+        return []
+    # Where the logs show a retry that failed too, only what followed that one is unknown.
+    is_repeated = any(finding.intermittent for finding in leading)
+    attempt = "an attempt after the last failure" if is_repeated else "a later attempt"
+    return [f"It is unknown whether {attempt} succeeded."]
 
 
 def _is_settled_by_listing(index: CaseIndex, finding: Finding) -> bool:
@@ -369,9 +373,18 @@ def _guest_sentences(at_end: AtEnd, patterns: _Patterns, qualified: dict[str, st
             yield (singular if len(names) == 1 else plural).format(_name_guests(names))
 
 
-def _running_guests(at_end: AtEnd) -> Iterator[str]:
+def _running_guests(index: CaseIndex, at_end: AtEnd) -> Iterator[str]:
+    """Yield the sentences on running guests, first on those that have no network."""
+    losses = (failure for failure in index.look_up(at_end.ongoing) if failure.impact.effect == "unreachable")
+    unreachable = {(node, guest) for loss in losses for node in loss.nodes for guest in loss.guests}
+    running = [(guest.node, guest.guest) for guest in at_end.guests if guest.state is GuestState.RUNNING]
+    if cut_off := [guest for node, guest in running if (node, guest) in unreachable]:
+        yield f"{_name_guests(cut_off)} {'is' if len(cut_off) == 1 else 'are'} running but unreachable."
+    yield from _guests_by_node(group_by_key(location for location in running if location not in unreachable))
+
+
+def _guests_by_node(by_node: Mapping[str, Sequence[str]]) -> Iterator[str]:
     """Yield a sentence per node on its running guests, or a single one without nodes if there are more than two."""
-    by_node = group_by_key((each.node, each.guest) for each in at_end.guests if each.state is GuestState.RUNNING)
     if len(by_node) > _MOST_NAMED_NODES:
         yield f"{_name_guests([guest for guests in by_node.values() for guest in guests])} are running."
         return

@@ -19,7 +19,7 @@ steps:
     expect: One node lists the disk.
     otherwise: Check the other storages, and that the right disk is mounted. If the volume was deleted, restore the last backup under a new ID.
   - role: change
-    text: If {node} has the volume under another name, enter that name in the line `{need.fields.option}` of /etc/pve/{config_dir}/{vmid}.conf. If another node has it, first make sure that it is no outdated replica.
+    text: If {node} has the volume under another name, enter that name in the line `{need.fields.option}` of /etc/pve/{config_dir}/{vmid}.conf. If another node has it, first make sure that it is not an outdated replica. Do not start {guest} before that.
     last: true
 examples:
   - name: a deleted disk

@@ -3,6 +3,7 @@ rules: requirement-unmet
 when: [need.fields.mount, need.fields.thing=mount|device]
 unless: need.fields.role=dormant
 subject: "{need.fields.resource} on {node}"
+answers: [storage-offline, guest-start-failed]
 stage: storage
 goal: Mount {need.fields.mount} on {node}.
 cautions:
@@ -30,6 +31,9 @@ steps:
     on: "{node}"
     command: findmnt {need.fields.mount}
     expect: The file system is listed.
+  - role: change
+    text: Restart the running containers that have a bind mount from {need.fields.mount}, so that they see the mounted file system.
+    when: need.fields.effect=no_data
 examples:
   - name: the disk of a storage is not mounted
     base: node-with-listings

@@ -3,6 +3,7 @@ rules: requirement-unmet
 when: need.fields.thing=pool|dataset|vg|thinpool
 unless: need.fields.role=dormant
 subject: "{need.fields.resource} on {node}"
+answers: [storage-offline, guest-start-failed]
 stage: storage
 goal: Bring back {need.fields.resource} on {node}.
 cautions:

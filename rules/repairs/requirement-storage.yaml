@@ -3,6 +3,7 @@ rules: requirement-unmet
 when: need.fields.thing=storage
 unless: need.fields.role=dormant
 subject: "{need.fields.resource} on {node}"
+answers: [storage-offline, guest-start-failed]
 stage: storage
 goal: Make storage {need.fields.resource} usable on {node}.
 steps:

@@ -89,6 +89,8 @@ def _explain_downtime(context: StateContext, guest: str, heads: Mapping[str, Fin
 
 def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
     facts = context.guest_facts(guest)
+    if unstarted := context.index.record_of(guest).unstarted:
+        facts["cleared"] = unstarted.fields["cleared"]
     for outage in context.index.outages_of(guest)[-1:]:
         facts["ended_as"] = outage.state
         facts["stays_down"] = outage.stays_down

@@ -10,6 +10,7 @@ from pveforensics.history.diagnosis.corrections import find_correction
 from pveforensics.history.diagnosis.obstacles import (
     Obstacle,
     ObstacleRole,
+    TaskError,
     explain_symptom,
     is_error_outdated,
     own_unmet,
@@ -36,8 +37,8 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         if symptom.kind is SymptomKind.PAUSED:
             yield _pause(view, symptom, cause)
         elif symptom.kind is not SymptomKind.WENT_DOWN and (cause or symptom.kind is not SymptomKind.STOPPED):
-            is_cleared = not cause and sid in configuration.guests and is_error_outdated(dependencies, symptom)
-            yield _missing_start(symptom, cause, is_managed=finder.is_managed(sid), is_cleared=is_cleared)
+            cleared = "" if cause else _why_cleared(view, configuration, symptom)
+            yield _missing_start(symptom, cause, cleared, is_managed=finder.is_managed(sid))
         yield from (_requirement(configuration.guests[sid], obstacle) for obstacle in obstacles)
     for sid, guest in configuration.guests.items():
         if sid not in symptoms:
@@ -65,17 +66,30 @@ def _requirement(guest: Guest, obstacle: Obstacle) -> Interval:
     # A guest that HA took away from its disks has findings and repairs that know where its data is.
     is_disk = unmet.resources[1].kind is ResourceKind.VOLUME and unmet.purpose is RequirementPurpose.RUN
     is_stranded = is_disk and bool(guest.landed or guest.came_from)
-    return state_of_obstacle(obstacle, unmet.user.node, details, is_reported=is_stranded or has_own_finding(unmet))
+    is_reported = is_stranded or has_own_finding(unmet)
+    return state_of_obstacle(obstacle, unmet.user.node, details, is_reported=is_reported)
 
 
-def _missing_start(symptom: GuestSymptom, cause: str, *, is_managed: bool, is_cleared: bool) -> Interval:
+def _why_cleared(view: TimelineIndex, configuration: Configuration, symptom: GuestSymptom) -> str:
+    """Return `storage_returned` or `corrected` if what the last start lacked is there now, or an empty string."""
+    guest = configuration.guests.get(symptom.guest)
+    if guest is None or not symptom.failed_starts or not symptom.evidence:
+        return ""
+    error = TaskError.of_task(symptom.failed_starts[-1])
+    statuses = {configuration.status_of(symptom.node, disk.storage)[0] for disk in guest.disks if disk.storage}
+    if error.is_one_of("errors_about_late_storage") and statuses == {"active"}:
+        return "storage_returned"
+    return "corrected" if is_error_outdated(dependencies_of_view(view), guest.sid, error) else ""
+
+
+def _missing_start(symptom: GuestSymptom, cause: str, cleared: str, *, is_managed: bool) -> Interval:
     fields = {
         "guest": symptom.guest,
         "symptom": str(symptom.kind),
         "managed": "yes" if is_managed else "no",
         "listed": "yes" if symptom.evidence else "no",
         "blocked_by": cause,
-        "cleared": "yes" if is_cleared else "",
+        "cleared": cleared,
     }
     errors = (line for task in symptom.failed_starts[-1:] for line in task.evidence[:1])
     lines = distinct_lines(*errors, *symptom.evidence)

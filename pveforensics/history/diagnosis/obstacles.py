@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from enum import StrEnum
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.history.diagnosis.symptoms import GuestSymptom, SymptomKind
 from pveforensics.model import Evidence, Interval
@@ -59,6 +60,11 @@ class TaskError(Struct, frozen=True):
         """Return the error of a `task.failed` state."""
         return cls(task.fields["reason"], task.evidence, task.fields.get("hook_status", ""))
 
+    def is_one_of(self, group: str) -> bool:
+        """Return whether the error is in a list of `error_hints.toml`."""
+        known = look_up_error(self.reason)
+        return known is not None and known.meaning.id in _HINTS[group]
+
     def names(self, resource: Resource) -> bool:
         """Return whether the error has the name of a resource. Storage tools leave out the storage ID of a volume."""
         name = resource.name.rstrip("/")
@@ -87,22 +93,29 @@ def blocks_start(unmet: UnmetRequirement) -> bool:
 
 def own_unmet(dependencies: Dependencies, guest: Resource) -> list[UnmetRequirement]:
     """Return what a guest lacks, apart from the connection of its bridges, which the network trackers report."""
+    all_unmet = (*dependencies.unmet(guest), *_empty_bind_mounts(dependencies, guest))
     return [
-        unmet
-        for unmet in dependencies.unmet(guest)
-        if not (unmet.purpose is RequirementPurpose.REACH and unmet.key.startswith("net"))
+        unmet for unmet in all_unmet if not (unmet.purpose is RequirementPurpose.REACH and unmet.key.startswith("net"))
     ]
 
 
-def is_error_outdated(dependencies: Dependencies, symptom: GuestSymptom) -> bool:
-    """Return whether what the last start lacked exists by now, or has been removed from the configuration."""
-    if not symptom.failed_starts:
+def _empty_bind_mounts(dependencies: Dependencies, guest: Resource) -> Iterator[UnmetRequirement]:
+    """Yield the bind mounts whose directory exists while its file system is not mounted. The container still starts."""
+    for bind in dependencies.state_of(guest).requirements:
+        source = dependencies.state_of(bind.any_of[0])
+        if bind.any_of[0].kind is not ResourceKind.PATH or not source.is_seen:
+            continue
+        for need in source.requirements:
+            defect = dependencies.state_of(need.any_of[0]).defect
+            if defect is not None and defect.kind is DefectKind.INACTIVE:
+                yield UnmetRequirement((replace(bind, purpose=RequirementPurpose.REACH), need), need.any_of[0], defect)
+
+
+def is_error_outdated(dependencies: Dependencies, sid: str, error: TaskError) -> bool:
+    """Return whether what a start lacked exists by now, or has been removed from the configuration."""
+    if not error.is_one_of("errors_about_references"):
         return False
-    error = TaskError.of_task(symptom.failed_starts[-1])
-    known = look_up_error(error.reason)
-    if known is None or known.meaning.id not in _HINTS["errors_about_references"]:
-        return False
-    guest = dependencies.guest(symptom.guest)
+    guest = dependencies.guest(sid)
     named = filter(error.names, dependencies.needs_of(guest))
     return dependencies.state_of(guest).is_complete and all(dependencies.state_of(need).is_seen for need in named)
 

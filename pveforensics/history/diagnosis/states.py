@@ -69,7 +69,7 @@ def _effect_on_user(obstacle: Obstacle) -> str:
     if obstacle.unmet.user.kind is not ResourceKind.GUEST:
         return "no_service"
     if not blocks_start(obstacle.unmet):
-        return "no_device"
+        return "no_data" if obstacle.unmet.resource.kind is ResourceKind.MOUNT else "no_device"
     return "no_start" if obstacle.role is ObstacleRole.CAUSE else "no_next_start"
 
 

@@ -21,7 +21,7 @@ from pveforensics.rulepack.errors import look_up_error
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield `need:<kind>@<n>` unmet for storages, backup jobs and replication jobs."""
+    """Yield `need:<kind>@<n>` unmet for storages, backup and replication jobs, and `storage:<s>@<n>` without_inodes."""
     yield from _storages(view, intervals)
     yield from _jobs(view, configuration, intervals)
 
@@ -34,7 +34,10 @@ def _storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[In
     for unmet in dependencies.all_unmet(ResourceKind.STORAGE):
         storage = unmet.user
         role = ObstacleRole.CAUSE
-        if (storage.name, storage.node) not in offline:
+        if unmet.defect.kind is DefectKind.NO_INODES:
+            fields = {"storage": storage.name, "mount": unmet.resource.name}
+            yield Interval(str(storage), "without_inodes", None, None, fields, unmet.defect.evidence)
+        elif (storage.name, storage.node) not in offline:
             role = ObstacleRole.RISK if dependencies.users_of(storage) else ObstacleRole.DORMANT
         yield state_of_obstacle(Obstacle(unmet, role), storage.node, {}, is_reported=has_own_finding(unmet))
 

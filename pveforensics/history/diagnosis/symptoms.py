@@ -15,11 +15,13 @@ from pveforensics.history.trackers.guest.guest_explanations import end_of_logs_u
 from pveforensics.history.trackers.guest.guest_requests import guest_requests, requests_between
 from pveforensics.history.trackers.guest.paused_guests import ERROR_STATUSES, QemuStatus, paused_vms
 from pveforensics.model import Evidence, History, Interval
+from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Instant, Meaning
 
 _STALLED_US = 15 * MINUTE
 """The start at boot has stalled if it has not started another guest for this long."""
+_SETTLING_TASKS = frozenset({*STARTING_TASKS, "qmdestroy", "vzdestroy"})
 _LISTING_HOLDS_US = 5 * MINUTE
 
 
@@ -126,7 +128,7 @@ class SymptomFinder:
             return None
         ran_us = self._last_ran_us(record)
         tasks = [task for task in self._failed_starts[record.guest] if _failed_us(task) > ran_us]
-        if not tasks:
+        if not tasks or self._is_elsewhere(record.guest, tasks[-1].node):
             return None
         last_us = _failed_us(tasks[-1])
         if end_of_logs_us(self._view) - last_us > DAY and not self.should_run(record.guest):
@@ -136,10 +138,15 @@ class SymptomFinder:
         since = tasks[0].end or tasks[0].start
         return GuestSymptom(record.guest, tasks[-1].node, SymptomKind.START_FAILED, since, lines, tasks)
 
+    def _is_elsewhere(self, sid: str, node: str) -> bool:
+        """Return whether a guest belongs to another node, as after a start that failed on the target of a migration."""
+        home = self._guests[sid].node if sid in self._guests else node
+        return home != node and UNKNOWN not in (home, node) and not self.is_managed(sid)
+
     def _last_ran_us(self, record: GuestRecord) -> int:
-        """Return when a guest last started or was stopped. HA's order to start it does not show that it ran."""
+        """Return when a guest last started, or was stopped or removed. HA's order to start it does not show that it ran."""
         requests = requests_between(self._view, record.guest, 0, FOREVER_US)
-        times = [task.end or task.at for task in requests if task.type in STARTING_TASKS and task.has_succeeded]
+        times = [task.end or task.at for task in requests if task.type in _SETTLING_TASKS and task.has_succeeded]
         times += (down.start for down in record.downtimes if down.start and down.fields["state"] == "stopped")
         return max((at.us for at in times), default=0)
 

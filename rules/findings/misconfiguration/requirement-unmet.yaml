@@ -62,6 +62,7 @@ phrases:
     no_start: cannot start
     no_next_start: will fail at the next start
     no_device: cannot use a passthrough device
+    no_data: cannot see the files of a bind mount
     no_service: cannot work as configured
 headline:
   subject: "{need.fields.user_kind}"

@@ -402,11 +402,15 @@ def _with_lines_of_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
 _FAILED_PRUNE = LazyPattern(r"error pruning backups|ERROR: prune '")
 
 
+def _has_only_failed_to_prune(task: NodeTask) -> bool:
+    """Return whether a task failed in its last phase, after the backup was written (pve-manager:PVE/VZDump.pm)."""
+    return len(task.guest.split()) == 1 and any(_FAILED_PRUNE.search(line.text) for line in task.evidence)
+
+
 def _with_finished_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
     """Note that a failed task had backed up its only guest, as when a hook script fails afterward."""
     vmid = task.guest.partition(":")[2]
-    # vzdump prunes only after it has written the backup (pve-manager:PVE/VZDump.pm).
-    if len(task.guest.split()) == 1 and any(_FAILED_PRUNE.search(line.text) for line in task.evidence):
+    if _has_only_failed_to_prune(task):
         return replace(task, details={**task.details, "saved": task.guest, "failed_part": "prune"})
     logs = task_logs_by_upid(view, task.node).get(task.upid, ())
     lines = [line for log in logs for row in log.rows if row.get("vmid") == vmid for line in lines_of_rows(log, row)]

@@ -42,15 +42,19 @@ def read(page: DocumentPage) -> DocumentReading:
     by_pool = group_by_key(((row.pop("node"), row["pool"]), row) for row in output.rows if "pool" in row)
     for (node, pool), events in by_pool.items():
         errors = [event for event in events if _problem_of(event["class"])]
-        problems = {_problem_of(error["class"]) for error in errors}
-        fields = {"pool": pool, "errors": str(len(errors))}
-        if problems:
-            fields["worst"] = min(problems, key=_WORST_FIRST.index)
-        if devices := {error["vdev_path"] for error in errors if "vdev_path" in error}:
-            fields["devices"] = join_names(sorted(devices))
+        fields = {"pool": pool, **_summarize(errors)}
         newest = (errors or events)[-1]
         output.dumps.append(DumpDraft(int(newest["line"]), newest["text"], node, fields, errors))
     return output.reading(KIND)
+
+
+def _summarize(errors: list[dict[str, str]]) -> dict[str, str]:
+    fields = {"errors": str(len(errors))}
+    if problems := {_problem_of(error["class"]) for error in errors}:
+        fields["worst"] = min(problems, key=_WORST_FIRST.index)
+    if devices := {error["vdev_path"] for error in errors if "vdev_path" in error}:
+        fields["devices"] = join_names(sorted(devices))
+    return fields
 
 
 READERS = (DocumentReader(KIND, score_by_lines(_EVENT, _DETAIL), read, pasted=True, keep_newest=last_lines),)
