@@ -164,7 +164,7 @@ class GuestRecord(Struct, frozen=True):
             state = GuestState.HUNG if pause.fields["unwanted"] == "yes" else GuestState.STOPPED
             return GuestAtEnd(self.guest, state, pause.node, None, pause.evidence)
         idle = self.unstarted
-        if idle is None or idle.fields["listed"] != "yes":
+        if idle is None or idle.fields["down"] != "yes":
             return None
         since = None if idle.fields["symptom"] == "stopped" else idle.start
         return GuestAtEnd(self.guest, GuestState.DOWN, idle.node, since, idle.evidence)

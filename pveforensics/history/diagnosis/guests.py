@@ -19,11 +19,12 @@ from pveforensics.history.diagnosis.states import has_own_finding, state_of_obst
 from pveforensics.history.diagnosis.symptoms import GuestSymptom, SymptomFinder, SymptomKind
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.guest.guest_explanations import end_of_logs_us
 from pveforensics.history.trackers.guest.guest_requests import requests_between
 from pveforensics.history.trackers.guest.paused_guests import paused_vms
 from pveforensics.model import Interval
 from pveforensics.model.dependencies import RequirementPurpose, ResourceKind
-from pveforensics.timebase import FOREVER_US
+from pveforensics.timebase import FOREVER_US, HOUR
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
@@ -37,8 +38,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         if symptom.kind is SymptomKind.PAUSED:
             yield _pause(view, symptom, cause)
         elif symptom.kind is not SymptomKind.WENT_DOWN and (cause or symptom.kind is not SymptomKind.STOPPED):
-            cleared = "" if cause else _why_cleared(view, configuration, symptom)
-            yield _missing_start(symptom, cause, cleared, is_managed=finder.is_managed(sid))
+            yield from _missing_start(view, configuration, symptom, cause, is_managed=finder.is_managed(sid))
         yield from (_requirement(configuration.guests[sid], obstacle) for obstacle in obstacles)
     for sid, guest in configuration.guests.items():
         if sid not in symptoms:
@@ -76,24 +76,34 @@ def _why_cleared(view: TimelineIndex, configuration: Configuration, symptom: Gue
     if guest is None or not symptom.failed_starts or not symptom.evidence:
         return ""
     error = TaskError.of_task(symptom.failed_starts[-1])
+    if error.is_one_of("errors_about_locks"):
+        return "" if guest.lock else "corrected"
     statuses = {configuration.status_of(symptom.node, disk.storage)[0] for disk in guest.disks if disk.storage}
     if error.is_one_of("errors_about_late_storage") and statuses == {"active"}:
         return "storage_returned"
     return "corrected" if is_error_outdated(dependencies_of_view(view), guest.sid, error) else ""
 
 
-def _missing_start(symptom: GuestSymptom, cause: str, cleared: str, *, is_managed: bool) -> Interval:
+def _missing_start(
+    view: TimelineIndex, configuration: Configuration, symptom: GuestSymptom, cause: str, *, is_managed: bool
+) -> Iterator[Interval]:
+    """Yield the state `unstarted`. A mere trial is an outage only while its user can still be waiting for the guest."""
+    cleared = "" if cause else _why_cleared(view, configuration, symptom)
+    if cleared and symptom.is_trial:
+        return
+    attempts = filter(None, (task.end for task in symptom.failed_starts))
+    is_abandoned = symptom.is_trial and all(end_of_logs_us(view) - failed.us > HOUR for failed in attempts)
     fields = {
         "guest": symptom.guest,
         "symptom": str(symptom.kind),
         "managed": "yes" if is_managed else "no",
-        "listed": "yes" if symptom.evidence else "no",
+        "down": "yes" if symptom.evidence and not is_abandoned else "no",
         "blocked_by": cause,
         "cleared": cleared,
     }
     errors = (line for task in symptom.failed_starts[-1:] for line in task.evidence[:1])
     lines = distinct_lines(*errors, *symptom.evidence)
-    return Interval(f"guest:{symptom.guest}@{symptom.node}", "unstarted", symptom.since, None, fields, lines)
+    yield Interval(f"guest:{symptom.guest}@{symptom.node}", "unstarted", symptom.since, None, fields, lines)
 
 
 def _pause(view: TimelineIndex, symptom: GuestSymptom, cause: str) -> Interval:

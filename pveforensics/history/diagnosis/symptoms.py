@@ -51,6 +51,8 @@ class GuestSymptom(Struct, frozen=True):
     """The start tasks that have failed since it last ran, in order of time."""
     status: str = ""
     """The status of a paused VM."""
+    is_trial: bool = False
+    """Whether a user tried to start a guest that is neither set up to run nor known to have run."""
 
 
 class SymptomFinder:
@@ -124,10 +126,7 @@ class SymptomFinder:
 
     def _failed_start(self, record: GuestRecord, listing: Interval | None) -> GuestSymptom | None:
         """Return the failed starts since the guest last ran, unless its user gave up more than a day ago."""
-        if record.guest not in self._failed_starts:
-            return None
-        ran_us = self._last_ran_us(record)
-        tasks = [task for task in self._failed_starts[record.guest] if _failed_us(task) > ran_us]
+        tasks = self._failures_since_last_run(record)
         if not tasks or self._is_elsewhere(record.guest, tasks[-1].node):
             return None
         last_us = _failed_us(tasks[-1])
@@ -136,19 +135,25 @@ class SymptomFinder:
         is_listed_later = listing is not None and listing.start is not None and listing.start.us >= last_us
         lines = listing.evidence if listing and is_listed_later else ()
         since = tasks[0].end or tasks[0].start
-        return GuestSymptom(record.guest, tasks[-1].node, SymptomKind.START_FAILED, since, lines, tasks)
+        is_trial = not self.should_run(record.guest) and not record.downtimes
+        return GuestSymptom(
+            record.guest, tasks[-1].node, SymptomKind.START_FAILED, since, lines, tasks, is_trial=is_trial
+        )
 
     def _is_elsewhere(self, sid: str, node: str) -> bool:
         """Return whether a guest belongs to another node, as after a start that failed on the target of a migration."""
         home = self._guests[sid].node if sid in self._guests else node
         return home != node and UNKNOWN not in (home, node) and not self.is_managed(sid)
 
-    def _last_ran_us(self, record: GuestRecord) -> int:
-        """Return when a guest last started, or was stopped or removed. HA's order to start it does not show that it ran."""
+    def _failures_since_last_run(self, record: GuestRecord) -> list[Interval]:
+        """Return the failed starts since a guest was last started, stopped or removed. An order of HA does not count."""
+        if record.guest not in self._failed_starts:
+            return []
         requests = requests_between(self._view, record.guest, 0, FOREVER_US)
         times = [task.end or task.at for task in requests if task.type in _SETTLING_TASKS and task.has_succeeded]
         times += (down.start for down in record.downtimes if down.start and down.fields["state"] == "stopped")
-        return max((at.us for at in times), default=0)
+        ran_us = max((at.us for at in times), default=0)
+        return [task for task in self._failed_starts[record.guest] if _failed_us(task) > ran_us]
 
     def _without_attempt(self, record: GuestRecord, listing: Interval) -> GuestSymptom | None:
         """Return the symptom of a stopped guest that should run, unless somebody stopped it or its start is still due."""

@@ -169,10 +169,16 @@ def test_failed_starts_are_grouped_by_what_they_lack(files):
 
 
 def test_a_guest_needs_only_a_start_once_its_error_is_corrected(files):
+    files[VM_101] = files[VM_101].replace("onboot: 0", "onboot: 1")
     add_task(files, "qmstart", 101, "bridge 'vmbr7' does not exist")
     result = analyze(files)
     assert "unknown" not in result.at_end.brief
     assert [step.command for repair in result.repairs for step in repair.steps] == ["qm start 101", "qm status 101"]
+
+
+def test_a_guest_that_need_not_run_is_not_down_once_its_lock_is_gone(files):
+    add_task(files, "qmstart", 101, "VM is locked (backup)")
+    assert states_of(analyze(files))["vm:101"] == "stopped"
 
 
 def test_a_guest_that_was_removed_after_its_failed_start_is_not_started(files):
@@ -195,3 +201,17 @@ def test_only_current_metrics_show_a_vm_as_paused(files, sent, state):
     result = analyze(files)
     assert states_of(result).get("vm:100") == state
     assert ("qm resume 100" in commands_of(result)) == bool(state)
+
+
+def test_a_guest_is_down_from_the_shutdown_before_its_failed_start(files):
+    upid = "UPID:pve:00000300:00008000:6B296ABE:qmshutdown:101:root@pam:"
+    files["pve/var/log/daemon.log"] = f"2026-12-21T19:06:55+01:00 pve qm[768]: <root@pam> end task {upid} OK\n"
+    add_task(files, "qmstart", 101, QEMU_EXITED)
+    (row,) = analyze(files).impact
+    assert (row.effect, row.ongoing, row.start.iso()) == ("down", True, "2026-12-21T18:06:55.000Z")
+
+
+def test_an_error_of_a_typed_start_is_a_warning_if_the_guest_then_runs():
+    session = "root@alpha:~# qm start 100\nkvm: vfio: Cannot reset device\nroot@alpha:~# qm status 100\nstatus: {}\n"
+    for status, has_failed in (("running", False), ("stopped", True)):
+        assert any(map(is_failure, case({"alpha/session.txt": session.format(status)}).findings)) == has_failed

@@ -460,3 +460,24 @@ def test_a_guest_that_was_moved_while_ha_was_disarmed_depends_on_its_new_node(fa
     started = lrm_start(10, "alpha")
     moved = (50, "alpha", "ha_service_location_updated", {"sid": "vm:101", "from": "alpha", "node": "beta"})
     assert bool(down(started, moved, deaths=[(100, failed_node)])) is is_down
+
+
+def migration_attempt(when):
+    return [
+        (when, "alpha", "task.start", task("qmigrate", "101")),
+        (when + 5, "beta", "task.end", task("qmstart", "101", status="OK")),
+    ]
+
+
+def test_a_guest_goes_down_with_the_source_of_its_unfinished_migration():
+    started = (10, "alpha", "task.end", task("qmstart", "101", status="OK"))
+    assert down(started, *migration_attempt(80), deaths=[(100, "alpha")]) == [("guest:vm:101", 100, None, "no", "")]
+
+
+def test_repeated_migrations_that_fail_do_not_stop_the_guest():
+    events = [(10, "alpha", "task.end", task("qmstart", "101", status="OK"))]
+    for when in (100, 200):
+        events += migration_attempt(when)
+        events.append((when + 20, "beta", "task.start", task("qmstop", "101")))
+        events.append((when + 21, "beta", "task.end", task("qmstop", "101", status="OK")))
+    assert down(*events) == []
