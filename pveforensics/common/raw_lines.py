@@ -41,6 +41,7 @@ _VARIABLE = LazyPattern(rf"\b(?P<key>[A-Z][A-Z0-9_]+|Environment)={_VALUE}")
 _SHOWN_KEYS = frozenset(_TABLE["shown_keys"].split())
 _ASSIGNMENT = LazyPattern(rf"\b(?!(?:{'|'.join(sorted(_SHOWN_KEYS))})=)(?P<key>\w+)={_VALUE}")
 _SETTING = LazyPattern(r"(?P<head>\s*(?P<key>[a-z][\w.-]*)(?::\s*| = | ))(?P<value>\S.*)")
+_GUEST_DISK = LazyPattern(r"(?:ide|sata|scsi|virtio)\d+: \S+$")
 _TERM = LazyPattern(r"""\[withheld\]|[^\s=:,;()\[\]<>"']+""")
 _WORD = LazyPattern(r"[^\W_]+")
 _PLAIN_WORD = LazyPattern(_TABLE["plain_word"])
@@ -137,7 +138,7 @@ def _withhold_from_line(line: str) -> str:
     if header := _HEADER.match(line):
         return header[0] + withhold_from_message(header[header.lastindex or 0], line[header.end() :])
     setting = _SETTING.fullmatch(line)
-    if setting and holds_user_text(setting["key"]):
+    if setting and (holds_user_text(setting["key"]) or _GUEST_DISK.match(line)):
         return setting["head"] + shown_value(setting["key"], setting["value"])
     return withhold_from_message("", line)
 

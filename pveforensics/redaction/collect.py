@@ -8,18 +8,24 @@ from collections.abc import Callable, Mapping
 
 from pveforensics.common.marks import MASK, WITHHELD
 from pveforensics.common.masking import mask_secrets
+from pveforensics.common.setting_values import shown_value
 from pveforensics.metrics.columns import find_subject
 from pveforensics.redaction import addresses, words
 from pveforensics.resources import read_table
 
 FORMS = read_table(__file__, "forms.toml")
 KIND_OF_FIELD = {field: kind for kind, fields in FORMS["fields"].items() for field in fields.split()}
+KIND_OF_RESOURCE = {resource: kind for kind, resources in FORMS["resources"].items() for resource in resources.split()}
+RESOURCE = re.compile(r"(?P<kind>[a-z_]+):(?P<name>.+?)(?:@(?P<node>[^@]+))?")
+RESOURCE_FIELDS = ("user", "needs", "chain")
+"""In a requirement, these hold resources such as `bridge:dmz@pve1`, one in each line."""
 
 _ANYWHERE = [(hints.split() or [""], re.compile(form)) for hints, form in FORMS["anywhere"]]
 _QUOTED = [(hints.split() or [""], re.compile(form)) for hints, form in FORMS["quoted"]]
 _NAME = re.compile(r"\w[\w.+$-]*")
 _USER_NAME = re.compile(r"\w[\w.+$'|#=~-]*")
 _LONGEST_UID = 10
+_CHOSEN_WORD = re.compile(r"(?<![^\W_])\d*[^\W\d_]{4}[^\W_]*")
 _SHARE_NAME = re.compile(r"\w[\w.+$&'() -]*")
 _BEFORE_VERSION = re.compile(r"(?i)\b(?:version|ver|firmware|fw|bios|rev|revision|release|driver)\w*[\s:=.('\"]*\Z")
 _AFTER_VERSION = re.compile(r"[+~]|-(?:\d+(?![\d.])|pve|k\b)")
@@ -64,6 +70,7 @@ class Collector:
             "unit": self._add_unit,
             "description": self._add_description,
             "script": self._add_script,
+            "words": self._add_words,
             "dashed_ip": lambda value: self._add_address(value.replace("-", ".")),
         }
 
@@ -135,16 +142,29 @@ class Collector:
         if key == "firmware":
             return  # A version such as 218.0.153.0 would be taken for an address.
         value = mask_secrets(value)
-        # Numbered keys such as `net0` and `net1` hold the same kind of value.
-        kind = KIND_OF_FIELD.get(key.rstrip("0123456789"))
-        if key in ACTOR_FIELDS and ("@" in value or "\\" in value):  # Other actors, such as HA, are not users.
-            kind = "user"
-        if kind in ("text", "share"):
+        if key in RESOURCE_FIELDS and RESOURCE.match(value):
+            for resource in value.splitlines():
+                self.read_resource(resource)
+            return
+        kind = _kind_of_field(key, value)
+        if kind in ("text", "share", "words"):
             self.add(kind, value)
         elif kind and (len(value.split()) == 1 or key in _LISTS_WITH_BLANKS):
             for each in re.split(r"[,;\s]", value):
                 self.add(kind, each.partition(":")[0] if kind == "host" else each)
         self.read_text(value)
+
+    def read_resource(self, resource: str) -> None:
+        """Collect the name in a resource such as `bridge:dmz@pve1`. One that is missing may appear nowhere else."""
+        if found := RESOURCE.fullmatch(resource):
+            self.read_text(found["name"], is_quoted=False)
+            if kind := KIND_OF_RESOURCE.get(found["kind"]):
+                self.add(kind, found["name"].rpartition("/")[2] if kind == "mapping" else found["name"])
+
+    def read_setting(self, key: str, value: str) -> None:
+        """Collect the names in a configuration value whose line is not in the bundle, such as an earlier one."""
+        self.read_field(key, value)
+        self.read_text(mask_secrets(f"{key}: {shown_value(key, value)}"))
 
     def read_path(self, path: str) -> None:
         """Collect the words that people have put into the names of a bundle's folders and files."""
@@ -262,6 +282,12 @@ class Collector:
             if not words.is_ordinary(word):
                 self.add("name", word)
 
+    def _add_words(self, value: str) -> None:
+        """Remember the words that someone chose in a path or a list, so that its standard parts stay readable."""
+        for word in () if value.startswith(_KERNEL_FOLDERS) else _CHOSEN_WORD.findall(value):
+            if not words.is_public_word(word) and not words.is_public_word(word.rstrip("0123456789")):
+                self.add("name", word)
+
     def _add_path(self, kind: str, path: str) -> None:
         """Remember the parts of a dataset or share path, except for standard names and volumes such as `vm-100-disk-0`.
 
@@ -325,6 +351,16 @@ class Collector:
         is_template = re.fullmatch(r"(?:\{\{\w+\}\}\W*)+", value.strip("'\""))
         if len(value) > 3 and value not in (MASK, WITHHELD) and re.search(r"[^\W\d]{3}", value) and not is_template:
             self.found["text"][value] = None
+
+
+def _kind_of_field(key: str, value: str) -> str | None:
+    """Return the kind of name that a field holds, if any."""
+    if key in ACTOR_FIELDS and ("@" in value or "\\" in value):  # Other actors, such as HA, are not users.
+        return "user"
+    if key == "parent" and (value.startswith("/") or _STANDARD_INTERFACE.fullmatch(value)):  # This is no snapshot.
+        return "words"
+    # Numbered keys such as `net0` and `net1` hold the same kind of value.
+    return KIND_OF_FIELD.get(key.rstrip("0123456789"))
 
 
 def _is_chosen_name(name: str) -> bool:

@@ -1,7 +1,7 @@
 """Collects the names that the readers have already recognized, including those that no report quotes."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from pveforensics.case import schema
 from pveforensics.common.masking import mask_secrets
@@ -101,7 +101,7 @@ def _collect_from_setting(setting: Setting, collector: Collector) -> None:
 def _collect_from_snapshot(snapshot: UndatedSnapshot, collector: Collector) -> None:
     """Collect the names in a command's output. The column `name` means a guest, pool, cluster or host, by command."""
     for row in (snapshot.fields, *snapshot.rows):
-        collector.read_fields(row)
+        _collect_from_columns(snapshot.kind, row, collector)
         name = row.get("name", "")
         if "vmid" in row:
             guest_type = "ct" if row.get("type") in ("ct", "lxc") else "vm"
@@ -111,7 +111,22 @@ def _collect_from_snapshot(snapshot: UndatedSnapshot, collector: Collector) -> N
         elif snapshot.kind == "quorum_status":
             collector.add("cluster" if row is snapshot.fields else "host", name)
         if "key" in row:
-            collector.read_field(row["key"], row.get("value", ""))
+            collector.read_setting(row["key"], row.get("value", ""))
         # Except for two built-in ones, the sections of a guest configuration are snapshots, which a person named.
         if snapshot.kind == "guest_config" and row.get("section", "").lower() not in ("pending", "special:cloudinit"):
             collector.add("text", row.get("section", ""))
+
+
+def _collect_from_columns(kind: str, row: Mapping[str, str], collector: Collector) -> None:
+    """Collect the names in one row of a snapshot of this kind, by what its columns hold."""
+    columns = FORMS["columns"].get(kind, {})
+    is_device = row.get("path", "").startswith("/dev/")
+    for column, value in row.items():
+        if column in columns and not is_device:
+            collector.add(columns[column], mask_secrets(value))
+        collector.read_field("" if column in columns else column, value)
+    section = row.get("section", "")
+    if kind == "baseline":
+        collector.read_resource(section)
+    elif kind == "firewall_config":
+        collector.add("group", row["key"] if section == "aliases" else section.partition(" ")[2])

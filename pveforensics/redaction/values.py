@@ -11,7 +11,14 @@ from msgspec.structs import replace
 from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.redaction.changed_names import collect_from_change
-from pveforensics.redaction.collect import ACTOR_FIELDS, KIND_OF_FIELD, Collector
+from pveforensics.redaction.collect import (
+    ACTOR_FIELDS,
+    KIND_OF_FIELD,
+    KIND_OF_RESOURCE,
+    RESOURCE,
+    RESOURCE_FIELDS,
+    Collector,
+)
 from pveforensics.redaction.name_map import NameMap
 from pveforensics.redaction.neighbors import NeighborFilter
 from pveforensics.redaction.replace import Context, Replacer
@@ -24,13 +31,13 @@ _FIXED = frozenset(
     | {"docs", "manual", "references", "timezone", "zone", "basis", "role", "topic", "haste", "format", "name_basis"}
     | {"at", "start", "end", "first", "last", "written", "about", "course", "ending", "verdict", "signature"}
     | {"state", "effect", "ended_by", "manner", "year_sources", "cause", "step", "bound", "anchors"}
-    | {"fate", "quorum", "as_of", "component", "impact_level", "procedure", "stage", "quantity"}
+    | {"fate", "quorum", "as_of", "component", "impact_level", "procedure", "stage", "quantity", "purpose", "defect"}
 )
 """Fields whose values come from the program. An ordinary word in them is never a name."""
 
 _NAMES = frozenset({"node", "nodes", "members", "master", "against", "storages", "reaches", "name", "addresses"}).union(
     ("node_before", "node_after", "recovered_to", "from_", "candidates", "quorate", "fenced", "waits", "overcommitted"),
-    ("cannot_rejoin", "incomplete_nodes", "table"),
+    ("cannot_rejoin", "incomplete_nodes", "table", "open_logins"),
 )
 _NAME_FIELDS = frozenset(KIND_OF_FIELD) | {"name", "target", "source", "from", "to", "left", "joined", "by"}
 WORD_FIELDS = frozenset({"type", "kind", "class", "mode", "verb", "action", "operation", "role", "state", "content"})
@@ -45,6 +52,8 @@ _WORD = re.compile(r"[\w:+./-]*")
 _QUOTING = (schema.Evidence, model.Evidence, schema.UnexplainedLine)
 _WITH_SUBJECT = (schema.Interval, model.Interval, schema.Finding, model.Finding, schema.MetricSeries)
 _FINDINGS = (schema.Finding, model.Finding)
+_CHANGES = (schema.Change, model.Change)
+_REQUIREMENTS = (schema.RequirementRow, model.RequirementRow)
 _SUBJECT_LISTS = frozenset({"member_subjects", "needs_working"})
 _WITH_GUEST_NAME = (schema.ImpactRow, schema.GuestImpact, schema.GuestStory, ListedGuest, PredictedGuest)
 _FAILURE_TARGET = re.compile(r"(?<=[:@])(?!\d+(?:@| |$))[^\s@]+")
@@ -76,15 +85,24 @@ def _holds_failures(owner: Any, key: str) -> bool:
     return key == "fail" or (type(owner), key) in ((Scenario, "id"), (RankedFix, "scenarios"))
 
 
+def _holds_resource(owner: Any, key: str) -> bool:
+    """Return whether the field `key` of the struct `owner` holds a resource such as `bridge:dmz@pve1`."""
+    return (
+        isinstance(owner, _CHANGES) if key == "subject" else key in RESOURCE_FIELDS and isinstance(owner, _REQUIREMENTS)
+    )
+
+
 def collect_names(value: Any, collector: Collector, owner: Any = None, key: str = "") -> None:
     """Pass every string inside a nested value to the collector, which finds the private names in it.
 
     The value may be a string, a collection or a struct. `owner` is the struct that holds it and `key` is its field
     name, which together decide how a string is read. The `fields` of an event are passed on with their keys.
     """
-    if isinstance(value, str):
+    if isinstance(value, str) and _holds_resource(owner, key):
+        collector.read_resource(value)
+    elif isinstance(value, str):
         _collect_text(value, collector, owner, key)
-    elif isinstance(value, model.Change | schema.Change):
+    elif isinstance(value, _CHANGES):
         collect_from_change(value, collector)
     elif key == "fields":
         collector.read_fields(value)
@@ -106,7 +124,7 @@ def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None
         collector.read_path(text)
     elif key == "name" and isinstance(owner, _WITH_GUEST_NAME):
         collector.add_guest(text, owner.guest)
-    elif key in ("node", "nodes", "storages", *ACTOR_FIELDS):
+    elif key in ("node", "nodes", "storages", "open_logins", *ACTOR_FIELDS):
         collector.read_field(key, text)
     elif key in _SUBJECT_LISTS or (key == "subject" and isinstance(owner, _FINDINGS)):
         collector.read_text(text.rpartition("@")[0] or text, is_quoted=False)  # `disk:sda@pve` names no user.
@@ -128,7 +146,7 @@ class Rewriter:
         if isinstance(value, enum.Enum | Instant):
             return value
         if isinstance(value, str):
-            return self.text(value, owner, key)
+            return self._resource(value) if _holds_resource(owner, key) else self.text(value, owner, key)
         if isinstance(value, Struct):
             return self._struct(value)
         if isinstance(value, Mapping):
@@ -176,6 +194,8 @@ class Rewriter:
         """Return one redacted field of an event or interval, read as a sentence, as names or as part of a log line."""
         if key in _SENTENCE_FIELDS:
             return self.sentences.fill(text, key, Context.SENTENCE)
+        if key in RESOURCE_FIELDS and RESOURCE.match(text):
+            return "\n".join(map(self._resource, text.splitlines()))
         if key == "links" and _LINKS.fullmatch(text):
             return self._replacer.replace(text, Context.NAME)
         is_name = key.rstrip("0123456789") in _NAME_FIELDS or self._lists_hosts(key, text)
@@ -217,6 +237,16 @@ class Rewriter:
         standard = _STANDARD_PATH.search(path)
         border = standard.start() if standard else len(path)
         return self._replacer.replace(path[:border], Context.NAME) + self.quote(path[border:])
+
+    def _resource(self, resource: str) -> str:
+        """Return a redacted resource such as `storage:backup@mail`. Its kind stays, even if something has that name."""
+        found = RESOURCE.fullmatch(resource)
+        if found is None:
+            return self.quote(resource)
+        is_name = KIND_OF_RESOURCE.get(found["kind"], "words") not in ("words", "user")
+        name = self._replacer.replace(found["name"], Context.NAME if is_name else Context.QUOTE)
+        node = f"@{self._replacer.replace(found['node'], Context.NAME)}" if found["node"] else ""
+        return f"{found['kind']}:{name}{node}"
 
     def _subject(self, subject: str) -> str:
         """Return a redacted subject such as `node:backup`, in which only the part that holds names is read as names."""

@@ -7,6 +7,7 @@ import string
 
 import compose
 import pytest
+from broken_references import files_after, files_before
 from cluster_story import write_tree
 from command_line import run
 
@@ -186,3 +187,15 @@ def test_node_names_of_two_letters_are_replaced(tmp_path):
     shown = outputs_of(tmp_path / "report", *ANALYZE, "--redact")
     assert len(json.loads((tmp_path / "report/r.json").read_text())["nodes"]) == len(names)
     assert leaks([rf"\b{name}\b" for name in names.values()], shown) == []
+
+
+def test_requirements_changes_and_their_repairs_are_masked_and_redacted(tmp_path):
+    for name, files in (("before", files_before()), ("bundle", files_after())):
+        write_tree({path: text.encode() for path, text in files.items()}, tmp_path / name)
+    analyze = (*ANALYZE, "--baseline", "../before")
+    plain = outputs_of(tmp_path / "plain", *analyze)
+    redacted = outputs_of(tmp_path / "redacted", *analyze, "--redact")
+    rendered = outputs_of(tmp_path / "rendered", "render", "../plain/r.json", "--redact", *TEXTS)
+    assert all(name in plain for name in ("bridge:zqbridge@oak", "zqoldbridge", "zqfilez"))
+    assert leaks([r"zq\w*secret"], plain) == []
+    assert leaks([r"\b[Zz]q[a-z]{3,}\b"], redacted + rendered) == []

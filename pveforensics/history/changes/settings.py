@@ -3,7 +3,10 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.marks import WITHHELD
 from pveforensics.common.masking import mask_secrets
 from pveforensics.common.setting_values import shown_value
 from pveforensics.model import Evidence, Snapshot
@@ -55,7 +58,11 @@ def gather_settings(lines: Iterable[SettingLine]) -> dict[SettingKey, SettingVal
     for subject, key, value, line in lines:
         if not _IGNORED_KEY.fullmatch(key):
             shown = mask_secrets(shown_value(key, " ".join(value.split())))
-            repeats.setdefault((subject, key), []).append(SettingValue(shown, line))
+            cited = line
+            # Only here is it known that the line of an unfamiliar key is a setting.
+            if line and WITHHELD in shown and line.text.lstrip().startswith(key):
+                cited = replace(line, text=f"{key}: {shown}", derived=True)
+            repeats.setdefault((subject, key), []).append(SettingValue(shown, cited))
     return {
         key: SettingValue(LINE_SEPARATOR.join(value.text for value in values[:_MOST_REPEATS]), values[0].line)
         for key, values in repeats.items()
