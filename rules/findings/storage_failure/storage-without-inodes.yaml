@@ -36,7 +36,7 @@ examples:
       alpha/etc/pve/storage.cfg: |
         dir: local
             path /var/lib/vz
-            content iso
+            content backup
       alpha/proc/self/mounts: |
         /dev/sda3 / ext4 rw,relatime 0 0
         proc /proc proc rw,relatime 0 0
@@ -51,7 +51,7 @@ examples:
       alpha/etc/pve/storage.cfg: |
         dir: local
             path /var/lib/vz
-            content iso
+            content backup
       alpha/proc/self/mounts: |
         /dev/sda3 / ext4 rw,relatime 0 0
         proc /proc proc rw,relatime 0 0

@@ -37,7 +37,7 @@ lvmthin: local-lvm
 nfs: nas
 \tserver 192.0.2.50
 \texport /pool
-\tcontent images,iso
+\tcontent images,iso,backup
 
 dir: said
 \tpath /mnt/said

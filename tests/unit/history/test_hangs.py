@@ -93,7 +93,7 @@ def test_the_configuration_of_a_node_with_quorum_is_preferred(cut_off, quorate, 
 
 
 @pytest.mark.parametrize(
-    ("listed", "state", "status"), [("stopped", "stopped", "unknown"), ("running", "running", "recovered")]
+    ("listed", "state", "status"), [("stopped", "down", "ongoing"), ("running", "running", "recovered")]
 )
 def test_the_guest_list_shows_whether_a_guest_runs_after_a_failed_start(listed, state, status, tmp_path):
     task = "UPID:oak:00001000:00002000:69F86DA0:vzstart:205:root@pam:"
