@@ -17,7 +17,7 @@ from pveforensics.advice.purposes import assign_purposes
 from pveforensics.advice.repair_selection import find_answered, is_outage_addressed, starts_guest
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.same_steps import ANY_NODE, merge_equal_steps
-from pveforensics.model import AdvisedStep, AtEnd, Course, Finding, NodeState, Purpose, Repair, Status
+from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Finding, NodeState, Purpose, Repair, Status
 
 MOST_IMMEDIATE = 3
 _MOST_WITH_CORRECTIONS = 6
@@ -125,12 +125,19 @@ def _may_be_immediate(step: AdvisedStep, problems: OpenProblems) -> bool:
         return False  # It repaired a mere consequence, which is over.
     if name in problems.leading:
         return step.purpose == Purpose.NOW or not all(map(problems.is_side_effect, step.findings))
-    if problems.leading and not (step.purpose == Purpose.NOW and (step.haste in DATA_AT_RISK or step.is_caution)):
+    if problems.leading and not _holds_across_incidents(step, problems):
         return False
     is_urgent = problems.urgency(step.haste, name) <= URGENCY["unprotected"]
     if name in problems.ongoing:
         return is_urgent or not problems.leading
     return is_urgent and _is_unresolved(problems.findings.get(name))
+
+
+def _holds_across_incidents(step: AdvisedStep, problems: OpenProblems) -> bool:
+    """Return whether a step protects data, or is a caution about guests or about a serious failure."""
+    finding = problems.findings.get(step.main_finding)
+    matters = finding is not None and (bool(finding.guests) or finding.criticality.rank >= Criticality.HIGH.rank)
+    return step.purpose == Purpose.NOW and (step.haste in DATA_AT_RISK or (step.is_caution and matters))
 
 
 def _is_unresolved(finding: Finding | None) -> bool:

@@ -12,6 +12,7 @@ from pveforensics.model.wording import sort_names
 ANY_NODE = "any node"
 
 _REFERS_TO_ONE_NODE = LazyPattern(r"\b(?:[Ii]ts?|is|has|was|which|where)\b")
+_GUEST = re.compile(r"\b(?:VM |CT |vm:|ct:)\d+\b(?! \()")
 _TIME_IN_COMMAND = LazyPattern(r"\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)?")
 
 
@@ -25,7 +26,7 @@ def merge_equal_steps(
     known = {*node_names, *(node for finding in by_id.values() for node in finding.nodes)}
     merged = [_most_careful(group) for group in _group_by(steps, lambda step: step.remedy.goal or id(step))]
     merged = [_join_findings(group[0], group) for group in _group_by(merged, _action_on_node)]
-    return _merge_across_nodes(merged, by_id, known, scope)
+    return _merge_across_guests(_merge_across_nodes(merged, by_id, known, scope), scope)
 
 
 def _most_careful(group: Sequence[AdvisedStep]) -> AdvisedStep:
@@ -98,6 +99,22 @@ def _merge_across_nodes(
     for group in _group_by(steps, key):
         nodes_by_step = [nodes_of(step) for step in group]
         merged.append(_on_all_nodes(group, nodes_by_step))
+    return merged
+
+
+def _merge_across_guests(steps: Sequence[AdvisedStep], scope: Callable[[AdvisedStep], int]) -> list[AdvisedStep]:
+    """Merge the manual checks that differ only in their guest, so that the first screen names all or none."""
+
+    def key(step: AdvisedStep) -> Hashable:
+        text, count = _GUEST.subn("", step.remedy.text)
+        is_manual_check = step.remedy.step == "look" and not step.remedy.command
+        return (scope(step), replace(step.remedy, text=text)) if is_manual_check and count == 1 else id(step)
+
+    merged = []
+    for first, *others in _group_by(steps, key):
+        guests = [guest for step in (first, *others) for guest in _GUEST.findall(step.remedy.text)]
+        text = _naming_all(first.remedy.text, guests[:1], sort_names(guests)) if others else first.remedy.text
+        merged.append(replace(_join_findings(first, (first, *others)), remedy=replace(first.remedy, text=text)))
     return merged
 
 

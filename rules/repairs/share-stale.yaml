@@ -1,7 +1,7 @@
 id: share-stale
 stage: storage
 goal: Mount the share {storage}[[ on {node}]] again.
-goal_many: Mount the shares {subjects} again.
+goal_many: Mount the {subjects:share|shares} {subjects} again.
 table: {Storage: storage, Node: node, Mount point: mount}
 steps:
   - role: check

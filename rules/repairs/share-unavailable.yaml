@@ -1,10 +1,11 @@
 id: share-unavailable
 stage: storage
 goal: Restore access to the storage[[ {storage}]][[ on {node}]].
-goal_many: Restore access to the storages {subjects}.
+goal_many: Restore access to the {subjects:storage|storages} {subjects}.
 table: {Storage: storage, Node: node, Server: server}
 cautions:
-  - Do not force an unmount while guests with disks on the storage are running, because their pending writes would be lost.
+  - unless: has_no_disks
+    text: Do not force an unmount while guests with disks on the storage are running, because their pending writes would be lost.
 steps:
   - role: check
     text: Check that the server {server} is reachable.

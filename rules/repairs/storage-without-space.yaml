@@ -1,7 +1,7 @@
 id: storage-without-space
 stage: storage
 goal: "Free up space on storage {storage}[[ if it is still too full for a backup of {guests_that_may_fit}]]."
-goal_many: Free up space on the storages {subjects}.
+goal_many: Free up space on the {subjects:storage|storages} {subjects}.
 table: {Storage: storage, Node: node}
 cautions:
   - Do not delete the last good backup of a guest.

@@ -1,7 +1,7 @@
 id: thin-pool-without-space
 stage: storage
 goal: Extend the full thin pool[[ {pool}]][[ on {node}]].
-goal_many: Extend the full thin pools {subjects}.
+goal_many: Extend the full thin {subjects:pool|pools} {subjects}.
 table: {Pool: pool, Node: node, Extend by: growth}
 steps:
   - role: check

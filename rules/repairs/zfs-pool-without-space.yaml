@@ -1,7 +1,7 @@
 id: zfs-pool-without-space
 stage: storage
 goal: Free up space in the ZFS pool of storage {storage}[[ on {node}]].
-goal_many: Free up space in the ZFS pools of {subjects}.
+goal_many: Free up space in the ZFS {subjects:pool|pools} of {subjects}.
 table: {Storage: storage, Node: node, Pool: pool}
 cautions:
   - Do not delete `__replicate_` snapshots, or volumes of guests that run on other nodes. They can be replicas or the only copy of newer data.

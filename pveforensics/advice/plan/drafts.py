@@ -6,10 +6,11 @@ from pveforensics.advice.placeholders import fill_text, names_in
 from pveforensics.advice.plan.effects import PlannedStep
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.fact_templates import MOST_NAMED
 from pveforensics.model import Repair, RepairStage, content_id
 from pveforensics.model.plan_conditions import PlanCondition
-from pveforensics.model.wording import name_guests, sort_names
+from pveforensics.model.wording import list_nodes, name_guests, sort_names
 from pveforensics.rulepack.procedures import Procedure
 
 _FOR_EVERY_ROW = (
@@ -122,5 +123,12 @@ def uses_table(procedure: Procedure, needs: Sequence[Need]) -> bool:
 
 def write_goal(procedure: Procedure, needs: Sequence[Need]) -> str:
     """Return the goal of the repair that these needs share."""
-    facts = {**needs[0].facts, "subjects": [need.subject for need in needs]}
+    facts = {**needs[0].facts, "subjects": _name_subjects(needs)}
     return fill_text(procedure.goal_many if len(needs) > 1 else procedure.goal, facts) or _GOAL_WITHOUT_NAMES
+
+
+def _name_subjects(needs: Sequence[Need]) -> list[str]:
+    """Return each subject once with all of its nodes, such as `nas on 8 nodes`."""
+    parts = (need.subject.partition(" on ") for need in needs)
+    nodes_by_name = group_by_key((name, node) for name, _, node in parts)
+    return [f"{name} on {list_nodes(nodes)}" if all(nodes) else name for name, nodes in nodes_by_name.items()]

@@ -89,10 +89,16 @@ def _unavailable_share(context: StateContext, outage: StepMatch, findings: tuple
         "server": server_of(context.view, storage.id, outage.node) if storage else _logged_server(outage),
         "mount": _own_mount_point(storage) if fields["state"] == "offline" else "",
         "users": fields.get("guests", "").split(),
+        "has_no_disks": len(ids) == 1 and not fields.get("guests") and not _may_hold_disks(storage),
     }
     return Need(
         "share-unavailable", subject=name_on_node(name or "a share", outage.node), facts=facts, findings=findings
     )
+
+
+def _may_hold_disks(storage: Storage | None) -> bool:
+    content = storage.options.get("content", "images") if storage else "images"
+    return not {"images", "rootdir"}.isdisjoint(split_words(content))
 
 
 def _logged_server(outage: StepMatch) -> str:
@@ -116,7 +122,6 @@ def _stale_mount(context: StateContext, outage: StepMatch, findings: tuple[Findi
     mount = options.get("path", f"/mnt/pve/{name}") if is_managed else _own_mount_point(storage)
     with_files = users_of_mount(context, outage.node, mount, ResourceKind.GUEST)
     users = sorted({*outage.fields.get("guests", "").split(), *with_files})
-    content = set(split_words(options.get("content", "images")))
     facts: RepairFacts = {
         "node": outage.node,
         "storage": name,
@@ -124,7 +129,7 @@ def _stale_mount(context: StateContext, outage: StepMatch, findings: tuple[Findi
         "is_managed": is_managed,
         "may_be_hung": outage.fields["how"] != "stale",
         "directories": unguarded_storages(context, outage.node, mount),
-        "has_no_disks": not users and content.isdisjoint({"images", "rootdir"}),
+        "has_no_disks": not users and not _may_hold_disks(storage),
         "users": users,
         "running": guest_records(context, running.intersection(users)),
     }

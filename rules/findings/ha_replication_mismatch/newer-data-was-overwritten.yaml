@@ -21,7 +21,7 @@ diagnose:
   - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries from shortly before {back.fields.node_before} was lost"
   - text: "Check whether a snapshot or backup from that period still exists"
     on: "{back.fields.node_before}"
-    command: "zfs list -t snapshot -o name,creation | grep -- -{vmid}-disk-"
+    command: "zfs list -t snapshot -o name,creation | grep -v @__replicate_"
 avoid: []
 fix: []
 prevent:

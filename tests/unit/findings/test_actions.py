@@ -297,3 +297,8 @@ def test_every_preserved_volume_has_its_caution_on_the_first_screen():
     ]
     split = finding("split", Remedy("split", "hold"), Remedy("save", haste="overwritten"))
     assert set(texts(order(split, *saved), immediate=True)) == {"save", "split", *cautions}
+
+
+def test_one_manual_check_names_all_of_its_guests():
+    losses = (finding("a", Remedy(f"Check the data of VM {vmid}", "look"), start=vmid) for vmid in (100, 101, 102))
+    assert texts(order(*losses)) == ["Check the data of VM 100, VM 101 and VM 102"]
