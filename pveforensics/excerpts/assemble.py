@@ -225,22 +225,29 @@ class _ExcerptWriter:
         return RatedLine(line, Relevance.NOTABLE if weight >= TROUBLE else Relevance.ROUTINE, is_error)
 
     def _mark_first_error(self, passages: Sequence[_Passage], incident: str) -> None:
-        """Mark the first error of an incident's cause, or else the first one since that cause began."""
+        """Mark the first error of an incident's cause, or its first line if it logged no error."""
+        passage_of = {rated: passage for passage in passages for rated in passage.lines}
+        candidates = self._lines_of_cause(passage_of, incident)
+        if not candidates:
+            return
+        first = next((rated for rated in candidates if rated.is_error), candidates[0])
+        if first is next((rated for rated in passage_of if rated.is_error), None):
+            first.note = self._describe_first_error(passage_of[first])
+        else:
+            first.note = f"First {'error' if first.is_error else 'line'} related to the cause"
+        first.relevance = Relevance.REQUIRED
+        first.is_first_error = True
+
+    def _lines_of_cause(self, lines: Iterable[RatedLine], incident: str) -> list[RatedLine]:
+        """Return the lines that the cause of an incident cites, or else all errors since it began."""
         after_us = self._steps.earliest_own_error(incident)
         findings = self._steps.findings_of(incident)
         # A sudden end of a node is shown only by lines after the next boot, and by those of its peers.
         has_own_errors = bool(findings) and findings[0].class_ not in NODE_ENDING_CLASSES
-        own_lines = _places(_lines_of_findings(findings[:1] if has_own_errors else findings))
-        errors = [(rated, passage) for passage in passages for rated in passage.lines if rated.is_error]
-        timely = [(rated, passage) for rated, passage in errors if rated.line.at.us > after_us]
-        if not timely:
-            return
-        first, passage = next((error for error in timely if error[0].line.location in own_lines), timely[0])
-        first.note = (
-            self._describe_first_error(passage) if first is errors[0][0] else "First error related to the cause"
-        )
-        first.relevance = Relevance.REQUIRED
-        first.is_first_error = True
+        cited = _places(_lines_of_findings(findings[:1] if has_own_errors else findings))
+        timely = [rated for rated in lines if rated.line.at.us > after_us]
+        own = [rated for rated in timely if rated.line.location in cited]
+        return own or [rated for rated in timely if rated.is_error]
 
     def _describe_first_error(self, passage: _Passage) -> str:
         """Return the note of the first error, which speaks for all nodes only if none of their lines is missing."""

@@ -215,9 +215,7 @@ class FactIndex:
         self.in_bundle = facts.in_bundle
         self.containers = facts.history.containers
         self.working = working_things(intervals)
-        successes = (state for state in intervals if state.subject.startswith("worked:"))
-        self.successes = group_by_key((state.subject.removeprefix("worked:"), state) for state in successes)
-        """The logged successes of each thing that had failed, in order of time."""
+        self.successes = _successes_by_thing(intervals)
         self.outages = OutageHistory(intervals, facts.history.node_periods)
         self.without_zone = facts.without_zone
         self.ha_restriction = name_ha_restriction(facts.history)
@@ -287,6 +285,12 @@ class FactIndex:
         ends = [high for log in logs for low, high in self._logs.get(log, ()) if low - SECOND <= start.us <= high]
         cited = [line.at.us for line in match.evidence if line.at is not None]
         return max((start.us, self.extent.get(match.node, (0, start.us))[1], *ends, *cited))
+
+
+def _successes_by_thing(intervals: Iterable[Interval]) -> dict[str, list[Interval]]:
+    """Return the logged successes of each thing that had failed, in order of time."""
+    successes = (state for state in intervals if state.subject.startswith("worked:"))
+    return group_by_key((state.subject.removeprefix("worked:"), state) for state in successes)
 
 
 def _find_cut_settings(settings: Iterable[Interval]) -> dict[str, set[str]]:

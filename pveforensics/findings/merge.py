@@ -18,7 +18,7 @@ from pveforensics.findings.known_faults import tell_known_fault
 from pveforensics.findings.later_output import has_logged_recovery, join_recoveries
 from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
-from pveforensics.findings.outage_history import RELAPSE_US, OutageHistory
+from pveforensics.findings.outage_history import RELAPSE_US, OutageHistory, is_series_of_outages
 from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.stated_errors import StatedError, find_stated_error, tell_stated_error, write_steps
 from pveforensics.findings.subjects import exclusive_thing, subject_of_group, subjects_of_members
@@ -203,7 +203,7 @@ def _is_close_to_group(finding: Finding, group: _FindingGroup, merge: MergeRule)
 
 def _has_recovered_between(earlier: Finding, later: Finding, rule: Rule, outages: OutageHistory) -> bool:
     """Return whether what failed first had worked for some time when the later failure began."""
-    if later.start is None or rule.class_ == "misconfiguration" or rule.criticality is Criticality.INFO:
+    if later.start is None or not _reports_single_failures(rule, later):
         return False
     if earlier.recovered_by is not None and earlier.recovered_by.us + RELAPSE_US < later.start.us:
         return True
@@ -214,6 +214,11 @@ def _has_recovered_between(earlier: Finding, later: Finding, rule: Rule, outages
         return not all(outage.is_dropout for outage in next_outages)
     # A fault, such as a failing disk, is not repaired by the end of an outage.
     return rule.course is not Course.FAULT and recovered_us + RELAPSE_US < later.start.us
+
+
+def _reports_single_failures(rule: Rule, finding: Finding) -> bool:
+    is_background = rule.class_ == "misconfiguration" or rule.criticality is Criticality.INFO
+    return not is_background and not is_series_of_outages(finding)
 
 
 def _has_succeeded_since(finding: Finding, group: _FindingGroup) -> bool:

@@ -4,6 +4,7 @@ A recovery only separates. Where the history shows none, as for a pasted excerpt
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import takewhile
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -30,7 +31,7 @@ class ResourceOutage(Struct, frozen=True):
     resource: str
     start_us: int
     noticed_us: int
-    """When it was out for certain. A reset is dated by the last line before it, which can be minutes earlier."""
+    """When the peers of a node lost it, or else the start. A reset starts at a last line, which can be much earlier."""
     end_us: int
     node: str
     has_stopped: bool = False
@@ -106,6 +107,11 @@ class OutageHistory:
         return down if start_us(finding) <= down.start_us + _LEAD_UP_US else None
 
 
+def is_series_of_outages(finding: Finding) -> bool:
+    """Return whether a finding is about what several ends of nodes have in common, and so spans their recoveries."""
+    return finding.class_ in NODE_ENDING_CLASSES and finding.intermittent
+
+
 def _read_outage(state: Interval) -> ResourceOutage | None:
     """Return the outage that a state stands for, if it is the unplanned loss of a guest, a storage or a member."""
     if state.start is None or state.state not in ("down", "offline", "unreachable"):
@@ -142,8 +148,8 @@ def _outages_of_node(node: str, periods: Sequence[NodePeriod], removed_us: int) 
 
 def _outage_of_periods(node: str, bad: Sequence[NodePeriod], end_us: int) -> ResourceOutage:
     first_us = min(period.start.us for period in bad if period.start)
-    certain = (period for period in bad if period.absent or period.state is not NodeState.DOWN)
-    noticed_us = min((period.start.us for period in certain if period.start), default=first_us)
+    down = takewhile(lambda period: period.state is NodeState.DOWN, bad)
+    noticed_us = next((period.start.us for period in down if period.absent and period.start), first_us)
     has_stopped = any(period.state is NodeState.DOWN for period in bad)
     return ResourceOutage(f"node:{node}", first_us, noticed_us, max(first_us, end_us), node, has_stopped)
 

@@ -7,6 +7,7 @@ import re
 from bisect import bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Iterator, Sequence
+from functools import partial
 from itertools import filterfalse
 from typing import NamedTuple
 
@@ -170,7 +171,7 @@ def account_for_errors(
     verdicts = replace(verdicts, findings=ledger.findings_with_errors(), benign=benign)
     errors = _errors_without_rule(others, ledger.unexplained, explained, pack.error_structure)
     resumed = ResumedServices(facts)
-    errors = (error for error in errors if not _was_passing(error, resumed))
+    errors = filterfalse(partial(_was_passing, resumed=resumed), errors)
     failing = find_failing_series(errors, verdicts.findings, is_excerpt=is_excerpt)
     verdicts = report_series(failing, verdicts, facts, pack)
     kinds = _group_unreported((*ledger.unexplained, *filterfalse(explained.covers, others)), failing)

@@ -266,7 +266,8 @@ def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], prior
         else f"The following problem was over{when}: {describe(group, index.count_nodes())}"
     )
     lines = tuple(line for finding in group for line in finding.recovery_proof)
-    why = "This is when the state was recorded. The problem may have ended earlier."
+    shown = "the next success was logged" if at.meaning is Meaning.DETECTED else "the state was recorded"
+    why = f"This is when {shown}. The problem may have ended earlier."
     nodes = tuple(nodes_of(group))
     clause = recovery or "The problem had ended"
     # Without words for its recovery, the row of a minor failure would only repeat that failure.

@@ -89,3 +89,26 @@ def test_a_refused_move_names_the_affinity_rule(case_of):
         "etc/pve/ha/rules.cfg": "resource-affinity: dc-apart\n\taffinity negative\n\tresources vm:100,vm:101\n",
     }
     assert "dc-apart" in case_of({f"fir/{path}": text.encode() for path, text in files.items()}).summary.headline
+
+
+def test_a_second_power_cut_after_the_recovery_is_not_blamed_on_the_guest_that_moved(case_of, story):
+    story.fence_seen("fir", "oak", 1008, 1000, guest="vm:100", target="elm")
+    story.quiet(story.rejoin("oak", 1300, dirty=True), 1600, every=50)
+    formed = story.lose((("oak", "fir"),), 1600, quorate=("oak", "fir"))
+    story.fence_seen("fir", "elm", formed, 1600, guest="vm:100", target="fir")
+    story.rejoin("elm", 1800, dirty=True)
+    outages = case_of(story.tree()).summary.incidents
+    assert [outage.nodes for outage in outages] == [("oak",), ("elm",)]
+
+
+def test_a_node_that_returns_last_belongs_to_the_loss_of_quorum_that_it_caused(case_of):
+    story = Story(*NODES)
+    story.quiet(story.start_all(), 1000, every=20)
+    story.shut_down("oak", 1000)
+    story.quiet(1000, 1060, nodes=PEERS, every=5)
+    story.lose((("fir",),), 1060)
+    story.boot("oak", 1200)
+    story.start_corosync("oak", 1214)
+    story.join(("oak", "fir"), 1220, joined={"oak": ("fir",), "fir": ("oak",)}, gained=("oak", "fir"))
+    story.rejoin("elm", 1500, dirty=True)
+    assert len(case_of(story.tree()).summary.incidents) == 1

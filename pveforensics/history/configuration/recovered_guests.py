@@ -54,8 +54,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     restored from a backup. `overwritten` is `yes` once the guest has been replicated back to the old node, and
     `possibly` if that may have happened without a trace. The state is then known to last only until that node returned.
     """
-    failures = (state for state in intervals if state.state == "failed" and state.end is None)
-    diverged_jobs = {failure.subject for failure in failures if failure.fields.get("cause") == "diverged"}
+    diverged_jobs = _jobs_without_common_snapshot(intervals)
     for down in filter(_is_down, intervals):
         found = _find_recovery(view, configuration, down)
         if found is None:
@@ -76,6 +75,11 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         synced = (sync.evidence for sync in configuration.syncs_of(found.job.vmid) if sync.last is not None)
         lines = (*distinct_lines(next(synced, None), found.job.evidence), *down.evidence)
         yield Interval(subject, "restored", down.end, end, fields, lines)
+
+
+def _jobs_without_common_snapshot(intervals: Sequence[Interval]) -> set[str]:
+    failures = (state for state in intervals if state.state == "failed" and state.end is None)
+    return {failure.subject for failure in failures if failure.fields.get("cause") == "diverged"}
 
 
 def _recovery_fields(

@@ -1,7 +1,7 @@
 """Finds the replication jobs that are failing or behind schedule."""
 
 import functools
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -150,12 +150,7 @@ def find_recovered_jobs(
         for index, interval in enumerate(intervals)
         if interval.state == "failed" and interval.subject.startswith("job:")
     }
-    by_end = sorted(failures.values(), key=lambda failure: failure.end.us if failure.end is not None else float("inf"))
-    last_failures = {failure.subject: failure for failure in by_end}
-    outages = [interval for interval in intervals if interval.subject.startswith("node:") and interval.state in AWAY]
-    recoveries = {
-        job: _recovery_fields(view, configuration, outages, failure) for job, failure in last_failures.items()
-    }
+    recoveries = _recoveries_from_last_failures(view, configuration, intervals, failures.values())
     runs_of = functools.cache(functools.partial(_runs_on_any_node, view, configuration))
     departures = _departures(intervals)
     for index, failure in failures.items():
@@ -168,6 +163,16 @@ def find_recovered_jobs(
             yield index, {"recovered": "yes", "failed_again": "yes", "succeeded_at": success.utc_words()}
         elif failure.end is None and (closed_by := _why_job_is_gone(configuration, departures, failure, since)):
             yield index, {"closed_by": closed_by}
+
+
+def _recoveries_from_last_failures(
+    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval], failures: Iterable[Interval]
+) -> dict[str, dict[str, str]]:
+    """Return the recovery fields for the last failure of each job on each node, by its subject."""
+    by_end = sorted(failures, key=lambda failure: failure.end.us if failure.end is not None else float("inf"))
+    last_failures = {failure.subject: failure for failure in by_end}
+    outages = [interval for interval in intervals if interval.subject.startswith("node:") and interval.state in AWAY]
+    return {job: _recovery_fields(view, configuration, outages, failure) for job, failure in last_failures.items()}
 
 
 def _runs_on_any_node(view: TimelineIndex, configuration: Configuration, jobid: str) -> SortedTimes:
@@ -197,8 +202,8 @@ def _why_job_is_gone(
     configuration: Configuration, departures: Mapping[str, SortedTimes], failed: Interval, since: Instant
 ) -> ClosedBy:
     """Return why a job no longer runs on the node on which it last failed at `since`, if that is so."""
-    left = departures.get(f"{failed.fields['guest']}@{failed.node}")
-    if left is not None and left.after(since.us):
+    moves = departures.get(f"{failed.fields['guest']}@{failed.node}")
+    if moves is not None and moves.after(since.us):
         return ClosedBy.MOVED
     is_configuration_known = configuration.jobs is not None and bool(configuration.guests)
     if is_configuration_known and failed.fields["jobid"] not in configuration.jobs_by_id:

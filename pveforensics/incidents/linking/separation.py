@@ -7,7 +7,7 @@ or missing end can make one incident of two outages.
 from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.outage_history import RELAPSE_US, OutageHistory
+from pveforensics.findings.outage_history import RELAPSE_US, OutageHistory, is_series_of_outages
 from pveforensics.findings.time_order import start_us
 from pveforensics.model import Criticality, Finding
 from pveforensics.timebase import FOREVER_US, SECOND
@@ -50,6 +50,8 @@ class _IncidentDraft:
 
     def is_outlasted_by(self, cause: Finding) -> bool:
         """Return whether a fault that led to the outage was still logged after it, and so had not been repaired."""
+        if is_series_of_outages(cause):
+            return True
         is_fault = cause.class_ in _CAUSES_OF_RELAPSES and cause.criticality is not Criticality.INFO
         if not is_fault or cause.start is None or cause.start.us > self.began_us:
             return False

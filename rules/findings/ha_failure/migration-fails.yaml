@@ -5,6 +5,8 @@ summary: "HA reported a failed migration of {guests}.[[ The first failure was lo
 headline:
   subject: "{guests}"
   says: "could not be migrated by HA"
+  # Within an incident, the failed task comes first, because it states the reason.
+  weight: -55
 check: "Failed HA migrations"
 component: ha
 course: event

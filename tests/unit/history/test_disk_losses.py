@@ -77,7 +77,7 @@ def test_no_outage_is_claimed_without_proof(storage, lines):
 
 
 def test_the_time_between_two_stalls_is_no_outage():
-    (row,) = guest_on("nas", [("05:00", NFS_DOWN), ("06:00", NFS_UP), ("08:00", NFS_DOWN), ("10:00", NFS_UP)]).impact
+    (row,) = guest_on("nas", [("05:00", NFS_DOWN), ("06:00", NFS_UP), ("07:00", NFS_DOWN), ("09:00", NFS_UP)]).impact
     assert (row.outage_count, row.affected_s, row.ongoing) == (2, 180, False)
 
 

@@ -130,12 +130,11 @@ def test_the_headline_counts_the_outages_of_one_day_if_an_earlier_one_sets_the_i
     assert case.summary.headline.startswith("2 outages in 6 hours. Most recently, alpha was reset")
 
 
-@pytest.mark.parametrize(("second_start", "is_limited"), [(800, True), (2000, False)])
-def test_the_aftermath_of_one_outage_is_not_the_first_error_of_the_next(second_start, is_limited):
+@pytest.mark.parametrize("second_start", [800, 2000])
+def test_the_aftermath_of_one_outage_is_not_the_first_error_of_the_next(second_start):
     case = account(finding(start=600, end=700), finding("beta", second_start, second_start + 100))
     limit_us = IncidentSteps(case).earliest_own_error(case.summary.incidents[-1].incident)
-    assert (limit_us > at(700).us) is is_limited
-    assert limit_us < at(second_start).us
+    assert at(700).us < limit_us < at(second_start).us
 
 
 def test_an_impact_without_downtime_mentions_the_downtime_of_other_incidents():

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.copies_of_etc_pve import copy_of_file
 from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.nodes import find_node_deaths
+from pveforensics.history.nodes import NodeDeath, find_node_deaths
 from pveforensics.history.outdated_copies import has_ended_without_quorum, is_outdated_status
 from pveforensics.history.row_times import row_time
 from pveforensics.history.sorted_times import SortedSpans
@@ -146,17 +146,22 @@ def _services_that_waited_for_arming(view: TimelineIndex) -> Iterator[Interval]:
         disarmed = periods.at(death.at.us) if death.sure else None
         if disarmed is None or (disarmed.end is None and death.node in _missing_nodes(view)):
             continue
-        for sid, changes in changes_by_guest(view).items():
-            if _node_of_running_service([change for change in changes if change.at <= death.at]) != death.node:
-                continue
-            starts = (change.at for change in changes if change.what == GuestChangeKind.STARTED)
-            end = min(filter(None, (disarmed.end, *(at for at in starts if at > death.at))), default=None)
-            if end is not None and end.us - death.at.us < _RECOVERY_US:
-                continue
-            fields = {"guest": sid, "ha": "disarmed", "node": death.node, "missing": "no"}
-            fields |= {"waiting": "no", "closed_by": ClosedBy.CHANGE} if end else {"waiting": "yes"}
-            lines = (*disarmed.evidence, *death.evidence[:1])
-            yield Interval(f"guest:{sid}@{death.node}", "stuck", death.at, end, fields, lines)
+        yield from _services_left_down(view, death, disarmed)
+
+
+def _services_left_down(view: TimelineIndex, death: NodeDeath, disarmed: Interval) -> Iterator[Interval]:
+    """Yield each service of a failed node until HA was armed again, or until somebody started its guest."""
+    for sid, changes in changes_by_guest(view).items():
+        if _node_of_running_service([change for change in changes if change.at <= death.at]) != death.node:
+            continue
+        starts = (change.at for change in changes if change.what == GuestChangeKind.STARTED)
+        end = min(filter(None, (disarmed.end, *(at for at in starts if at > death.at))), default=None)
+        if end is not None and end.us - death.at.us < _RECOVERY_US:
+            continue
+        fields = {"guest": sid, "ha": "disarmed", "node": death.node, "missing": "no"}
+        fields |= {"waiting": "no", "closed_by": ClosedBy.CHANGE} if end else {"waiting": "yes"}
+        lines = (*disarmed.evidence, *death.evidence[:1])
+        yield Interval(f"guest:{sid}@{death.node}", "stuck", death.at, end, fields, lines)
 
 
 def _node_of_running_service(changes: Sequence[GuestChange]) -> str:

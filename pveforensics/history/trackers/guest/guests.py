@@ -439,14 +439,22 @@ def _fallen_in_turn(view: TimelineIndex, downs: Sequence[Interval], deaths: Sequ
     explained = {death for death in deaths if _fell_with_another_node(death, indexed) or _had_lost_quorum(view, death)}
     failures = group_by_key((down.subject, (down, death)) for down, death in _downtimes_with_node(downs, indexed))
     for subject, guest_failures in failures.items():
-        for (down, first), (_, second) in pairwise(guest_failures):
-            if first in explained or second in explained:
-                continue
-            has_moved = down.fields["node_after"] == second.node != first.node
-            if has_moved and down.end is not None and 0 <= second.at.seconds_since(down.end) <= 3600:
+        turns = [turn for turn in _turns_of_nodes(guest_failures) if explained.isdisjoint(turn)]
+        for first, second in turns:
+            # HA moves guests after every failure, so one more outage after the recovery is no pattern.
+            had_recovered = first.back is not None and second.at.us - first.back.us > 2 * MINUTE
+            if len(turns) > 1 or not had_recovered:
                 fields = {"guest": subject.partition(":")[2]}
                 for death in (first, second):
                     yield Interval(f"node:{death.node}", "fallen_in_turn", death.at, death.at, fields, death.evidence)
+
+
+def _turns_of_nodes(failures: Sequence[tuple[Interval, NodeDeath]]) -> Iterator[tuple[NodeDeath, NodeDeath]]:
+    """Yield each failure of a guest's node with that of the node to which it moved, if that followed within an hour."""
+    for (down, first), (_, second) in pairwise(failures):
+        has_moved = down.fields["node_after"] == second.node != first.node
+        if has_moved and down.end is not None and 0 <= second.at.seconds_since(down.end) <= 3600:
+            yield first, second
 
 
 def _downtimes_with_node(downs: Iterable[Interval], deaths: _NodeDeaths) -> Iterator[tuple[Interval, NodeDeath]]:

@@ -35,16 +35,18 @@ class _LoggedResult(NamedTuple):
     lines: tuple[Evidence, ...] = ()
 
 
-def track(view: TimelineIndex) -> Iterator[Interval]:
-    """Yield `worked:<thing>` `again` for each success that directly follows a failure."""
+def track(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return `worked:<thing>` `again` for each success that directly follows a failure."""
+    found = []
     results = (*_results_of_tasks(view), *_results_of_ha(view))
     for thing, of_thing in group_by_key((result.thing, result) for result in results).items():
         has_failed = False
         for result in sorted(of_thing, key=lambda result: result.at.us):
             if has_failed and result.is_working:
                 at = result.at.meant_as(Meaning.DETECTED)
-                yield Interval(f"worked:{thing}", "again", at, at, evidence=result.lines[:1])
+                found.append(Interval(f"worked:{thing}", "again", at, at, evidence=result.lines[:1]))
             has_failed = not result.is_working
+    return tuple(found)
 
 
 def unlocked_guest(task_end: Event) -> str:
