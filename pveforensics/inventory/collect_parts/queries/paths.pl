@@ -79,6 +79,11 @@ sub describe_file {
     return (state => 'present', type => $type, @owner, size => $size, device => $numbers, modified => $time);
 }
 
+# A systemd unit with PrivateTmp, such as the nightly check, does not see the temporary directories of the node.
+sub is_private_directory {
+    return $_[0] =~ m{^(?:/var)?/tmp$} && (readlink('proc/self/ns/mnt') // '') ne (readlink('proc/1/ns/mnt') // '');
+}
+
 # Return the last place that was reached, and the facts about a path. The path is followed one name at a time,
 # because the kernel would mount an automount point or a ZFS snapshot on the way.
 sub follow_path {
@@ -89,7 +94,7 @@ sub follow_path {
         next if $name =~ /^\.{0,2}$/;
         my $next = "$reached/$name";
         my $would_mount = $name eq '.zfs' || ($mounts->{$next} // '') eq 'autofs';
-        return ($next, state => 'unchecked') if $would_mount || $links > $MOST_LINKS;
+        return ($next, state => 'unchecked') if $would_mount || is_private_directory($next) || $links > $MOST_LINKS;
         if (!lstat ".$next") {
             return ($next, state => 'unchecked') if !$!{ENOENT} && !$!{ENOTDIR};
             return ($reached, state => 'missing', parent => $reached || '/', siblings($reached, $name));
