@@ -32,10 +32,8 @@ def find_changes(old: ComparedReport, new: ComparedReport) -> tuple[list[Differe
 
     An item that only one report knows is in neither list.
     """
-    logged = _logged_after(old, new)
     edits = _edits_between(old, new)
-    compared = {(edit.subject, edit.key) for edit in edits}
-    logged = [change for change in logged if change.is_time_exact or (change.subject, change.key) not in compared]
+    logged = _without_compared(_logged_after(old, new), edits)
     edited_files = {posixpath.basename(edit.file) for edit in edits}
     items = [*_cluster_items(old, new), *_file_items(old, new, edited_files), *_setting_items(edits, logged, new)]
     for name in sort_names(old.nodes.keys() & new.nodes.keys()):
@@ -53,6 +51,12 @@ def _edits_between(old: ComparedReport, new: ComparedReport) -> list[model.Chang
     """Return the settings that differ, as `--baseline` finds them. A JSON report does not hold the configuration."""
     edits = compare_configurations(old.bundle, new.bundle) if old.bundle and new.bundle else []
     return [edit for edit in edits if edit.file != COROSYNC_CONF]  # The items of the cluster cover this file.
+
+
+def _without_compared(logged: list[Change], edits: list[model.Change]) -> list[Change]:
+    """Return the changes apart from those that the new report itself found only by a comparison."""
+    compared = {(edit.subject, edit.key) for edit in edits}
+    return [change for change in logged if change.is_time_exact or (change.subject, change.key) not in compared]
 
 
 def _setting_items(edits: list[model.Change], logged: list[Change], report: ComparedReport) -> Iterator[Difference]:

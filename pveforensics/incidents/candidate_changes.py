@@ -44,8 +44,7 @@ class ChangeIndex:
 
     def __init__(self, history: History, findings: Iterable[Finding], needs: Iterable[RequirementRow] = ()) -> None:
         self._history = history
-        significant = (change for change in history.changes if change.subject and change.topic != "routine")
-        dated = sorted(((change.at, change) for change in significant if change.at), key=_earliest_us)
+        dated = _significant(history.changes)
         self._by_key = group_by_key((key, pair) for pair in dated for key in _keys_of(pair[1]))
         self._needs = group_by_key((need.finding, need) for need in needs)
         self._boots_us = group_by_key(sorted((boot.node, boot.start.us) for boot in history.boots if boot.start))
@@ -92,11 +91,23 @@ class ChangeIndex:
             candidate = CandidateChange(at, change, fault, role, footing.need)
             if self._was_untried(candidate, footing, failed_us):
                 candidates.append(candidate._replace(boot=self._boot_of_effect(candidate, footing, failed_us)))
-        causes = [candidate for candidate in candidates if candidate.role is ChangeRole.CAUSE]
-        if not causes:
-            return candidates
-        cause = max(causes, key=lambda candidate: candidate.at.us)
-        return [cause, *(candidate for candidate in candidates if _names_user_behind(candidate, cause))]
+        return _narrow_to_cause(list(self._without_unproven(candidates)))
+
+    def _without_unproven(self, candidates: Sequence[CandidateChange]) -> Iterator[CandidateChange]:
+        """Yield the candidates. An edit with which its guest may already have started counts for less, or not at all.
+
+        Backups rewrite the file of a guest, so an edit can be much older than that file's time.
+        """
+        has_other_cause = any(other.role is ChangeRole.CAUSE and not other.change.guest for other in candidates)
+        for candidate in candidates:
+            change = candidate.change
+            starts_us = self._history.guest_starts_us.get(change.guest, ())
+            next_start_us = _next_us(starts_us, change.after.us) if change.after and not change.is_pending else ()
+            if not any(started_us < candidate.at.us for started_us in next_start_us):
+                yield candidate
+            elif candidate.role is ChangeRole.CAUSE and not has_other_cause:
+                is_recent = change.after is not None and candidate.at.us - change.after.us < 2 * DAY
+                yield candidate if is_recent else candidate._replace(role=ChangeRole.CANDIDATE)
 
     def _made_before(self, keys: Iterable[object], until_us: int) -> list[_Dated]:
         found: set[_Dated] = set()
@@ -122,12 +133,19 @@ class ChangeIndex:
         if footing.is_software(change):
             is_new_fault = self._first_seen_us.get((fault.rule, fault.subject), failed_us) + SECOND > at.us
             return is_new_fault and self._took_effect(candidate, footing, failed_us - _LATENT_US, failed_us)
-        is_start_known = fault.start is not None and fault.start.meaning is not Meaning.OUTPUT
-        is_used_rarely = bool(change.guest) and (change.kind == "task" or candidate.role is ChangeRole.CAUSE)
-        worked_us = failed_us - (_SETTLING_US if is_start_known and not is_used_rarely else DAY)
+        return self._took_effect(candidate, footing, self._last_worked_us(candidate, failed_us), failed_us)
+
+    def _last_worked_us(self, candidate: CandidateChange, failed_us: int) -> int:
+        """Return the time until which the failed thing can be taken to have worked with its settings."""
+        change, start = candidate.change, candidate.failure.start
+        is_cause = candidate.role is ChangeRole.CAUSE
+        if change.guest and (change.kind == "task" or is_cause):
+            return failed_us - DAY  # Only the next backup or replication tries such a change.
         # What was in effect in an earlier boot worked in that boot.
-        booted_us = 0 if change.guest else self._last_boot_us(change.node, failed_us)
-        return self._took_effect(candidate, footing, max(worked_us, booted_us), failed_us)
+        booted_us = self._last_boot_us(change.node, failed_us)
+        if start and start.meaning is not Meaning.OUTPUT:
+            return max(booted_us, failed_us - _SETTLING_US)
+        return max(booted_us, failed_us - (_LATENT_US if is_cause else DAY))
 
     def _last_boot_us(self, node: str, before_us: int) -> int:
         boots_us = self._boots_us.get(node, [])
@@ -191,6 +209,20 @@ class ChangeIndex:
             for at, change in changes:
                 if change.key == "onboot" and change.new in ("", "0") and not change.reverted_at:
                     yield CandidateChange(at, change, faults[0], ChangeRole.KEEPS_DOWN)
+
+
+def _significant(changes: Iterable[Change]) -> list[_Dated]:
+    """Return the dated changes that can explain a failure, by the earliest time at which they can have been made."""
+    dated = ((change.at, change) for change in changes if change.at and change.subject and change.topic != "routine")
+    return sorted(dated, key=_earliest_us)
+
+
+def _narrow_to_cause(candidates: list[CandidateChange]) -> list[CandidateChange]:
+    causes = [candidate for candidate in candidates if candidate.role is ChangeRole.CAUSE]
+    if not causes:
+        return candidates
+    cause = max(causes, key=lambda candidate: candidate.at.us)
+    return [cause, *(candidate for candidate in candidates if _names_user_behind(candidate, cause))]
 
 
 def _keys_of(change: Change) -> Iterator[object]:

@@ -67,17 +67,21 @@ class Footing(Struct, frozen=True):
 
     def is_explained_by(self, change: Change) -> bool:
         """Return whether a change brought in the value that is wrong, or took away the one that is needed."""
-        if not change.key:
+        if change.kind != "config":
+            return self.need is not None and change.kind == "package" and change.subject == _thing(self.need.needs)
+        # Without the old value, a name in the new one may have been there, and working, all along.
+        if not change.key or (self.has_wear and not change.old_source):
             return False
-        old, new = words_in(change.old), words_in(change.new)
-        if not self.words.isdisjoint(old ^ new):
-            return True
+        return not self.words.isdisjoint(words_in(change.old) ^ words_in(change.new)) or self._has_deciding_key(change)
+
+    def _has_deciding_key(self, change: Change) -> bool:
+        """Return whether a change removed what is missing, or set the very option that makes it unusable."""
         if self.need is None:
             return change.key == SECTION_KEY and not change.new and change.name in self.words
         if thing_of(change) == _thing(self.need.needs):
             is_removal = change.key in (SECTION_KEY, "name") and self.need.defect == DefectKind.MISSING
             deciding_keys = next((keys for kind, keys in _KEYS_OF_DEFECTS.items() if kind == self.need.defect), ())
-            if is_removal or change.kind == "package" or change.key in deciding_keys:
+            if is_removal or change.key in deciding_keys:
                 return True
         has_own_line = bool(change.guest) or change.subject.startswith("firewall:")
         return has_own_line and "=" not in change.new and not self.has_wear and self._cites(change)
@@ -93,7 +97,7 @@ class Footing(Struct, frozen=True):
 
     def _is_needed_option(self, change: Change) -> bool:
         """Return whether a change of a guest can have set the line that has the unmet need."""
-        return not change.key or (self._cites(change) and self.is_explained_by(change))
+        return not self.has_wear and (not change.key or (self._cites(change) and self.is_explained_by(change)))
 
     def _cites(self, change: Change) -> bool:
         lines = self.need.evidence if self.need else ()
@@ -131,7 +135,11 @@ def words_in(value: str) -> frozenset[str]:
 def footing_of_need(need: RequirementRow, finding: Finding) -> Footing:
     """Return the footing of an unmet requirement, which is its chain. Only the broken end has parts."""
     subjects = (need.user, *need.chain, need.needs)
-    names = (subject.rsplit("@", 1)[0].partition(":")[2] for subject in (*need.chain[1:], need.needs))
+    # Choosing a storage or bridge does not explain why it later filled up or lost its link.
+    named = (need.needs,) if need.defect in _WEAR else (*need.chain[1:], need.needs)
+    names = [subject.rsplit("@", 1)[0].partition(":")[2] for subject in named]
+    if need.needs.startswith("route:"):
+        names += (line.text for line in need.evidence if line.text.startswith("gateway"))
     words = words_in(" ".join((*names, need.expected)))
     below = [subject for subject in subjects if subject == need.needs or subject.startswith("function:")]
     nodes = {subject.rpartition("@")[2] for subject in subjects if "@" in subject} | set(finding.nodes)
@@ -144,22 +152,34 @@ def footing_of_fault(fault: Finding, history: History) -> Footing:
     """Return the footing of a logged failure: what it is about, and all that the model knows this to need."""
     if need := _missing_port(fault, history):
         return footing_of_need(need, fault)
-    named = [subject for subject in (fault.subject, *fault.member_subjects) if subject]
-    own = [subject for subject in named if not subject.startswith(("node:", "cluster:"))]
-    is_of_guests = fault.class_.startswith(("task_failure", "replication_", "stuck_lock"))
-    own += [f"guest:{guest}" for guest in fault.guests if is_of_guests]
+    own = _subjects_of(fault)
     below = [str(resource) for subject in own for resource in _needs_of(subject, history)]
     # The files of a storage say nothing about a guest that failed alone.
     direct = own if any(subject.startswith("guest:") for subject in own) else [*own, *below]
     parts = _parts_of(direct, fault.class_ if not own or fault.class_ == "ha_failure" else "")
+    things = _with_files([*own, *below])
+    if PARTS["firewall"] in parts:
+        things |= {f"firewall:{node}" for node in fault.nodes}
+    words = _names_in(fault, history, with_addresses=PARTS["cluster"] in parts)
+    return Footing(things, parts, frozenset(fault.nodes), words)
+
+
+def _subjects_of(fault: Finding) -> list[str]:
+    """Return the things that failed, apart from whole nodes. The guests of most faults are only their victims."""
+    subjects = [fault.subject, *fault.member_subjects]
+    if fault.class_.startswith(("task_failure", "replication_", "stuck_lock")):
+        subjects += (f"guest:{guest}" for guest in fault.guests)
+    return [subject for subject in subjects if subject and not subject.startswith(("node:", "cluster:"))]
+
+
+def _names_in(fault: Finding, history: History, *, with_addresses: bool) -> frozenset[str]:
+    """Return the paths, addresses and device names in the facts of a fault, and its corosync addresses if requested."""
     values = [value for match in fault.facts for step in match.steps.values() for value in step.fields.values()]
-    if PARTS["cluster"] in parts:
-        values += (
-            text for member in history.cluster.members if member.name in fault.nodes for text in member.addresses
-        )
-    words = {word for value in values for word in words_in(value) if _SPECIFIC_WORD.fullmatch(word)}
-    things = _with_files([*own, *below]) | {f"firewall:{node}" for node in fault.nodes if PARTS["firewall"] in parts}
-    return Footing(things, parts, frozenset(fault.nodes), frozenset(words.difference(fault.nodes)))
+    if with_addresses:
+        members = (member for member in history.cluster.members if member.name in fault.nodes)
+        values += (address for member in members for address in member.addresses)
+    words = (word for value in values for word in words_in(value))
+    return frozenset(filter(_SPECIFIC_WORD.fullmatch, words)).difference(fault.nodes)
 
 
 def _missing_port(fault: Finding, history: History) -> RequirementRow | None:

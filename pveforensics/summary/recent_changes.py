@@ -67,6 +67,8 @@ def describe_last_changes(index: CaseIndex) -> KeyFact | None:
 
 
 def _could_matter(change: Change) -> bool:
+    if change.old_source is ValueSource.SNAPSHOT and not change.is_time_exact:
+        return change.is_pending  # It may be as old as the snapshot.
     return change.subject not in ("", *_REWRITTEN_FILES) and change.topic != "routine" and not change.reverted_at
 
 

@@ -156,3 +156,8 @@ def test_a_hung_output_directory_is_an_error(make_node):
     done = make_node(stubs=QUIET | {"df": df}).collect("-o", "share/a.tgz", "--command-limit", "0")
     assert done.returncode == 1
     assert b"share does not respond" in done.stderr
+
+
+def test_a_mount_point_keeps_its_spaces():
+    text = "Filesystem Size Used Avail Use% Mounted on\n/dev/sdb1 9G 9G 0 100% /mnt/My Book (full)\n"
+    assert read_document("df.txt", text.encode(), None).snapshots[0].rows[0]["mount"] == "/mnt/My Book"

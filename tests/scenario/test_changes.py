@@ -145,6 +145,19 @@ def test_an_undo_keeps_a_later_edit_of_another_property(node, examine, tmp_path)
     assert "qm set 101 --net0 virtio=BC:24:11:00:00:01,rate=5,bridge=vmbr0" in commands(case)
 
 
+@pytest.mark.parametrize("user", ["ada@pve", None])
+def test_an_edit_with_which_the_guest_has_started_is_innocent(node, examine, tmp_path, user):
+    baseline = node.collect(tmp_path / "old")
+    node.update(101, "net0", NIC.format("vmbr1"), user)
+    node.start(101)
+    node.now += DAY
+    node.edit(INTERFACES, BRIDGE.replace("0", "1"), "")
+    node.now += DAY
+    node.update(101, "memory", 512, None)  # A backup rewrites the file in this way.
+    node.boot(failing=[101])
+    assert blamed(examine(baseline)) == [("interface:vmbr1", "type")]
+
+
 def test_no_undo_attaches_the_former_volume_of_a_disk(node, examine, tmp_path):
     baseline = node.collect(tmp_path / "old")
     node.update(101, "scsi0", "gone:101/vm-101-disk-0.raw")

@@ -1,7 +1,7 @@
 """Finds the changes that caused a failure and can be undone, because the old value is known and still valid."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -44,7 +44,7 @@ def find_undos(context: StateContext) -> Iterator[Need]:
             yield from find(context, candidate) if find else ()
 
 
-def prefer_undos(undos: Sequence[Need], corrections: Sequence[Need]) -> list[Need]:
+def prefer_undos(undos: Iterable[Need], corrections: Sequence[Need]) -> list[Need]:
     """Return the undos, and the corrections that none replaces. An undo takes over what its correction answered."""
     by_finding = group_by_key((need.findings[0].id, need) for need in corrections)
     merged = []
@@ -54,13 +54,15 @@ def prefer_undos(undos: Sequence[Need], corrections: Sequence[Need]) -> list[Nee
         if undo.procedure == _KERNEL and rivals:
             continue
         replaced.update(rivals)
-        everything = (undo, *rivals)
-        findings = [finding for need in everything for finding in need.findings]
-        guests = list(dict.fromkeys(guest for need in everything for guest in need.guests))
-        merged.append(
-            replace(undo, findings=findings, guests=guests, nodes=[node for need in rivals for node in need.nodes])
-        )
+        merged.append(_in_place_of(undo, rivals))
     return [*merged, *(need for need in corrections if need not in replaced)]
+
+
+def _in_place_of(undo: Need, corrections: Sequence[Need]) -> Need:
+    everything = (undo, *corrections)
+    findings = [finding for need in everything for finding in need.findings]
+    guests = list(dict.fromkeys(guest for need in everything for guest in need.guests))
+    return replace(undo, findings=findings, guests=guests, nodes=[node for need in corrections for node in need.nodes])
 
 
 def _has_same_aim(undo: Need, correction: Need) -> bool:

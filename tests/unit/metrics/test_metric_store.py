@@ -78,6 +78,7 @@ def test_cut_ends_of_a_journal_are_no_damage_in_chunks_of_any_size():
     (series,), damaged = read_journal([data])
     assert (list(series.lines), damaged) == ([2, 4], 0)
     assert read_journal(data[start : start + 7] for start in range(0, len(data), 7)) == ([series], 0)
+    assert read_journal([data[:-9] + b"\n"]) == ([series], 0), "grep ends a half-written line"
 
 
 @pytest.mark.parametrize(
