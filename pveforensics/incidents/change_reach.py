@@ -46,12 +46,12 @@ PARTS = convert(read_table(__file__, "configured_parts.toml"), dict[str, Configu
 
 
 class Footing(Struct, frozen=True):
-    """What a failure rests on: `things` such as `storage:nas`, their `parts`, and the `words` that name what is wrong."""
+    """What a failure rests on: `things` such as `storage:nas`, their `parts`, and the `terms` that name what is wrong."""
 
     things: frozenset[str]
     parts: tuple[ConfiguredPart, ...]
     nodes: frozenset[str]
-    words: frozenset[str]
+    terms: frozenset[str]
     need: RequirementRow | None = None
 
     def is_touched_by(self, change: Change) -> bool:
@@ -72,12 +72,12 @@ class Footing(Struct, frozen=True):
         # Without the old value, a name in the new one may have been there, and working, all along.
         if not change.key or (self.has_wear and not change.old_source):
             return False
-        return not self.words.isdisjoint(words_in(change.old) ^ words_in(change.new)) or self._has_deciding_key(change)
+        return not self.terms.isdisjoint(terms_in(change.old) ^ terms_in(change.new)) or self._has_deciding_key(change)
 
     def _has_deciding_key(self, change: Change) -> bool:
         """Return whether a change removed what is missing, or set the very option that makes it unusable."""
         if self.need is None:
-            return change.key == SECTION_KEY and not change.new and change.name in self.words
+            return change.key == SECTION_KEY and not change.new and change.name in self.terms
         if thing_of(change) == _thing(self.need.needs):
             is_removal = change.key in (SECTION_KEY, "name") and self.need.defect == DefectKind.MISSING
             deciding_keys = next((keys for kind, keys in _KEYS_OF_DEFECTS.items() if kind == self.need.defect), ())
@@ -126,10 +126,10 @@ def _thing(subject: str) -> str:
 
 
 @functools.lru_cache(maxsize=4096)
-def words_in(value: str) -> frozenset[str]:
+def terms_in(value: str) -> frozenset[str]:
     """Return the names, paths, addresses and numbers in a value. A volume also names its storage."""
-    words = {_PREFIX_LENGTH.sub("", word).removeprefix("0000:").rstrip(".:") for word in _WORD.findall(value)}
-    return frozenset(words | {word.partition(":")[0] for word in words if word.count(":") == 1}) - {"", "0", "1"}
+    terms = {_PREFIX_LENGTH.sub("", word).removeprefix("0000:").rstrip(".:") for word in _WORD.findall(value)}
+    return frozenset(terms | {word.partition(":")[0] for word in terms if word.count(":") == 1}) - {"", "0", "1"}
 
 
 def footing_of_need(need: RequirementRow, finding: Finding) -> Footing:
@@ -140,12 +140,12 @@ def footing_of_need(need: RequirementRow, finding: Finding) -> Footing:
     names = [subject.rsplit("@", 1)[0].partition(":")[2] for subject in named]
     if need.needs.startswith("route:"):
         names += (line.text for line in need.evidence if line.text.startswith("gateway"))
-    words = words_in(" ".join((*names, need.expected)))
+    terms = terms_in(" ".join((*names, need.expected)))
     below = [subject for subject in subjects if subject == need.needs or subject.startswith("function:")]
     nodes = {subject.rpartition("@")[2] for subject in subjects if "@" in subject} | set(finding.nodes)
     # A service on the way down works as far as its own files and packages go.
     things = frozenset(_thing(subject) for subject in subjects if not subject.startswith("service:"))
-    return Footing(things | _with_files([need.needs]), _parts_of(below), frozenset(nodes), words, need)
+    return Footing(things | _with_files([need.needs]), _parts_of(below), frozenset(nodes), terms, need)
 
 
 def footing_of_fault(fault: Finding, history: History) -> Footing:
@@ -160,8 +160,8 @@ def footing_of_fault(fault: Finding, history: History) -> Footing:
     things = _with_files([*own, *below])
     if PARTS["firewall"] in parts:
         things |= {f"firewall:{node}" for node in fault.nodes}
-    words = _names_in(fault, history, with_addresses=PARTS["cluster"] in parts)
-    return Footing(things, parts, frozenset(fault.nodes), words)
+    terms = _names_in(fault, history, with_addresses=PARTS["cluster"] in parts)
+    return Footing(things, parts, frozenset(fault.nodes), terms)
 
 
 def _subjects_of(fault: Finding) -> list[str]:
@@ -178,8 +178,8 @@ def _names_in(fault: Finding, history: History, *, with_addresses: bool) -> froz
     if with_addresses:
         members = (member for member in history.cluster.members if member.name in fault.nodes)
         values += (address for member in members for address in member.addresses)
-    words = (word for value in values for word in words_in(value))
-    return frozenset(filter(_SPECIFIC_WORD.fullmatch, words)).difference(fault.nodes)
+    terms = (word for value in values for word in terms_in(value))
+    return frozenset(filter(_SPECIFIC_WORD.fullmatch, terms)).difference(fault.nodes)
 
 
 def _missing_port(fault: Finding, history: History) -> RequirementRow | None:

@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.change_reach import words_in
+from pveforensics.incidents.change_reach import terms_in
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Change, KeyFact, Phrase, join_names
@@ -148,7 +148,7 @@ def headline_sentences(incident: AssessedIncident, times: TimePhrases) -> Iterat
 def _deciding_part(cause: CandidateChange) -> str:
     """Return the property of a new value that names the broken resource, or else the whole value."""
     name = cause.need.needs.partition("@")[0].partition(":")[2] if cause.need else ""
-    return next((part for part in cause.change.new.split(",") if name in words_in(part)), cause.change.new)
+    return next((part for part in cause.change.new.split(",") if name in terms_in(part)), cause.change.new)
 
 
 def _group_equal(changes: Sequence[_Dated]) -> list[list[_Dated]]:

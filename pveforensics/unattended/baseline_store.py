@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from pveforensics.sources.documents import read_page_with
-from pveforensics.sources.documents.baseline import READER, STORED, SUFFIX, StoredFile, stored_files, write_baseline
+from pveforensics.sources.documents.baseline import READER, STORED, SUFFIX, BaselineFile, stored_files, write_baseline
 from pveforensics.sources.documents.page import make_page
 
 DIRECTORY = "baselines"
@@ -15,7 +15,7 @@ MOST_BYTES = 4 << 20
 LONGEST_KEPT_S = 90 * 86_400
 
 
-def store_baseline(directory: Path, files: Sequence[StoredFile], now_s: int) -> None:
+def store_baseline(directory: Path, files: Sequence[BaselineFile], now_s: int) -> None:
     """Store the files if they differ from the newest baseline. Otherwise, record that it still holds."""
     directory.mkdir(mode=0o700, exist_ok=True)
     path = directory / time.strftime(f"%Y%m%dT%H%M%SZ{SUFFIX}", time.gmtime(now_s))
@@ -40,7 +40,7 @@ def _list_baselines(directory: Path) -> list[Path]:
     )
 
 
-def _extend(path: Path, files: Sequence[StoredFile], now_s: int) -> bytes | None:
+def _extend(path: Path, files: Sequence[BaselineFile], now_s: int) -> bytes | None:
     """Return a baseline with its period extended to now, or None if it is damaged or has other settings."""
     for dump in read_page_with(READER, make_page(path.name, path.read_bytes())).snapshots:
         stored = [file for file, _ in stored_files(dump.rows)]

@@ -168,16 +168,16 @@ def _zfs_commands(view: TimelineIndex, node: str) -> Iterator[Change]:
 def _zfs_command(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> Change:
     """Return one command. It has no actor, because the history names root for whatever Proxmox VE runs."""
     program, _, action = row["action"].partition(" ")
-    words = row["arguments"].split()
+    arguments = row["arguments"].split()
     kind = "pool" if program == "zpool" else "dataset"
     what = f"`{row['action']} {row['arguments'][:200]}` was run"
     change = Change(row_time(view, dump.node, row["at"]), dump.node, what, "config", lines_of_rows(dump, row))
     if action in ("set", "inherit"):
-        key, _, value = words[0].partition("=")
-        return replace(change, subject=f"{kind}:{words[-1]}", key=key, new=value)
+        key, _, value = arguments[0].partition("=")
+        return replace(change, subject=f"{kind}:{arguments[-1]}", key=key, new=value)
     if action == "rename":
-        change = replace(change, key="name", old=words[0], new=words[-1], old_source=ValueSource.LOG)
-    return replace(change, subject=f"{kind}:{words[0]}")
+        change = replace(change, key="name", old=arguments[0], new=arguments[-1], old_source=ValueSource.LOG)
+    return replace(change, subject=f"{kind}:{arguments[0]}")
 
 
 def _logins(view: TimelineIndex, node: str) -> Iterator[Change]:

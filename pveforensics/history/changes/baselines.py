@@ -15,7 +15,7 @@ from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.tasks import tasks_of_node
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.model.changes import ValueSource
-from pveforensics.sources.documents.baseline import KIND, StoredFile, stored_files
+from pveforensics.sources.documents.baseline import KIND, BaselineFile, stored_files
 from pveforensics.timebase import SECOND, Instant
 
 
@@ -25,12 +25,12 @@ def time_of_collection(view: TimelineIndex) -> Instant | None:
     return max(filter(None, (dump.at for dump in view.dumps("collect_manifest"))), default=None) or newest_time(view)
 
 
-def files_to_store(view: TimelineIndex) -> list[StoredFile]:
+def files_to_store(view: TimelineIndex) -> list[BaselineFile]:
     """Return the configuration and state of a bundle, as a baseline holds them."""
     files = []
     for file, version in sorted(current_versions(view).items()):
         settings = {key: value.text for key, value in version.settings.items() if value.text}
-        files.append(StoredFile(file.path, file.node, version.since.us // SECOND if version.since else 0, settings))
+        files.append(BaselineFile(file.path, file.node, version.since.us // SECOND if version.since else 0, settings))
     return files
 
 

@@ -149,9 +149,9 @@ def _logged_requests(view: TimelineIndex) -> Iterator[VersionOfFile]:
 
 def _parse_options(guest: str, options: str, line: Evidence) -> Iterator[SettingLine]:
     """Yield the options of a request. They are sorted and unquoted, so nothing after the arguments of QEMU is certain."""
-    words = _OPTION.split(options)[1:]
+    parts = _OPTION.split(options)[1:]
     previous = ""
-    for key, value in zip(words[::2], words[1::2], strict=True):
+    for key, value in zip(parts[::2], parts[1::2], strict=True):
         if key > previous and is_listed_key(key):
             yield f"guest:{guest}", key, value, line
             previous = key

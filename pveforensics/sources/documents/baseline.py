@@ -20,7 +20,7 @@ _PERIOD = re.compile(r"# seen from (?P<first>\d{1,11}) to (?P<last>\d{1,11})", r
 _CONTROL = re.compile(r"[\x00-\x1f]")
 
 
-class StoredFile(NamedTuple):
+class BaselineFile(NamedTuple):
     """The values of one file by section and key. `node` is empty in /etc/pve, and `modified_s` is 0 if unknown."""
 
     path: str
@@ -29,7 +29,7 @@ class StoredFile(NamedTuple):
     settings: Mapping[tuple[str, str], str]
 
 
-def write_baseline(files: Iterable[StoredFile], first_s: int, last_s: int) -> bytes:
+def write_baseline(files: Iterable[BaselineFile], first_s: int, last_s: int) -> bytes:
     """Return the baseline of files that were the same from one time to another."""
     rows = []
     for file in files:
@@ -41,14 +41,14 @@ def write_baseline(files: Iterable[StoredFile], first_s: int, last_s: int) -> by
     return content + _trailer(content)
 
 
-def stored_files(rows: Iterable[Mapping[str, str]]) -> list[tuple[StoredFile, int]]:
+def stored_files(rows: Iterable[Mapping[str, str]]) -> list[tuple[BaselineFile, int]]:
     """Return each file in the rows of a baseline with the number of its line. Its settings follow, one in each line."""
     files = []
     settings: dict[tuple[str, str], str] = {}
     for row in rows:
         if "file" in row:
             settings = {}
-            files.append((StoredFile(row["file"], row["host"], int(row["modified"]), settings), int(row["line"])))
+            files.append((BaselineFile(row["file"], row["host"], int(row["modified"]), settings), int(row["line"])))
         else:
             settings[row["section"], row["key"]] = row["value"]
     return files

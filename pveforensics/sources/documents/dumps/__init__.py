@@ -112,6 +112,7 @@ QUOTING = frozenset(
         task_files.LOG,
         task_files.TYPED,
         arrays.LVM,
+        *(reader.kind for reader in ip_state.READERS),
         collect_manifest.FAILED_COMMAND,
         collect_manifest.OTHER_COMMAND,
     }

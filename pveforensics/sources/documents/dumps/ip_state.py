@@ -69,16 +69,16 @@ def _interface_row(head: re.Match[str]) -> dict[str, str]:
 
 def _add_detail(row: dict[str, str], text: str, output: CommandOutput) -> None:
     """Add what one of the lines below an interface states."""
-    keyword, *words = text.split()
+    keyword, *values = text.split()
     if found := _ADDRESS.match(text):
         if not row["addresses"]:
             row.update(address_line=str(output.number), address_text=text.strip()[:300])
-        for column in ("addresses", *{"dynamic", "dadfailed"}.intersection(words)):
+        for column in ("addresses", *{"dynamic", "dadfailed"}.intersection(values)):
             _append(row, column, found["address"], output)
-    elif keyword == "altname" and words:
-        _append(row, "altnames", words[0], output)
-    elif keyword == "link/ether" and words:
-        row["mac"] = words[0]
+    elif keyword == "altname" and values:
+        _append(row, "altnames", values[0], output)
+    elif keyword == "link/ether" and values:
+        row["mac"] = values[0]
     elif keyword in _TYPES:
         row.update(_values_after(text, "vlan_filtering"), type=keyword)
         row["vlan_id"] = _values_after(text, "id")["id"] if keyword == "vlan" else ""
