@@ -24,7 +24,7 @@ from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.sources.collected_files import CollectedFiles, is_collected_output
 from pveforensics.sources.documents import best_reader, read_document, read_long_history, score_document
 from pveforensics.sources.documents.cut_lists import mark_cut
-from pveforensics.sources.documents.dumps import DATED, QUOTING, collect_manifest
+from pveforensics.sources.documents.dumps import DATED, QUOTING, collect_manifest, ip_state
 from pveforensics.sources.documents.dumps.command_output import is_terminal_session
 from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log, task_start_us, upid_of_file
 from pveforensics.sources.documents.dumps.task_text import dated_lines, stated_time
@@ -526,7 +526,8 @@ def _scan_quoted_messages(
     scan = scan_log(
         stored.path, [text], options.signatures, recognition=recognition, matcher=options.matcher, sink=options.sink
     )
-    rows = {row.get("line") for dump in document.snapshots for row in dump.rows} if document is not None else set()
+    dumps = [dump for dump in document.snapshots if dump.kind not in ip_state.KINDS] if document is not None else []
+    rows = {row.get("line") for dump in dumps for row in dump.rows}
     records = tuple(record for record in scan.records if str(record.line) not in rows)
     # Only known messages count here. The surrounding prose must not be reported as unrecognized errors.
     return _date_by_task_name(replace(scan, records=records, alarming=()), text, options.sink) if records else None

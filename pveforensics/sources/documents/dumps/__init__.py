@@ -112,7 +112,7 @@ QUOTING = frozenset(
         task_files.LOG,
         task_files.TYPED,
         arrays.LVM,
-        *(reader.kind for reader in ip_state.READERS),
+        *ip_state.KINDS,
         collect_manifest.FAILED_COMMAND,
         collect_manifest.OTHER_COMMAND,
     }

@@ -132,3 +132,5 @@ READERS = (
     _table_reader("ip_neighbors", score_by_lines(_NEIGHBOR, sure=0.56), _neighbor_row),
     _table_reader("ip_routes", score_by_lines(_ROUTE, sure=0.55), _route_row),
 )
+KINDS = frozenset(reader.kind for reader in READERS)
+"""The lines of these kinds are also known messages, such as a route whose link is down."""
