@@ -206,6 +206,7 @@
         beta: |
           Mar 14 02:12:01 beta pve-ha-crm[1950]: got crm command: disarm-ha freeze
           Mar 14 02:12:21 beta pve-ha-crm[1950]: HA stack fully disarmed, releasing CRM watchdog
+          Mar 14 02:40:11 beta pve-ha-crm[1950]: re-arming HA stack
       expect: {fires: true}
     - name: the manager has lost its lock
       lines:

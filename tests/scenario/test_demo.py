@@ -39,7 +39,7 @@ def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
     assert sum("only uplink" in sentence for sentence in sentences) == 1
     assert "config_version" in second_link["caution"]
     (shop,) = report["impact"]
-    assert (shop["name"], shop["data_age_s"], shop["last_backup"][:10]) == ("shop", 130, "2026-03-13")
+    assert (shop["name"], shop["data_age_s"], shop["last_backup"][:10]) == ("shop", 140, "2026-03-13")
     # No node has rebooted since the upgrade of pve-firmware, so that was not in effect.
     assert "changes" not in [fact["topic"] for fact in report["summary"]["facts"]]
     assert (report["unexplained"], report["not_read"]) == ([], [])

@@ -14,7 +14,7 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
     for sid, other in sorted({(refusal["sid"], refusal["other"]) for refusal in refusals}):
         # A guest inherits the negative rules of the guests with which it is kept together.
         sides = [{guest, *configuration.together.get(guest, ())} for guest in (sid, other)]
-        for rule in configuration.apart_rules:
+        for rule in configuration.separations:
             if all(side & rule.resources for side in sides):
                 fields = {"guest": sid, "other": other, "rule": rule.id}
                 yield Interval(f"guest:{sid}", "kept_apart", None, None, fields, distinct_lines(rule.evidence))
