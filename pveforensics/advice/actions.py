@@ -20,7 +20,7 @@ from pveforensics.findings.same_steps import ANY_NODE, merge_equal_steps
 from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Finding, NodeState, Purpose, Repair, Status
 
 MOST_IMMEDIATE = 3
-_MOST_WITH_CORRECTIONS = 6
+_MOST_WITH_CORRECTIONS = 5
 
 _RETRY = "retry "
 _RULES_ABOUT_ONLY_COPIES = ("newer-data-set-aside",)

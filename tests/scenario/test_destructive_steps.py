@@ -40,7 +40,7 @@ def analyzed(files, base=""):
 
 def listing(written, *snapshots):
     rows = [f"rpool/data/vm-100-disk-0  {written}  volume", *(f"{name}  0  snapshot" for name in snapshots)]
-    return "\n".join(["NAME  WRITTEN  TYPE", "rpool  96K  filesystem", *rows, ""])
+    return "\n".join(["NAME  WRITTEN  TYPE", "rpool  96K  filesystem", "rpool/data  96K  filesystem", *rows, ""])
 
 
 def with_replica(written, *own_snapshots):

@@ -22,9 +22,7 @@ def find_guests_down(context: StateContext) -> Iterator[Need]:
     """Yield one need for each such guest. Its findings explain the downtime, but a start does not answer them."""
     found = {guest: (GUEST_IN_DOUBT, [cause]) for guest, cause in _without_logged_restart(context)}
     for guest, shutdown in _stopped_during_a_failure(context):
-        listings = context.index.record_of(guest).listings
-        is_stopped = any(listing.fields.get("status") == "stopped" for listing in listings)
-        found[guest] = (GUEST_STOPPED if is_stopped else GUEST_IN_DOUBT, [shutdown])
+        found[guest] = (GUEST_STOPPED if _is_listed_as_stopped(context, guest) else GUEST_IN_DOUBT, [shutdown])
     heads = {row.guest: incident.view.head for incident in context.incidents for row in incident.impact}
     for state in context.case.at_end.guests:
         if state.state is GuestState.DOWN or context.index.record_of(state.guest).unstarted:
@@ -62,6 +60,10 @@ def _stopped_during_a_failure(context: StateContext) -> Iterator[tuple[str, Find
         incident = context.incident_of(shutdown)
         if incident is not None and incident.has_failed and _may_autostart(context, guest):
             yield guest, shutdown
+
+
+def _is_listed_as_stopped(context: StateContext, guest: str) -> bool:
+    return any(listing.fields.get("status") == "stopped" for listing in context.index.record_of(guest).listings)
 
 
 def _may_autostart(context: StateContext, sid: str) -> bool:

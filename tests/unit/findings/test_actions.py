@@ -44,8 +44,8 @@ def test_the_corrections_and_one_caution_come_first_in_order_of_haste():
     remedies = (*(Remedy(each, haste=each) for each in hastes), Remedy("no", "hold"), Remedy("n", "hold"))
     failure = finding("a", *remedies, end=None)
     steps = order(failure, ongoing=[failure])
-    assert texts(steps, immediate=True) == ["overwritten", "off", "doubtful", "unprotected", "again", "cause", "no"]
-    assert texts(steps, immediate=False) == ["n"]
+    assert texts(steps, immediate=True) == ["overwritten", "off", "doubtful", "unprotected", "again", "no"]
+    assert texts(steps, immediate=False) == ["n", "cause"]
 
 
 def test_the_purpose_of_a_step_follows_from_the_state_at_the_end():

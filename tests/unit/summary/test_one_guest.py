@@ -345,13 +345,12 @@ def test_the_crash_of_a_node_is_the_reason_and_not_the_report_of_a_stall():
     assert "because its node alpha crashed." in case.summary.headline
 
 
-@pytest.mark.parametrize(("restart", "checks"), [(None, ["Check the state of VM 105"]), (800, [])])
-def test_a_guest_that_stayed_down_after_a_planned_reboot_must_be_checked(restart, checks):
+def test_a_guest_that_stayed_down_after_a_planned_reboot_is_named_but_needs_no_repair():
     reboot = finding(start=590, end=720, class_="planned_shutdown", course=Course.EVENT, criticality=Criticality.INFO)
-    keys = {"intervals": downtime("vm:105", 600, restart, state="stopped", planned="yes"), "nodes": [rebooted("alpha")]}
+    keys = {"intervals": downtime("vm:105", 600, None, state="stopped", planned="yes"), "nodes": [rebooted("alpha")]}
     for case in (add_summary(account(reboot, **keys), planner()), story("105", reboot, **keys)):
-        for_now = (step for step in case.steps if step.immediate and step.purpose == "now")
-        assert [step.remedy.text.partition(",")[0] for step in for_now] == checks
+        assert "VM 105" in f"{case.summary.headline} {case.summary.impact_reason}"
+        assert not case.repairs
     assert story("ct:201", reboot, **keys).steps == ()
 
 
@@ -362,12 +361,12 @@ def test_the_status_line_does_not_omit_a_node_without_a_reason():
     assert case.at_end.detail.endswith("Nodes that are unrelated to this guest are not listed.")
 
 
-def test_one_check_names_the_guests_of_a_planned_reboot_and_of_a_failure():
+def test_the_check_after_a_failure_leaves_out_the_guests_of_a_planned_reboot():
     reboot = finding("beta", 90, 200, class_="planned_shutdown", course=Course.EVENT, criticality=Criticality.INFO)
     stopped = downtime("vm:1050", 100, None, state="stopped", planned="yes", node_before="beta")
     lost = downtime("vm:105", 600, None, state="node")
     case = account(reboot, FENCE, intervals=[*stopped, *lost], nodes=[rebooted("alpha"), rebooted("beta", 110, 200)])
-    assert add_summary(case, planner()).repairs[0].goal.startswith("Check that VM 105 and VM 1050 are running")
+    assert add_summary(case, planner()).repairs[0].goal.startswith("Check that VM 105 is running")
 
 
 @pytest.mark.parametrize(("regained", "is_delay"), [(610, False), (1500, True)])
