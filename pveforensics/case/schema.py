@@ -642,12 +642,14 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     cause: IncidentCause = IncidentCause()
     category: str = "warning"
     rank: int = 0  # It is 0 in the report of an earlier release.
+    long_standing: bool = False
 
 
 class OtherProblem(msgspec.Struct, frozen=True, kw_only=True):
     text: str
     incident: str = ""
     findings: list[str] = []
+    long_standing: bool = False
 
 
 class OverviewRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -689,6 +691,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     overview: Overview = Overview()
     other_problems: list[OtherProblem] = []
     selection: str = ""
+    news_status: str | None = None
 
 
 class DowntimeRow(ImpactRow, frozen=True, kw_only=True, gc=False):

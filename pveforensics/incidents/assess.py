@@ -10,6 +10,7 @@ from pveforensics.incidents.fences import find_fence_facts
 from pveforensics.incidents.impact_level import rate_impact
 from pveforensics.incidents.impact_rows import find_impact
 from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
+from pveforensics.incidents.long_standing import mark_long_standing
 from pveforensics.incidents.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import view_notable_finding, view_requested_stops
@@ -39,7 +40,7 @@ def assess_case(case: Case) -> Assessment:
     is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)
     if is_uneventful and not case.unresolved_errors and (notable := view_notable_finding(index)):
         incidents.append(assess_incident(index, notable))
-    return Assessment(index, rank_incidents(index, incidents))
+    return Assessment(index, rank_incidents(index, mark_long_standing(index, incidents)))
 
 
 def findings_of_outages(case: Case) -> set[str]:

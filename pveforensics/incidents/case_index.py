@@ -1,10 +1,14 @@
 """Lookups in a case that all parts of the incident summary share."""
 
+import copy
 from bisect import bisect_right
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import cached_property
 from itertools import accumulate
 from operator import itemgetter
+from typing import Self
+
+from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
@@ -63,6 +67,14 @@ class CaseIndex:
         self._event_series: dict[tuple[str, str], EventSeries] = {}
         self._returns: dict[str, SortedTimes] = {}
         self._joins: dict[str, SpanIndex[tuple[Instant, Evidence]]] = {}
+
+    def without_ongoing(self, findings: Collection[str]) -> Self:
+        """Return the index as if these findings were not ongoing. It shares the lookups of this one."""
+        ongoing = tuple(key for key in self.case.at_end.ongoing if key not in findings)
+        narrowed = copy.copy(self)
+        narrowed.case = replace(self.case, at_end=replace(self.case.at_end, ongoing=ongoing))
+        narrowed.ongoing = frozenset(ongoing)
+        return narrowed
 
     @cached_property
     def size(self) -> ClusterSize:

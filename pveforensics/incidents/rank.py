@@ -14,11 +14,10 @@ from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.impact_level import interrupts_backups
+from pveforensics.incidents.long_standing import WEEK_US, findings_of_trouble
 from pveforensics.incidents.record import AssessedIncident, Priority, Standing
 from pveforensics.model import Course, Criticality, Finding, ImpactLevel, IncidentCategory, Status
 from pveforensics.timebase import DAY, MINUTE, Meaning
-
-_WEEK_US = 7 * DAY
 
 _SAME_EPISODE_US = 5 * MINUTE
 """A failure without a recovery that is logged this shortly before another one may be a part of it."""
@@ -34,6 +33,8 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
     for standing, rivals in by_standing.items():
         # Among failures that are over and caused no outage, the worst says more than the newest.
         latest = set(rivals) if standing <= Standing.REPAIRED else _find_latest(_without_overtaken(rivals))
+        if standing in (Standing.OLD_TROUBLE, Standing.ONLY_TROUBLE):
+            latest = set(filter(_has_touched_guests, rivals))
         for incident in rivals:
             severity = incident.view.head.criticality.rank
             priorities[incident] = Priority(
@@ -53,18 +54,31 @@ class _Situation:
     """What the standing of one incident depends on among the others."""
 
     def __init__(self, index: CaseIndex, incidents: Sequence[AssessedIncident]) -> None:
-        failures = [incident for incident in incidents if incident.has_failed]
+        failures = [incident for incident in incidents if incident.has_failed and not incident.long_standing]
         recovered = (failure for failure in failures if failure.status is Status.RECOVERED)
         shutdowns = (finding for finding in index.case.findings if finding.class_ == "planned_shutdown")
         self._newest_failure_us = max(map(attrgetter("start_us"), failures), default=0)
         self._end_us = index.end.us if index.end else self._newest_failure_us
         self._first_line_us = _start_of_system_logs_us(index)
         self._last_shutdown_us = max(map(start_us, shutdowns), default=0)
-        self._is_anything_ongoing = bool(index.ongoing)
+        self._is_anything_ongoing = bool(index.ongoing - findings_of_trouble(incidents))
         self._has_serious_risk = any(map(_is_serious_risk, incidents))
         self._has_outage_today = any(failure.is_outage and self._age_us(failure) <= DAY for failure in failures)
         self._has_lasting_harm = any(failure.ongoing and _has_touched_guests(failure) for failure in failures)
         self._recoveries = SpanIndex(recovered, lambda failure: span_of_times(failure.end))
+        troubles = [incident.long_standing for incident in incidents if incident.long_standing]
+        self._has_news = bool(troubles) and self._is_any_newer(failures, max(trouble.since.us for trouble in troubles))
+
+    def _is_any_newer(self, failures: Sequence[AssessedIncident], trouble_us: int) -> bool:
+        """Return whether a failure is news. A run that succeeds at its retry, as others did a week ago, is none."""
+        familiar = {failure.view.head.rule for failure in failures if self._age_us(failure) > WEEK_US}
+        for failure in failures:
+            standing = self._standing_of_failure(failure)
+            is_routine = standing is Standing.REPAIRED and failure.view.head.rule in familiar
+            is_newer = self._end_us - self._age_us(failure) > trouble_us
+            if is_newer and standing is not Standing.BACKGROUND and not is_routine:
+                return True
+        return False
 
     def standing_of(self, incident: AssessedIncident) -> Standing:
         """Return the most significant part of an incident's sort key."""
@@ -73,7 +87,13 @@ class _Situation:
             return Standing.REQUESTED_STOP if is_last_event else Standing.BACKGROUND
         if incident.category is IncidentCategory.RISK:
             return Standing.RISK
-        if not incident.has_failed or self._is_outdated(incident):
+        if incident.long_standing:
+            may_lead = not self._has_news and incident.id == incident.long_standing.newest
+            return Standing.ONLY_TROUBLE if may_lead else Standing.OLD_TROUBLE
+        return self._standing_of_failure(incident) if incident.has_failed else Standing.BACKGROUND
+
+    def _standing_of_failure(self, incident: AssessedIncident) -> Standing:
+        if self._is_outdated(incident):
             return Standing.BACKGROUND
         if self._is_critical_now(incident):
             return Standing.CRITICAL_NOW
@@ -95,14 +115,14 @@ class _Situation:
             return False
         # Nobody has missed a guest that needed only a start for a week, so it must not hide last night's outage.
         needs_only_a_start = not incident.absent_nodes and all(rest.course is Course.EVENT for rest in incident.ongoing)
-        return not (needs_only_a_start and self._end_us - incident.start_us > _WEEK_US)
+        return not (needs_only_a_start and self._end_us - incident.start_us > WEEK_US)
 
     def _is_outdated(self, incident: AssessedIncident) -> bool:
         """Return whether a minor failure is so old that a serious risk or later planned work is of more interest."""
         if incident.ongoing or incident.end is None or incident.rating.level.rank > ImpactLevel.MINOR.rank:
             return False
         is_before_logs = incident.end.us < self._first_line_us
-        is_week_old = self._age_us(incident) >= _WEEK_US
+        is_week_old = self._age_us(incident) >= WEEK_US
         if self._has_serious_risk and is_week_old and incident.status is Status.RECOVERED:
             return True
         is_small = not incident.is_outage and incident.view.head.criticality is Criticality.LOW

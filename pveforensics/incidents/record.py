@@ -26,11 +26,22 @@ class Standing(enum.IntEnum):
 
     BACKGROUND = 0  # It is planned work, or a small failure of long ago.
     RISK = 1
-    REPAIRED = 2  # It caused no outage and is over.
-    SIDE_ISSUE = 3  # It may persist, but it touched no guest, whereas another incident has just done so.
-    FAILURE = 4  # It is an outage, or a failure that is not known to be repaired.
-    REQUESTED_STOP = 5  # A user stopped a guest, and no failure is newer or ongoing.
-    CRITICAL_NOW = 6
+    OLD_TROUBLE = 2  # It is long-standing, and something else is newer.
+    REPAIRED = 3  # It caused no outage and is over.
+    SIDE_ISSUE = 4  # It may persist, but it touched no guest, whereas another incident has just done so.
+    FAILURE = 5  # It is an outage, or a failure that is not known to be repaired.
+    ONLY_TROUBLE = 6  # It is long-standing, and nothing is newer.
+    REQUESTED_STOP = 7  # A user stopped a guest, and no failure is newer or ongoing.
+    CRITICAL_NOW = 8
+
+
+class LongStandingTrouble(NamedTuple):
+    """A failure that has lasted for over a week. `newest` is the ID of the last incident that belongs to it."""
+
+    since: Instant
+    newest: str
+    days: int = 0
+    """On how many days it occurred, if it is a repeated event such as a failed job."""
 
 
 class Priority(NamedTuple):
@@ -81,6 +92,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     changes: Sequence[CandidateChange]
     """The changes that touch one of its first faults, the newest first."""
     lost_uplinks: Sequence[LostUplink] = ()
+    long_standing: LongStandingTrouble | None = None
     priority: Priority = Priority()
     rank: int = 0
 

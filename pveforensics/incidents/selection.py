@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Sequence
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestOutage, NodeEndQuery
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, parse_moment
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, parse_moment
 
 
 def find_requested(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
@@ -21,8 +21,11 @@ def find_incident_at(incidents: Sequence[AssessedIncident], moment: Instant) -> 
     """Return the incident that was in progress at a time and began last, or else the nearest one."""
     dated = [incident for incident in incidents if incident.has_happened]
 
-    def nearest_first(incident: AssessedIncident) -> tuple[int, int, int]:
-        return distance_us(incident, moment), -_first_sign_us(incident), incident.rank
+    def nearest_first(incident: AssessedIncident) -> tuple[bool, int, int, int]:
+        distance = distance_us(incident, moment)
+        # Long-standing trouble is in progress at any time, and must not hide an incident that was narrowly missed.
+        is_near_news = not incident.long_standing and distance <= HOUR
+        return not is_near_news, distance, -_first_sign_us(incident), incident.rank
 
     return min(dated, key=nearest_first, default=None)
 

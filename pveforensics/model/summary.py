@@ -226,6 +226,7 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     cause: IncidentCause = IncidentCause()
     category: IncidentCategory = IncidentCategory.WARNING
     rank: int = 0
+    long_standing: bool = False
 
 
 class OtherProblem(Struct, frozen=True):
@@ -234,6 +235,7 @@ class OtherProblem(Struct, frozen=True):
     text: str
     incident: str = ""
     findings: tuple[str, ...] = ()
+    long_standing: bool = False
 
 
 class OverviewRow(Struct, frozen=True):
@@ -290,6 +292,8 @@ class Summary(Struct, frozen=True):
     other_problems: tuple[OtherProblem, ...] = ()
     selection: str = ""
     """The sentence that says which incident `--at` selected."""
+    news_status: Status | None = None
+    """The status without long-standing trouble, if there is any. It is the one that people read."""
 
 
 class DowntimeRow(ImpactRow, frozen=True):

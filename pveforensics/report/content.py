@@ -4,6 +4,8 @@ import functools
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.case import schema
 from pveforensics.case.document import parse_document
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
@@ -33,6 +35,7 @@ AnyDocument = Mapping[str, Any] | schema.Document
 _PROOF_LINES = 3
 _SEPARATE_INCIDENTS_US = 300 * SECOND
 
+_MOST_LONG_STANDING = 2
 _MOST_NODE_NAMES = 5
 
 _MOST_DIFFS = 3
@@ -73,12 +76,22 @@ def _split_paragraphs(sentences: Sequence[schema.NarrativeSentence]) -> list[lis
     return parts
 
 
+def describe_long_standing(problems: Sequence[schema.OtherProblem]) -> str:
+    """Return the sentences about the worst long-standing trouble, and count the rest."""
+    texts = [problem.text for problem in problems if problem.long_standing]
+    if omitted := len(texts[_MOST_LONG_STANDING:]):
+        texts[_MOST_LONG_STANDING:] = [f"The full report lists {omitted} more."]
+    return " ".join(texts)
+
+
 class ReportContent:
     """A JSON report with its incident summary, and lookups into it. Raises UsageError if the report is damaged."""
 
     def __init__(self, document: AnyDocument) -> None:
         self.doc = doc = describe_unnamed_nodes(complete_document(parse_document(document)))
-        self.summary = doc.summary
+        news = [problem for problem in doc.summary.other_problems if not problem.long_standing]
+        self.summary = replace(doc.summary, status=doc.summary.news_status or doc.summary.status, other_problems=news)
+        """The summary as people read it. Long-standing trouble has only the line `long_standing`."""
         self.clock = clock_of(doc)
         self.findings = {finding.id: finding for finding in doc.findings}
         self.incidents = {incident.id: incident for incident in doc.incidents}
@@ -186,6 +199,20 @@ class ReportContent:
         return [*problems[:most], schema.OtherProblem(text=f"The full report lists {omitted}.")]
 
     @property
+    def long_standing(self) -> str:
+        """Return the one line about the long-standing trouble that the headline does not name."""
+        return describe_long_standing(self.doc.summary.other_problems)
+
+    @property
+    def repairs_of_news(self) -> RepairSelection:
+        """Return the repairs for the short formats, which do not list those of long-standing trouble."""
+        incidents = (incident for incident in self.summary.incidents if incident.long_standing)
+        old = {key for incident in incidents for role in incident.roles for key in role.findings}
+        others = self.first_repairs.by_goal
+        recent = [repair for repair in others if not (repair.findings and old.issuperset(repair.findings))]
+        return self.first_repairs._replace(by_goal=recent)
+
+    @property
     def paragraphs(self) -> list[Paragraph]:
         """Return the narrative of the leading incident, without the effects that the headline has word for word."""
         news = [sentence for sentence in self.summary.narrative if not self._repeats_headline(sentence)]
@@ -240,6 +267,8 @@ class ReportContent:
         """Return the display name of the status. It does not deny a failure that was accepted."""
         if self._is_about_requested_stop:
             return "Still stopped"
+        if self.summary.news_status == Status.NO_FAILURE:
+            return "No new failure"
         if self.summary.status == "no_failure" and self.has_accepted_failure:
             return "No other failure"
         return label_of(STATUSES, self.summary.status)
@@ -346,7 +375,7 @@ class ReportContent:
         """Return what replaces the steps for now if there are none. Only evidence of a good state justifies "nothing"."""
         if self.repairs:
             return ""
-        if self.summary.status == "no_failure" and not self.actions:
+        if self.doc.summary.status == "no_failure" and not self.actions:
             return "No action required."
         has_steps = any(action.purpose == Purpose.NOW and not action.is_caution for action in self.actions)
         if self.summary.status == "recovered" and not has_steps:

@@ -8,6 +8,7 @@ from pveforensics.report.phrases import capitalize
 
 STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown", "no_failure": "No failure"}
 
+LONG_STANDING = "Long-standing"
 OTHER_PROBLEMS = "Also wrong now"
 
 TOPICS = {

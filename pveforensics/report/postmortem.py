@@ -92,7 +92,7 @@ class _Postmortem:
         risks = [finding.title for finding in report.look_up([report.lead.head] if report.lead else [])]
         risks += (fact.answer for fact in report.summary.facts if fact.topic == "risk")
         title = next(iter(risks), "")
-        if not title or report.summary.status != "no_failure":
+        if not title or report.doc.summary.status != "no_failure":
             return ""
         return f"{self._prose(title.rstrip('.'))} ({_literal(report.status.lower())})"
 
@@ -266,7 +266,7 @@ class _Postmortem:
         at_end, end = self.report.doc.at_end, self.report.end_of_logs
         when = "" if end is None else f", {self.clock.with_zone(end)}"
         yield _labeled(f"Status at end of logs{when}", self._prose(f"{at_end.statement} {at_end.detail}", end))
-        if problems := self.report.summary.other_problems:
+        if problems := self.report.doc.summary.other_problems:
             yield f"**{OTHER_PROBLEMS}:**"
             yield _bullets(self._prose(problem.text, self.report.near(problem.findings)) for problem in problems)
         yield _todo("What was done to restore service, by whom, and when was the recovery confirmed?")

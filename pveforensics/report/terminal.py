@@ -8,7 +8,7 @@ from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.impact_table import impact_sentence, worst_first
-from pveforensics.report.labels import OTHER_PROBLEMS, TOPICS, label_of
+from pveforensics.report.labels import LONG_STANDING, OTHER_PROBLEMS, TOPICS, label_of
 from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
@@ -193,21 +193,22 @@ class _Screen:
         status = f"{heading} {report.status_text} {report.impact_line}"
         style = RED if report.summary.status == Status.ONGOING else BOLD
         context = self.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
-        yield f"{self._emphasize(self.wrap(status, near=report.end_of_logs), style)}\n{context}"
+        old = [self.wrap(f"{LONG_STANDING}: {report.long_standing}")] if report.long_standing else []
+        yield "\n".join((self._emphasize(self.wrap(status, near=report.end_of_logs), style), *old, context))
 
     def other_incidents(self) -> list[str]:
         return [self.wrap(line, "-  ") for line in overview_lines(self.report, _MOST_OUTAGES)]
 
     def actions(self) -> Iterator[str]:
         report = self.report
-        yield from self._steps(report.first_repairs, report.what_to_do)
+        yield from self._steps(report.repairs_of_news, report.what_to_do)
         if report.pointer_to_actions:
             yield self.wrap(report.pointer_to_actions)
         if report.relevant_next_failure:
             yield self.wrap(f"Next time: {report.relevant_next_failure}")
 
     def urgent_actions(self, extent: _AnswerExtent) -> Iterator[str]:
-        repairs = self.report.first_repairs.without_alternatives()
+        repairs = self.report.repairs_of_news.without_alternatives()
         return self._steps(repairs if extent.has_fallbacks else repairs.briefly(), self._urgent_groups(extent))
 
     def _urgent_groups(self, extent: _AnswerExtent) -> list[ActionGroup]:

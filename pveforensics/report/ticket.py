@@ -8,7 +8,7 @@ from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent, describe_occurrences, location_of
 from pveforensics.report.impact_table import impact_sentence, worst_first
-from pveforensics.report.labels import OTHER_PROBLEMS, TOPICS, label_of
+from pveforensics.report.labels import LONG_STANDING, OTHER_PROBLEMS, TOPICS, label_of
 from pveforensics.report.markup import TextMarkup
 from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
@@ -65,7 +65,7 @@ def write_ticket(report: ReportContent, markup: TextMarkup, footer: str = "") ->
 
 def _layouts(report: ReportContent) -> Iterator[tuple[RepairSelection, _Extent]]:
     """Yield what a ticket can show, the best first. Only the steps that protect data displace the story."""
-    repairs = report.first_repairs.without_alternatives()
+    repairs = report.repairs_of_news.without_alternatives()
     yield from ((repairs, extent) for extent in _EXTENTS)
     if not report.repairs:
         return
@@ -98,6 +98,7 @@ class _Ticket:
             self._prose(report.summary.selection),
             self._other_problems(extent.problems),
             self._status_line(),
+            self._prose(f"{LONG_STANDING}: {report.long_standing}") if report.long_standing else "",
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
             self._story() if extent.has_story else "",
             self._overview(extent.outages),

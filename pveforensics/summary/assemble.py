@@ -19,6 +19,7 @@ from pveforensics.incidents.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import (
     view_alone,
 )
+from pveforensics.incidents.long_standing import findings_of_trouble, has_new_error
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, Standing
@@ -39,6 +40,7 @@ from pveforensics.summary.headline import find_stated_facts, plain_text, write_h
 from pveforensics.summary.headline_names import add_guest_names
 from pveforensics.summary.impact import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
+from pveforensics.summary.long_standing import NOTHING_NEW, defer_steps, write_own_headline
 from pveforensics.summary.narrated import choose_narrated
 from pveforensics.summary.other_problems import describe_selection, list_other_problems
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
@@ -120,20 +122,38 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     detail = f"{detail} {describe_ongoing_accepted(case)}".strip()
     summary = _summarize(index, opening, status, incidents, case.summary.incidents)
     summary = add_overview(index, summary, incidents, opening.counted)
-    brief = write_brief_status(index, status, leading, _stated_above_status(index, opening, summary), case.impact)
+    old = findings_of_trouble(incident for incident in incidents if incident is not lead)
+    news = index.without_ongoing(old)
+    news_status = _status_of_news(news, opening, incidents)
+    stated = _stated_above_status(index, opening, summary, incidents)
+    brief = write_brief_status(news, news_status or status, leading, stated, case.impact)
     brief = f"{brief} {describe_ongoing_accepted(case)}".strip()
+    steps = choose_prevention(arrange_steps(case, leading, lead.status if lead else opening.status, lead), lead)
     return replace(
         case,
-        summary=replace(summary, facts=(*summary.facts, *describe_accepted(case))),
+        summary=replace(summary, facts=(*summary.facts, *describe_accepted(case)), news_status=news_status),
         at_end=replace(index.case.at_end, statement=statement, detail=detail, brief=brief),
-        steps=choose_prevention(arrange_steps(case, leading, lead.status if lead else opening.status, lead), lead),
+        steps=defer_steps(steps, old) if old else steps,
     )
 
 
-def _stated_above_status(index: CaseIndex, opening: Opening, summary: Summary) -> StatedFacts:
+def _status_of_news(news: CaseIndex, opening: Opening, incidents: Sequence[AssessedIncident]) -> Status | None:
+    """Return the status without long-standing trouble, or None if there is no such trouble."""
+    others = [incident.status for incident in incidents if not incident.long_standing]
+    if len(others) == len(incidents):
+        return None
+    if opening.incident and opening.incident.priority.standing is Standing.ONLY_TROUBLE:
+        return None if has_new_error(news) else Status.NO_FAILURE
+    return overall_status(news, opening.status, others)
+
+
+def _stated_above_status(
+    index: CaseIndex, opening: Opening, summary: Summary, incidents: Sequence[AssessedIncident]
+) -> StatedFacts:
     """Return what the headline and the list of other problems say about the end of the logs."""
     listed = {problem.incident for problem in summary.other_problems}
-    stated = StatedFacts(frozenset(entry.head for entry in summary.incidents if entry.incident in listed))
+    groups = (incident.view.group for incident in incidents if incident.id in listed or incident.long_standing)
+    stated = StatedFacts(frozenset(failure.id for group in groups for failure in group))
     if opening.incident is None:
         return stated
     times = TimePhrases(index.clock, index.start, index.end)
@@ -143,10 +163,13 @@ def _stated_above_status(index: CaseIndex, opening: Opening, summary: Summary) -
 def choose_opening(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
     """Return the headline of the requested or highest-ranked incident, or one that says that nothing failed."""
     if requested := find_requested(index, incidents):
-        return Opening(write_headline(index, requested, times), requested.status, requested)
+        return Opening(write_own_headline(index, requested, times), requested.status, requested)
     lead = first_ranked(incidents)
     if lead is None or lead.priority.standing <= Standing.RISK:
         return open_without_failure(index, times, incidents)
+    if lead.long_standing:
+        opening = () if has_new_error(index) else NOTHING_NEW
+        return Opening((*opening, *write_own_headline(index, lead, times)), lead.status, lead)
     if headline := count_outages_in_headline(index, times, lead, incidents):
         return Opening(headline, lead.status, lead, counted=[incident for incident in incidents if incident.is_outage])
     headline = write_headline(index, lead, times, count_times(_repeats_of(lead, incidents)))
@@ -235,6 +258,8 @@ def _findings_behind_headline(opening: Opening, lead: AssessedIncident | None) -
 
 def _time_of_report(index: CaseIndex, opening: Opening) -> Instant | None:
     """Return the time of what the headline describes. Its cause may lie days earlier, and the logs end days later."""
+    if opening.incident and opening.incident.long_standing:
+        return index.end
     if opening.incident and opening.incident.at:
         return opening.incident.at
     moments = [failure_time(finding) or finding.end for finding in opening.findings] + [row.at for row in opening.story]

@@ -17,10 +17,11 @@ from pveforensics.model import (
 from pveforensics.model.wording import sort_names
 from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.clauses import describe, title_of, write_clause
-from pveforensics.summary.headline import plain_text, write_headline
+from pveforensics.summary.headline import plain_text
 from pveforensics.summary.headline_names import add_guest_names
 from pveforensics.summary.impact import describe_backup_coverage, describe_impact
 from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_without_guests
+from pveforensics.summary.long_standing import write_own_headline
 from pveforensics.summary.times import TimePhrases
 
 _LABELS = {
@@ -59,10 +60,11 @@ def summarize_incident(
         impact_reason=incident.rating.reason,
         chart_label=_chart_label(incident),
         narrative=narrative,
-        headline=plain_text(add_guest_names(logs, incident, write_headline(logs, incident, times))),
+        headline=plain_text(add_guest_names(logs, incident, write_own_headline(logs, incident, times))),
         cause=summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,
+        long_standing=incident.long_standing is not None,
     )
 
 
@@ -70,7 +72,7 @@ def _chart_label(incident: AssessedIncident) -> str:
     """Return the few words that mark an outage or an ongoing failure in a chart; nothing for a warning."""
     is_ongoing = incident.status is Status.ONGOING
     if not incident.is_outage:
-        return "Ongoing failure" if is_ongoing else ""
+        return "Ongoing failure" if is_ongoing and not incident.long_standing else ""
     label = _LABELS.get(incident.view.head.class_, "Guest outage")
     if is_ongoing:
         are_nodes_back = incident.view.head.class_ in NODE_ENDING_CLASSES and incident.length is not None

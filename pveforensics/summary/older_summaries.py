@@ -13,6 +13,7 @@ from pveforensics.incidents.assess import assess_incident
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact_level import rate_impact
 from pveforensics.incidents.incident_view import view_alone, view_incidents
+from pveforensics.incidents.long_standing import mark_long_standing
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Case, Purpose, Status
@@ -68,7 +69,7 @@ def assess_stored_incidents(index: CaseIndex) -> list[AssessedIncident]:
         if view is not None and view.incident.id == stored.incident:
             impact = impacts.get(stored.incident, [])
             incidents.append(assess_incident(index, view, stored.status, impact))
-    return rank_incidents(index, incidents)
+    return rank_incidents(index, mark_long_standing(index, incidents))
 
 
 def _with_stored_leader(incidents: Sequence[AssessedIncident], leader: str | None) -> list[AssessedIncident]:

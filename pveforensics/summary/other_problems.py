@@ -17,17 +17,31 @@ def list_other_problems(
     incidents: Sequence[AssessedIncident], lead: AssessedIncident | None, described: Mapping[str, IncidentSummary]
 ) -> tuple[OtherProblem, ...]:
     """Return the headlines of the other ongoing incidents and stopped guests by rank. Many of one kind are counted."""
-    current = (incident for incident in incidents if incident.ongoing or incident.is_requested_stop)
+    current = filter(_is_current, incidents)
     others = sorted((incident for incident in current if incident is not lead), key=attrgetter("rank"))
     problems = []
-    for alike in group_by_key((incident.view.head.rule, incident) for incident in others).values():
+    for alike in group_by_key((_kind_of(incident), incident) for incident in others).values():
         shown = alike if len(alike) <= _MOST_OF_ONE_KIND else alike[:1]
         rest = len(alike) - len(shown)
         remark = f" The report lists {count_words(rest, 'more problem')} of this kind." if rest else ""
         for incident in shown:
             findings = tuple(finding.id for finding in incident.ongoing or incident.view.group)
-            problems.append(OtherProblem(described[incident.id].headline + remark, incident.id, findings))
+            problems.append(
+                OtherProblem(
+                    described[incident.id].headline + remark, incident.id, findings, bool(incident.long_standing)
+                )
+            )
     return tuple(problems)
+
+
+def _is_current(incident: AssessedIncident) -> bool:
+    if incident.long_standing:
+        return incident.id == incident.long_standing.newest
+    return bool(incident.ongoing) or incident.is_requested_stop
+
+
+def _kind_of(incident: AssessedIncident) -> tuple[str, bool]:
+    return incident.view.head.rule, bool(incident.long_standing)
 
 
 def describe_selection(at: str | None, lead: AssessedIncident | None) -> str:

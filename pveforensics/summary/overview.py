@@ -38,7 +38,7 @@ def add_overview(
     summary = replace(summary, overview=_write_overview(index, failures))
     if summary.selection:  # The user asked about one incident.
         return summary
-    ongoing = [incident for incident in failures if incident.status is Status.ONGOING]
+    ongoing = list(filter(_is_ongoing_news, failures))
     worst = max(ongoing or counted, key=_harm, default=None)
     if worst is None or worst.rating.level.rank <= max(summary.impact_level.rank, ImpactLevel.MINOR.rank):
         return _with_other_downtime(summary, failures)
@@ -81,7 +81,11 @@ def _write_overview(index: CaseIndex, failures: Sequence[AssessedIncident]) -> O
 
 
 def _has_row(incident: AssessedIncident) -> bool:
-    return incident.is_outage or incident.status is Status.ONGOING
+    return incident.is_outage or _is_ongoing_news(incident)
+
+
+def _is_ongoing_news(incident: AssessedIncident) -> bool:
+    return incident.status is Status.ONGOING and not incident.long_standing
 
 
 def _dated_outages(incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:

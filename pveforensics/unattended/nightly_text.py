@@ -13,7 +13,8 @@ from pveforensics.compare.reports import ComparedReport
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.wording import count_words, list_nodes, with_actor
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.labels import OTHER_PROBLEMS
+from pveforensics.report.content import describe_long_standing
+from pveforensics.report.labels import LONG_STANDING, OTHER_PROBLEMS
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection, display_repairs, select_repairs
@@ -180,15 +181,18 @@ class _NewsScreen(TextScreen):
     def other_problems(self) -> Iterator[str]:
         """Yield what is wrong now although it is not among the news."""
         reported = {finding.id for item in self.problems for finding in item.findings}
-        problems = [
+        unreported = [
             problem for problem in self.document.summary.other_problems if reported.isdisjoint(problem.findings)
         ]
-        if problems:
+        problems = [problem for problem in unreported if not problem.long_standing]
+        if unreported:
             yield OTHER_PROBLEMS.upper()
         for problem in problems[:_MOST_ITEMS]:
             yield from self._wrap(problem.text, _BULLET)
         if omitted := problems[_MOST_ITEMS:]:
             yield from self._wrap(f"The report has {count_words(len(omitted), 'more problem')}.", _BULLET)
+        if old := describe_long_standing(unreported):
+            yield from self._wrap(f"{LONG_STANDING}: {old}", _BULLET)
 
     def actions(self) -> Iterator[str]:
         steps = self._steps()

@@ -1,0 +1,77 @@
+"""Trouble that is older than a week gets one line, and decides neither the headline nor the displayed status."""
+
+from datetime import UTC, datetime, timedelta
+from functools import cache
+
+import pytest
+from msgspec.structs import replace
+
+from pveforensics.authoring.run_examples import case_of_example
+from pveforensics.case.document import make_document
+from pveforensics.incidents.assess import assess_case
+from pveforensics.model import FailureHarm, RuleTraits
+from pveforensics.report.html import report_html
+from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.terminal import terminal_answer
+from pveforensics.rulepack import load_pack
+from pveforensics.rulepack.clauses import Example
+
+END = datetime(2026, 3, 14, 2, tzinfo=UTC)
+CRASH = (
+    (3, "systemd[1]: pveproxy.service: Main process exited, code=killed, status=11/SEGV"),
+    (3, "systemd[1]: pveproxy.service: Failed with result 'signal'."),
+    (2.9, "systemd[1]: Started pveproxy.service - PVE API Proxy Server."),
+)
+shipped_pack = cache(lambda: load_pack(examples=False))
+
+
+def failed_backups(nights, vmid=140):
+    error = f"pvescheduler[900]: ERROR: Backup of VM {vmid} failed - backup owner check failed (a@pbs != b@pbs)"
+    return tuple((5 + 24 * night, error) for night in nights)
+
+
+@cache
+def analyze(*messages):
+    """Return the case of twelve days. Each message has its number of hours before the end."""
+    routine = ((hours, "CRON[70]: (root) CMD (true)") for hours in range(12 * 24))
+    ordered = sorted((*routine, *messages), key=lambda message: -message[0])
+    log = "".join(f"{(END - timedelta(hours=hours)).isoformat()} alpha {text}\n" for hours, text in ordered)
+    return case_of_example(Example(name="weeks", fires=True, files={"alpha/var/log/syslog": log}), shipped_pack())
+
+
+def screen_of(case):
+    return " ".join(terminal_answer(make_document(case)).split())
+
+
+def test_without_news_the_headline_says_so_and_counts_the_failed_nights():
+    screen = screen_of(analyze(*failed_backups(range(10))))
+    assert screen.startswith("Nothing new has failed.")
+    assert "on 10 days since 4 Mar" in screen
+    assert "No new failure as of" in screen
+
+
+def test_a_newer_failure_leads_with_its_own_status_and_the_trouble_gets_one_line():
+    case = analyze(*failed_backups(range(10)), *CRASH)
+    document = make_document(case)
+    assert "pveproxy" in case.summary.headline
+    assert "Recovered as of" in screen_of(case)
+    assert screen_of(case).count("VM 140") == 1
+    assert all("Long-standing:" in text for text in (markdown_summary(document), report_html(document)))
+
+
+def test_another_guest_that_fails_since_last_night_is_news():
+    case = analyze(*failed_backups(range(10)), *failed_backups([0.1], vmid=141))
+    assert "VM 141" in case.summary.headline
+    assert "Nothing new" not in case.summary.headline
+
+
+@pytest.mark.parametrize("nights", [range(5), range(3, 11), [0, 10]], ids=["young", "stopped", "twice"])
+def test_trouble_is_long_standing_only_if_it_is_old_and_unbroken(nights):
+    incidents = analyze(*failed_backups(nights)).summary.incidents
+    assert {incident.long_standing for incident in incidents} == {False}
+
+
+def test_a_danger_to_data_is_never_played_down():
+    case = analyze(*failed_backups(range(10)))
+    grave = tuple(replace(finding, traits=RuleTraits(FailureHarm.OVERWRITES_DATA)) for finding in case.findings)
+    assert {incident.long_standing for incident in assess_case(replace(case, findings=grave)).incidents} == {None}
