@@ -14,6 +14,7 @@ _USER_OF_SUDO = re.compile(r"\bsudo(?:\[\d+\])?: +(?P<user>[a-z_][\w.-]*) : .*\b
 _SERVICE = LazyPattern(r'\b(?P<name>pve-ha-lrm|pve-ha-crm|pvescheduler|pve-guests)(?:\[\d+\]:|: |")')
 _ACTORS_OF_SERVICES = {"pve-ha-lrm": HA, "pve-ha-crm": HA, "pvescheduler": SCHEDULER, "pve-guests": None}
 """These services run their tasks as root@pam, although no user asked. pve-guests only follows its node's shutdown."""
+_STARTERS = {"pve-ha-lrm": "ha", "pve-ha-crm": "ha", "pve-guests": "node"}
 
 
 def actor_of(*lines: Evidence) -> str | None:
@@ -26,3 +27,9 @@ def actor_of(*lines: Evidence) -> str | None:
             if found := pattern.search(line.text):
                 return found["user"]
     return None
+
+
+def starter_of(*lines: Evidence) -> str:
+    """Return `ha` or `node` if HA or the start at boot logged the start of a guest, and otherwise an empty string."""
+    services = filter(None, (_SERVICE.search(line.text) for line in lines))
+    return next((_STARTERS.get(service["name"], "") for service in services), "")

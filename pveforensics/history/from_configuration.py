@@ -37,6 +37,7 @@ from pveforensics.history.configuration.storage_uses import find_ceph_users, fin
 from pveforensics.history.diagnosis import guests as guest_diagnosis
 from pveforensics.history.diagnosis import storages_and_jobs
 from pveforensics.history.evidence import distinct_lines
+from pveforensics.history.guest_labels import find_guest_labels
 from pveforensics.history.placement import GuestPlacement, exclusions, move_stranded_guests_back, placements
 from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
 from pveforensics.history.risks import cluster, guests, storage_growth
@@ -165,6 +166,7 @@ def _with_guests(view: TimelineIndex, history: History, configuration: Configura
     return replace(
         history,
         guest_names={**names_in_backup_logs(view), **listed_names(view), **configured},
+        guest_labels=find_guest_labels(view, configuration),
         guest_nodes={guest.sid: guest.landed or guest.node for guest in known},
         guest_storages={guest.sid: guest.storages for guest in known},
         templates=frozenset(guest.sid for guest in known if guest.template),

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.history.actors import starter_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import uptime_between
 from pveforensics.model import Finding, GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
@@ -65,6 +66,7 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
         outage_count=len(outages),
         actor=last.actor,
         stays_down=last.stays_down,
+        restarted_by=starter_of(*last.interval.evidence[-1:]) if last.down_to else "",
     )
     row = _with_preserved_data(index, row, outages)
     row = _with_end(index, row, last.interval)

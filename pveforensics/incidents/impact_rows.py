@@ -127,6 +127,8 @@ def complete_row(index: CaseIndex, row: ImpactRow) -> ImpactRow:
     backups = (backup.at for backup in index.involvement(row.incident, row.guest).backups if backup.age_s is not None)
     row = replace(row, name=row.name or index.record_of(row.guest).name, last_backup=next(backups, None))
     row = replace(row, lacks_backup_job=row.guest in index.guests_without_backup_job)
+    if labels := index.case.history.guest_labels.get(row.guest):
+        row = replace(row, pool=labels.pool, tags=labels.tags)
     return _with_duration(row, _observed_until(index, row))
 
 

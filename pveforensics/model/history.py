@@ -334,6 +334,13 @@ class GoodBackup(Struct, frozen=True):
     """The ID under which it can be restored, if its task log names that."""
 
 
+class GuestLabels(Struct, frozen=True):
+    """The resource pool and the tags of a guest."""
+
+    pool: str = ""
+    tags: tuple[str, ...] = ()
+
+
 class History(Struct, frozen=True):
     """The states and periods that the trackers reconstructed from events, settings and command output."""
 
@@ -372,6 +379,7 @@ class History(Struct, frozen=True):
     """Whether the only node is shown to belong to no cluster."""
     dependencies: Dependencies = field(default_factory=Dependencies)
     """What needs what. It is neither masked nor stored, so it knows nothing in a restored or redacted case."""
+    guest_labels: Mapping[str, GuestLabels] = {}
 
     @property
     def backup_servers(self) -> frozenset[str]:

@@ -225,6 +225,10 @@ class ImpactRow(Struct, frozen=True):
     newer_data_on: str = ""
     """The node on which renamed volumes preserve the data that the guest wrote after its last sync."""
     newer_data_presumed: bool = False
+    restarted_by: str = ""
+    """`ha` or `node` (its start at boot), if the logs show that one of them started the guest again."""
+    pool: str = ""
+    tags: tuple[str, ...] = ()
 
     @property
     def affected_s(self) -> float:

@@ -31,14 +31,17 @@ _FIXED = frozenset(
     | {"docs", "manual", "references", "timezone", "zone", "basis", "role", "topic", "haste", "format", "name_basis"}
     | {"at", "start", "end", "first", "last", "written", "about", "course", "ending", "verdict", "signature"}
     | {"state", "effect", "ended_by", "manner", "year_sources", "cause", "step", "bound", "anchors"}
+    | {"restarted_by"}
     | {"fate", "quorum", "as_of", "component", "impact_level", "procedure", "stage", "quantity", "purpose", "defect"}
 )
 """Fields whose values come from the program. An ordinary word in them is never a name."""
 
 _NAMES = frozenset({"node", "nodes", "members", "master", "against", "storages", "reaches", "name", "addresses"}).union(
     ("node_before", "node_after", "recovered_to", "from_", "candidates", "quorate", "fenced", "waits", "overcommitted"),
-    ("cannot_rejoin", "incomplete_nodes", "table", "open_logins"),
+    ("cannot_rejoin", "incomplete_nodes", "table", "pool", "tags", "open_logins"),
 )
+_LABEL_FIELDS = {"pool": "pool", "tags": "group"}
+"""The labels of a guest, each with the field whose pseudonyms it gets."""
 _NAME_FIELDS = frozenset(KIND_OF_FIELD) | {"name", "target", "source", "from", "to", "left", "joined", "by"}
 WORD_FIELDS = frozenset({"type", "kind", "class", "mode", "verb", "action", "operation", "role", "state", "content"})
 _SENTENCE_FIELDS = frozenset({"why"})
@@ -124,6 +127,8 @@ def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None
         collector.read_path(text)
     elif key == "name" and isinstance(owner, _WITH_GUEST_NAME):
         collector.add_guest(text, owner.guest)
+    elif key in _LABEL_FIELDS:
+        collector.read_field(_LABEL_FIELDS[key], text)
     elif key in ("node", "nodes", "storages", "open_logins", *ACTOR_FIELDS):
         collector.read_field(key, text)
     elif key in _SUBJECT_LISTS or (key == "subject" and isinstance(owner, _FINDINGS)):

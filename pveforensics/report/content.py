@@ -16,6 +16,7 @@ from pveforensics.model import FindingRole, IncidentCategory, NarrativeRole, Phr
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
+from pveforensics.report.guest_groups import GuestGroup, group_guests
 from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import times_in
@@ -197,6 +198,11 @@ class ReportContent:
             return problems
         omitted = count_words(len(problems) - most, "more problem")
         return [*problems[:most], schema.OtherProblem(text=f"The full report lists {omitted}.")]
+
+    @functools.cached_property
+    def guest_groups(self) -> list[GuestGroup]:
+        """The guests of the leading incident by outcome, if they are many. A report on one guest has none."""
+        return [] if self.doc.guest_story else group_guests(self.lead_impact)
 
     @property
     def long_standing(self) -> str:

@@ -13,6 +13,7 @@ from pveforensics.incidents.root_cause import cause_name
 from pveforensics.report import details, labels
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
+from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.impact_table import filled_columns
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.overview import MOST_DATES, describe_other_outage, when_words
@@ -31,6 +32,7 @@ _CSS_CONTINUATION = "\n" + " " * 8
 def report_html(document: AnyDocument | ReportContent) -> str:
     """Return the page of a JSON report; equal reports give equal bytes. Raises UsageError if the report is damaged."""
     report = read_report(document)
+    has_many_guests = max(len(report.doc.impact), len(report.lead_impact)) > MOST_UNGROUPED
     return render_page(
         "report.html.j2",
         report.clock,
@@ -42,9 +44,10 @@ def report_html(document: AnyDocument | ReportContent) -> str:
             "log_pane.css",
             "overview.css",
             "lead_up.css",
+            *(("guest_table.css",) if has_many_guests else ()),
             *(("chains.css",) if report.doc.requirements else ()),
         ),
-        extra_script="log_pane.js",
+        extra_script=("log_pane.js", "guest_table.js") if has_many_guests else "log_pane.js",
     )
 
 
@@ -55,17 +58,18 @@ def render_page(
     title: str,
     markdown: str,
     extra_style: str | tuple[str, ...] = (),
-    extra_script: str = "",
+    extra_script: str | tuple[str, ...] = (),
     **values: object,
 ) -> str:
     """Return a page with the style sheet, script and Content-Security-Policy that all reports share.
 
     A new kind of page extends `base.html.j2`. `extra_style` names the style sheets that follow the shared one, and
-    `extra_script` a script that runs before the shared one. `markdown` is the text that the Copy summary button copies.
+    `extra_script` the scripts that run before the shared one. `markdown` is the text that the Copy summary button copies.
     """
     extra_styles = (extra_style,) if isinstance(extra_style, str) else extra_style
     style = "".join(map(inline_asset, ("report.css", *extra_styles)))
-    script = (inline_asset(extra_script) if extra_script else "") + inline_asset("report.js")
+    extra_scripts = (extra_script,) if isinstance(extra_script, str) else extra_script
+    script = "".join(map(inline_asset, filter(None, (*extra_scripts, "report.js"))))
     sources = f"style-src '{policy_hash(style)}'; script-src '{policy_hash(script)}'; img-src data:"
     page = template_environment().get_template(template)
     return page.render(

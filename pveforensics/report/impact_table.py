@@ -34,10 +34,15 @@ class ImpactCells(NamedTuple):
     data_loss: str
     last_backup: str
     times: tuple[int, ...]
+    labels: str = ""
+    seconds: int = 0
+    outcome: str = ""
+    """The title of its group, if the guests are grouped."""
 
 
 _COLUMNS = {
     "name": "Name",
+    "labels": "Pool and tags",
     "effect": "Effect",
     "start": "From",
     "until": "Until",
@@ -81,6 +86,8 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
     return ImpactCells(
         guest=guest_label(row.guest),
         name=row.name,
+        labels=", ".join(dict.fromkeys(filter(None, (row.pool, *row.tags)))),
+        seconds=round(row.duration_s or 0),
         effect=_effect_cell(row),
         start=_time_cell(row.start, row.start_bound),
         until=ONGOING if row.ongoing else _time_cell(row.end, row.end_bound),

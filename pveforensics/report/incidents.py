@@ -11,6 +11,7 @@ from pveforensics.model import FindingRole, IncidentCategory, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent, paragraphs_of
+from pveforensics.report.guest_groups import group_guests
 from pveforensics.report.impact_table import impact_cells
 from pveforensics.report.labels import status_of_incident
 from pveforensics.report.phrases import time_us
@@ -20,7 +21,7 @@ from pveforensics.timebase import MINUTE, SECOND, rfc3339
 MOST_LISTED = 300
 _MOST_CARDS = 20
 _MOST_ROWS = 100
-_MOST_GUESTS = 300
+_MOST_GUESTS = 500
 
 
 class CausalLink(NamedTuple):
@@ -42,9 +43,14 @@ class IncidentPart:
         self.rows = _listed_rows(story)
         self.rows_left_out = len(story) - len(self.rows)
         impact = report.lead_impact if incident == report.lead_id else report.impacts[incident]
-        self.impact = [impact_cells(row) for row in impact[:_MOST_GUESTS]]
+        self.guest_groups = report.guest_groups if incident == report.lead_id else group_guests(impact)
+        grouped = [(row, group.outcome.title) for group in self.guest_groups for row in group.rows]
+        # Every guest of the leading incident is listed. The limit keeps dozens of other outages from swelling the page.
+        most = None if incident == report.lead_id else _MOST_GUESTS
+        listed = grouped[:most] or [(row, "") for row in impact]
+        self.impact = [impact_cells(row)._replace(outcome=outcome) for row, outcome in listed]
         self.needs_caption = _needs_caption(report, impact, has_story=bool(self.paragraphs))
-        self.guests_left_out = len(impact[_MOST_GUESTS:])
+        self.guests_left_out = len(impact) - len(self.impact)
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
         open_lines = 3 if len(groups) <= 2 else 2
         self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]

@@ -21,6 +21,7 @@ WIDTH = 80
 ANSWER_LINES = 39  # The path of the report follows.
 _MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 5, 3
 _MOST_OUTAGES, _MOST_RULES = 5, 8
+_MOST_NAMED_GUESTS = 24
 _MOST_PROBLEMS = 5
 _LONGEST_LINE = 220
 BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
@@ -141,6 +142,7 @@ class _Screen:
         return _join_blocks(
             *self.opening(has_status_label=False),
             "\n".join(story) if extent.has_story else "",
+            "\n".join(self.guest_groups(most_named=3)),
             "\n".join(self.other_incidents()) if extent.has_other_incidents else "",
             _section("WHAT TO DO", self.urgent_actions(extent)),
             _section("UNRECOGNIZED ERRORS", self.unrecognized_errors()) if shows_errors else "",
@@ -262,10 +264,16 @@ class _Screen:
             return
         if len(report.lead_impact) > _MOST_GUESTS or not report.is_impact_in_story:
             yield self.wrap(report.summary.impact)
+        if report.guest_groups:
+            yield from self.guest_groups(_MOST_NAMED_GUESTS)
+            return
         guests = worst_first(report.lead_impact)
         yield from (self.wrap(impact_sentence(row), "-  ") for row in guests[:_MOST_GUESTS])
         if more := len(guests[_MOST_GUESTS:]):
             yield self.wrap(f"The full report lists {count_words(more, 'more guest')}.")
+
+    def guest_groups(self, most_named: int) -> list[str]:
+        return [self.wrap(f"{group.title}. {group.describe(most_named)}", "-  ") for group in self.report.guest_groups]
 
     def timeline(self) -> Iterator[str]:
         rows = [row for row in self.report.stories[self.report.lead_id] if row.key]

@@ -19,6 +19,7 @@ from pveforensics.report.what_to_do import Action, ActionGroup
 
 LIMIT = 4_000
 _LONGEST_SENTENCE = 600
+_MOST_NAMED_GUESTS = 15
 
 
 class _Extent(NamedTuple):
@@ -207,6 +208,9 @@ class _Ticket:
         report = self.report
         if not report.summary.impact:
             return ""
+        if report.guest_groups:
+            lines = (f"{group.title}. {group.describe(_MOST_NAMED_GUESTS)}" for group in report.guest_groups)
+            return self._section("Impact", self._list([self._prose(line) for line in lines]))
         guests = worst_first(report.lead_impact)
         items = [self._prose(impact_sentence(row)) for row in guests[:most]]
         if items and len(guests) > most:

@@ -1,7 +1,7 @@
 """The lanes of the chart: when nodes, guests and components were up, degraded or down, as far as the report shows."""
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -73,23 +73,28 @@ def find_lanes(report: ReportContent, window: tuple[int, int], to_scale_us: int 
         Lane(_node_name(name), _flatten(_node_bars(report, nodes[name], intervals[f"node:{name}"], window), window))
         for name in sort_names(nodes)
     ]
-    guest_lanes = list(_guest_lanes(report, window))
-    # The guest that was down longest keeps its own lane.
-    other_guests = _merge(guest_lanes[1:], _MOST_GUESTS - 1, _name_guest_group, grid)
+    guest_lanes = _group_lanes(report, window) or list(_guest_lanes(report, window))
     groups = (
-        (_merge(node_lanes, _MOST_NODES, _name_node_group, grid), _MOST_NODES),
+        (_merge(node_lanes, _MOST_NODES, grid), _MOST_NODES),
         (list(_component_lanes(report, window)), _MOST_COMPONENTS),
-        (guest_lanes[:1] + other_guests, _MOST_GUESTS),
+        (guest_lanes, _MOST_GUESTS),
     )
     return [lane for lanes, most in groups for lane in lanes[:most]], sum(len(lanes[most:]) for lanes, most in groups)
 
 
-def _name_node_group(group: Sequence[Lane]) -> str:
-    return count_words(len(group), "node")
-
-
-def _name_guest_group(group: Sequence[Lane]) -> str:
-    return f"{group[0].name} +{len(group) - 1}"
+def _group_lanes(report: ReportContent, window: tuple[int, int]) -> list[Lane]:
+    """Return a lane for each group of guests, from the first that was affected to the last that recovered."""
+    spans = {span.row.guest: span for span in guest_spans(report)}
+    lanes = []
+    for group in report.guest_groups:
+        own = [spans[row.guest] for row in group.rows if row.guest in spans]
+        if not own:
+            continue
+        state = "down" if all(span.row.effect in ("down", "hung") for span in own) else "degraded"
+        start, end = min(span.start for span in own), max(span.end for span in own)
+        bar = Bar(state, start, end, group.outcome.title)
+        lanes.append(Lane(f"{len(group.rows):,} {group.outcome.short}", _flatten([bar], window)))
+    return lanes
 
 
 def _node_name(name: str) -> str:
@@ -291,7 +296,7 @@ def _is_component_outage(finding: schema.Finding) -> bool:
     return is_lasting and not is_of_node and finding.headline.about != "guests"
 
 
-def _merge(lanes: list[Lane], most: int, name_group: Callable[[Sequence[Lane]], str], grid: _Grid) -> list[Lane]:
+def _merge(lanes: list[Lane], most: int, grid: _Grid) -> list[Lane]:
     """Return the lanes unchanged if there are at most `most`. Otherwise, combine those that look the same.
 
     After combining, the affected lanes come first, because the caller drops those that still do not fit.
@@ -299,7 +304,7 @@ def _merge(lanes: list[Lane], most: int, name_group: Callable[[Sequence[Lane]], 
     if len(lanes) <= most:
         return lanes
     groups = group_by_key((_outline(lane, grid), lane) for lane in lanes).values()
-    merged = [group[0] if len(group) == 1 else _shared_lane(group, name_group(group)) for group in groups]
+    merged = [group[0] if len(group) == 1 else _shared_lane(group, count_words(len(group), "node")) for group in groups]
     return sorted(merged, key=lambda lane: not lane.is_affected)
 
 

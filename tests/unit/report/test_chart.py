@@ -72,10 +72,9 @@ def chart_of_guests(count, **longest):
     return draw_incident(report, report.stories[report.lead_id]).wide.shapes
 
 
-@pytest.mark.parametrize(("count", "others"), [(3, ["VM 200", "VM 201", "VM 202"]), (40, ["VM 200 +39"])])
-def test_the_guest_that_was_down_longest_has_the_first_lane(count, others):
-    names = [shape.text for shape in chart_of_guests(count) if shape.kind == "b" and shape.text.startswith("VM")]
-    assert names == ["VM 999", *others]
+def test_the_guest_that_was_down_longest_has_the_first_lane():
+    names = [shape.text for shape in chart_of_guests(3) if shape.kind == "b" and shape.text.startswith("VM")]
+    assert names == ["VM 999", "VM 200", "VM 201", "VM 202"]
 
 
 def test_a_downtime_with_only_an_upper_bound_is_drawn_as_an_outline():

@@ -1,0 +1,104 @@
+"""Groups the guests of an incident by what happened to them, the worst first."""
+
+import enum
+from collections import Counter
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.common.grouping import group_by_key
+from pveforensics.model import join_names
+from pveforensics.model.wording import guest_label
+from pveforensics.report.impact_table import duration_text, worst_first
+from pveforensics.timebase import upper_bound_words
+
+MOST_UNGROUPED = 8
+_MOST_LABELS = 3
+
+
+class GuestOutcome(enum.Enum):
+    """What happened to a guest, the worst first. Each has a title, and a shorter one for the lane of a chart."""
+
+    STILL_DOWN = ("Still down", "still down")
+    STILL_AFFECTED = ("Still affected", "still affected")
+    LOST_WRITES = ("Lost writes", "lost writes")
+    NO_RESTART = ("No restart logged", "not restarted")
+    BY_HA = ("Restarted by HA", "by HA")
+    WITH_NODE = ("Restarted with the node", "with node")
+    RESTARTED = ("Restarted", "restarted")
+    INTERRUPTED = ("Interrupted", "interrupted")
+    UNKNOWN = ("No downtime logged", "others")
+
+    def __init__(self, title: str, short: str) -> None:
+        self.title = title
+        self.short = short
+
+
+_NEEDING_ATTENTION = (
+    GuestOutcome.STILL_DOWN,
+    GuestOutcome.STILL_AFFECTED,
+    GuestOutcome.LOST_WRITES,
+    GuestOutcome.NO_RESTART,
+)
+_OUTCOME_BY_STARTER = {"ha": GuestOutcome.BY_HA, "node": GuestOutcome.WITH_NODE}
+
+
+class GuestGroup(NamedTuple):
+    """The guests with one outcome."""
+
+    outcome: GuestOutcome
+    rows: Sequence[schema.ImpactRow]
+
+    @property
+    def title(self) -> str:
+        """The outcome with the number of guests."""
+        return f"{self.outcome.title} ({len(self.rows):,})"
+
+    @property
+    def needs_attention(self) -> bool:
+        """Whether somebody has to look at each of these guests."""
+        return self.outcome in _NEEDING_ATTENTION
+
+    def describe(self, most_named: int = 0) -> str:
+        """Return how bad it was, with the pools and tags. Guests that need attention are named if all fit."""
+        pools = _count_labels("Pools", [row.pool for row in self.rows if row.pool])
+        tags = _count_labels("Tags", [tag for row in self.rows for tag in row.tags])
+        names = ""
+        if self.needs_attention and len(self.rows) <= most_named:
+            names = f"{join_names([guest_label(row.guest, row.name) for row in self.rows], None)}."
+        return " ".join(filter(None, (self._describe_worst(), pools, tags, names)))
+
+    def _describe_worst(self) -> str:
+        if self.outcome is GuestOutcome.LOST_WRITES:
+            ages = [row.data_age_s for row in self.rows if row.data_age_s]
+            return f"Data age: up to {upper_bound_words(max(ages))}." if len(ages) == len(self.rows) else ""
+        longest = duration_text(max(self.rows, key=lambda row: row.duration_s or 0))
+        return f"Longest: {longest}." if longest and self.outcome is not GuestOutcome.UNKNOWN else ""
+
+
+def group_guests(rows: Sequence[schema.ImpactRow]) -> list[GuestGroup]:
+    """Return the groups, or none if the guests are so few that each can be shown by itself."""
+    if len(rows) <= MOST_UNGROUPED:
+        return []
+    by_outcome = group_by_key((_outcome_of(row), row) for row in worst_first(rows))
+    return [GuestGroup(outcome, by_outcome[outcome]) for outcome in GuestOutcome if outcome in by_outcome]
+
+
+def _outcome_of(row: schema.ImpactRow) -> GuestOutcome:
+    if row.effect == "unknown":
+        return GuestOutcome.UNKNOWN
+    if row.ongoing and row.effect != "data_lost":
+        is_surely_down = row.effect == "down" and not row.presumed
+        return GuestOutcome.STILL_DOWN if is_surely_down else GuestOutcome.STILL_AFFECTED
+    if row.data_age_s or row.effect == "data_lost":
+        return GuestOutcome.LOST_WRITES
+    if row.effect != "down":
+        return GuestOutcome.INTERRUPTED
+    if row.end is None:
+        return GuestOutcome.NO_RESTART
+    return _OUTCOME_BY_STARTER.get(row.restarted_by, GuestOutcome.RESTARTED)
+
+
+def _count_labels(title: str, labels: Sequence[str]) -> str:
+    counts = [f"{label} ({count:,})" for label, count in Counter(labels).most_common()]
+    return f"{title}: {join_names(counts, _MOST_LABELS)}." if counts else ""

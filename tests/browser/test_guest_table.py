@@ -1,0 +1,29 @@
+"""Hundreds of guests in the browser: grouped by outcome, all listed, and searchable on a phone too."""
+
+import pytest
+from many_guests import report_with_guests
+
+pytestmark = pytest.mark.browser
+
+
+def visible_names(page):
+    return page.locator(".guest-list tbody tr:visible .guest-name").all_inner_texts()
+
+
+@pytest.mark.parametrize("width", [1280, 390])
+def test_the_table_can_be_searched_filtered_and_sorted(open_report, width):
+    page = open_report(report_with_guests(320))
+    page.set_viewport_size({"width": width, "height": 900})
+    table = page.locator(".guest-list")
+    table.locator("summary").click()
+    assert len(visible_names(page)) == 320
+    table.get_by_label("Show").select_option("Still down")
+    assert table.locator("output").inner_text() == "80 of 320 guests"
+    table.get_by_label("Search").fill("PROD app31")
+    table.get_by_label("Sort by").select_option("ID")
+    assert visible_names(page) == ["app31", "app311", "app315", "app319"]
+    table.get_by_label("Sort by").select_option("Duration")
+    assert visible_names(page) == ["app319", "app315", "app311", "app31"]
+    assert page.evaluate("document.documentElement.scrollWidth") <= width
+    page.emulate_media(media="print")
+    assert len(visible_names(page)) == 320

@@ -1,0 +1,33 @@
+"""Many guests are grouped by what happened to them, in every format."""
+
+import re
+
+from many_guests import report_with_guests
+
+from pveforensics.report.html import report_html
+from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.terminal import terminal_answer
+
+
+def test_the_groups_come_worst_first_with_their_pools_and_tags():
+    text = terminal_answer(report_with_guests(40), 100)
+    titles = re.findall(r"^-  ([\w ]+) \(10\)\.", text, re.MULTILINE)
+    assert titles == ["Still down", "Lost writes", "Restarted by HA", "Restarted with the node"]
+    assert "Pools: shop (10). Tags: prod (10)." in text
+
+
+def test_the_ticket_names_exactly_the_guests_that_need_attention():
+    named = {int(number) for number in re.findall(r"app(\d+)", markdown_summary(report_with_guests(40)))}
+    assert named == {number for number in range(40) if number % 4 >= 2}
+
+
+def test_the_page_lists_every_guest_and_has_a_lane_for_each_group():
+    page = report_html(report_with_guests(520))
+    outcomes = re.findall(r'<tr data-outcome="([^"]+)"', page)
+    assert len(outcomes) == 520
+    assert set(outcomes[:130]) == {"Still down"}
+    assert all(f">130 {name}</text>" in page for name in ("still down", "lost writes", "by HA", "with node"))
+
+
+def test_a_few_guests_are_not_grouped():
+    assert "guest-groups" not in report_html(report_with_guests(8))
