@@ -6,7 +6,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact_rows import are_operations
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import ImpactRow
+from pveforensics.model import FailureHarm, ImpactRow
 from pveforensics.model.wording import list_guests, list_nodes
 
 _SENTENCES = {
@@ -43,6 +43,8 @@ def describe_without_guests(incident: AssessedIncident) -> str:
     failures = list(filter(is_failure, incident.view.findings))
     if failures and are_operations(failures):
         return "No guest downtime is logged for this incident."
+    if incident.view.head.traits.harm is FailureHarm.NONE and incident.view.head.class_ == "service_failure":
+        return "This failure does not affect running guests."
     if empty_nodes := incident.nodes_without_guests:
         return f"{list_nodes(empty_nodes)} hosted no guests, and no downtime is logged for the guests of other nodes."
     if unused := " or ".join(incident.storages_without_guests):

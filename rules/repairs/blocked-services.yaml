@@ -3,8 +3,10 @@ rules: [services-blocked]
 answers: [daemon-crashed, daemon-start-limit, unit-in-bad-state, ordering-cycle, perl-modules-broken, package-missing, broken-upgrade, proxy-without-certificate, guest-not-running]
 subject: "{part.fields.needs}"
 stage: quorum
-goal: Restore the Proxmox VE services[[ on {node}]]. Use the console if SSH refuses your key.
+goal: Restore the Proxmox VE services[[ on {node}]].
 cautions:
+  - text: Use the console if SSH refuses your key, because the authorized keys are in /etc/pve.
+    when: part.fields.unit=pve-cluster
   - text: Do not let apt remove proxmox-ve to resolve the conflict.
     when: part.fields.problem=package_unfinished|package_removed
 forbids:

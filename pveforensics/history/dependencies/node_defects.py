@@ -13,6 +13,7 @@ from pveforensics.model.dependencies import Defect, Resource, ResourceKind
 from pveforensics.timebase import SECOND, Instant
 
 _LAST_EPOCH_S = 1 << 33
+_CURRENT_S = 120
 
 
 class NodeFunction(StrEnum):
@@ -66,14 +67,21 @@ def last_boot_start(view: TimelineIndex, node: str) -> Instant | None:
 
 
 def listed_status(view: TimelineIndex, guest: Guest) -> str:
-    """Return the status of a guest in the guest list of its node, or the empty text."""
+    """Return the status of a guest when its node was collected, or the empty text."""
     kind = "pct_list" if guest.sid.startswith("ct:") else "qm_list"
     row = listing_of(view, guest.node, kind, "vmid").rows.get(guest.vmid)
-    return row["status"] if row else ""
+    if row is not None:
+        return row["status"]
+    # On a busy node, the list can time out while pvestatd still reports.
+    row = listing_of(view, guest.node, "guest_states", "vmid").rows.get(guest.vmid)
+    reported = epoch_time(row["time"]) if row else None
+    if row is None or reported is None or row.source.at is None:
+        return ""
+    return row["status"] if row.source.at.seconds_since(reported) <= _CURRENT_S else ""
 
 
 def locate_option(stanza: Stanza, key: str) -> dict[str, str]:
-    """Return the facts `iface`, `file` and `number` of an option. A section of a report has other line numbers."""
+    """Return the facts `iface`, `file` and `number` of an option. Pasted text has other line numbers."""
     line = stanza.line_of(key)
     if line is None or "etc/network/" not in line.path:
         return {"iface": stanza.name, "file": "/etc/network/interfaces"}

@@ -7,7 +7,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_config import Guest
 from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.cluster_config.interfaces import Subnet, network_of, parse_ip, parse_subnets
-from pveforensics.history.dependencies.listings import ListedRow
+from pveforensics.history.dependencies.listings import ListedRow, last_change_of
 from pveforensics.history.dependencies.node_defects import NodeDefect, NodeFunction
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.options import is_set
@@ -44,20 +44,35 @@ def subnet_of_name(view: TimelineIndex, node: str) -> Subnet | None:
 
 
 def _check_hosts_entry(view: TimelineIndex, node: str) -> NodeDefect | None:
-    """Return an entry for the node's name whose address is on none of its interfaces.
-
-    A missing entry proves nothing, because DNS may resolve the name. pmxcfs reports it if that fails too.
-    """
+    """Return an entry for the node's name whose address is on none of its interfaces, or the lack of any entry."""
     network = network_of(view, node)
     entries = hosts_entries(view, node, node)
     _, address = management_address(view, node)
+    if not entries:
+        return _find_missing_entry(view, node, address)
     is_current = any(parse_ip(entry["address"]) in network.live_ips for entry in entries)
-    if is_current or not entries or network.listing is None or parse_ip(address) not in network.live_ips:
+    if is_current or network.listing is None or parse_ip(address) not in network.live_ips:
         return None
     entry = entries[0]
     lines = distinct_lines(entry.line)
     facts = {"new_line": f"{address} {entry['names']}", "number": entry["line"]}
     return NodeDefect(DefectKind.MISMATCH, address, entry["address"], evidence=lines, problem="outdated", facts=facts)
+
+
+def _find_missing_entry(view: TimelineIndex, node: str, address: str) -> NodeDefect | None:
+    """Return the lack of an entry if pmxcfs failed on it or has not read the file yet. Otherwise, DNS has the name."""
+    files = [file for file in view.snapshots_of(node, "hosts")[-1:] if "is_cut" not in file.fields]
+    starts = view.events_of(node, "pmxcfs_started", "pmxcfs_start_failed")
+    last = next((start for start in reversed(starts) if start.fields.get("node")), None)
+    if not files or last is None or last.fields["node"] != node:
+        return None
+    edited = last_change_of(view, node, "etc/hosts")
+    has_failed = last.kind == "pmxcfs_start_failed"
+    if not has_failed and not (address and edited and last.at and last.at.us < edited.us):
+        return None
+    lines = files[0].evidence[:1] + (last.evidence[:1] if has_failed else ())
+    problem = "unresolved" if has_failed else "removed"
+    return NodeDefect(DefectKind.MISSING, f"{address} {node}".strip(), evidence=lines, problem=problem)
 
 
 def management_address(view: TimelineIndex, node: str) -> tuple[str, str]:

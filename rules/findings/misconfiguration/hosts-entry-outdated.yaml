@@ -1,21 +1,25 @@
 id: hosts-entry-outdated
 class: misconfiguration
-title: "/etc/hosts gives {node} the address {entry.fields.actual}, which it does not have"
-summary: "Line {entry.fields.number} of /etc/hosts resolves {node} to {entry.fields.actual}, but the address of the node is {entry.fields.expected}."
+title: "/etc/hosts[[ on {node}]] has no valid entry for the node"
+summary: "/etc/hosts[[ on {node}]] has {entry.fields.problem}."
+phrases:
+  entry.fields.problem:
+    outdated: "{entry.fields.actual} for the node instead of its address {entry.fields.expected}"
+    removed: "no entry for the node's name, which pve-cluster must resolve when it starts"
 check: "Address of each node in its /etc/hosts"
 course: fault
 kind: state
 headline:
   subject: "/etc/hosts[[ on {node}]]"
-  says: "gave the node the address {entry.fields.actual} instead of {entry.fields.expected}"
-  since: "has given the node the address {entry.fields.actual} instead of {entry.fields.expected}"
-  now: "gives the node the address {entry.fields.actual} instead of {entry.fields.expected}"
+  says: "had {entry.fields.problem}"
+  since: "has had {entry.fields.problem}"
+  now: "has {entry.fields.problem}"
 criticality: medium
-severity_reason: "the firewall, consoles and migrations use the address to which the node's name resolves"
+severity_reason: "pmxcfs, the firewall and migrations use the address to which the node's name resolves"
 confidence: 0.95
 per: node
 find:
-  - {as: entry, state: node.misaddressed, on: same}
+  - {as: entry, state: node.misaddressed, where: {problem: [outdated, removed]}, on: same}
 diagnose:
   - text: "Compare the address of the name with those of the interfaces"
     on: "{node}"

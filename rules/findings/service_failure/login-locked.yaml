@@ -22,6 +22,7 @@ headline:
   now: "cannot log in[[ to {node}]]"
   because: "{lock.fields.problem}"
   lead: "The login is refused even with the correct password."
+impact: {harm: none}
 criticality: medium
 severity_reason: "this user cannot manage the node"
 confidence: 0.95

@@ -35,7 +35,7 @@ headline:
   consequence: "[[The apt hook {part.fields.hook} edits it.]][[ {guests} did not start.]]"
   reason: "{part.fields.problem}[[ on {elsewhere}]]"
   weight: 20
-impact: {effect: down, text: "Not started at boot", interrupts: cluster}
+impact: {effect: down, text: "Not started at boot", interrupts: cluster, harm: none}
 criticality: high
 severity_reason: "the node cannot be managed, or does not start its guests"
 criticality_when:

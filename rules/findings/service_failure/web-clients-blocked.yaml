@@ -17,7 +17,7 @@ headline:
   now: "is unreachable[[ from {block.fields.expected}]]"
   because: "{block.fields.problem}"
   lead: "[[The last requests to the web interface came from {block.fields.expected}.]]"
-impact: {interrupts: cluster}
+impact: {interrupts: cluster, harm: none}
 criticality: medium
 severity_reason: "the people who last managed the node can no longer reach it"
 confidence: 0.9

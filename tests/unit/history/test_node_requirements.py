@@ -81,7 +81,9 @@ def report_on(folder, changes):
     files["collect/manifest.tsv"] = manifest(*rows)
     write_tree({f"oak/{path}": text.encode() for path, text in files.items()}, folder)
     for path in files:
-        modified = epoch("10:00:00" if path.endswith(".fw") else "08:00:00" if path.startswith("etc/") else "10:29:00")
+        modified = epoch(
+            "10:00:00" if path.endswith((".fw", "hosts")) else "08:00:00" if path.startswith("etc/") else "10:29:00"
+        )
         os.utime(folder / "oak" / path, (modified, modified))
     case = analyze([str(folder)], PACK)
     assert find_contradictions(case) == []
@@ -275,3 +277,17 @@ def test_an_all_clear_states_its_scope(tmp_path):
     assert facts["working"].answer == "The guest that should be running, bridges and services."
     assert facts["not_checked"].answer.startswith("Storages, the gateway, the time source, package files, the inside")
     assert facts["not_checked"].detail == "The firewall of oak admits the web interface only from 10.0.0.0/24."
+
+
+def test_a_hosts_entry_that_was_removed_after_the_boot_is_a_risk(tmp_path):
+    start = "09:00:10 pmxcfs[9]: [main] notice: resolved node name 'oak' to '10.0.0.11' for default node IP address"
+    case = report_on(tmp_path, logged(start) | {"etc/hosts": "127.0.0.1 localhost\n10.0.0.5 nas\n"})
+    assert case.summary.status == "no_failure"
+    assert "no entry for the node's name" in case.summary.headline
+
+
+@pytest.mark.parametrize(("reported", "affected"), [("10:28:50", ["ct:200"]), ("09:30:00", [])])
+def test_a_current_report_of_pvestatd_replaces_a_guest_list_that_timed_out(tmp_path, reported, affected):
+    changes = command("pct list", "") | command("ip neigh", "10.0.0.1 dev vmbr0 FAILED\n")
+    changes |= query("guest_states", {"vmid": 200, "type": "ct", "status": "running", "time": epoch(reported)})
+    assert [row.guest for row in report_on(tmp_path, changes).impact] == affected
