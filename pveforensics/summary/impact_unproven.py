@@ -43,7 +43,8 @@ def describe_without_guests(incident: AssessedIncident) -> str:
     failures = list(filter(is_failure, incident.view.findings))
     if failures and are_operations(failures):
         return "No guest downtime is logged for this incident."
-    if incident.view.head.traits.harm is FailureHarm.NONE and incident.view.head.class_ == "service_failure":
+    are_services = {failure.class_ for failure in failures} == {"service_failure"}
+    if are_services and incident.view.head.traits.harm is FailureHarm.NONE:
         return "This failure does not affect running guests."
     if empty_nodes := incident.nodes_without_guests:
         return f"{list_nodes(empty_nodes)} hosted no guests, and no downtime is logged for the guests of other nodes."

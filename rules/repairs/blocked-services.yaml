@@ -1,52 +1,14 @@
 id: blocked-services
 rules: [services-blocked]
-answers: [daemon-crashed, daemon-start-limit, unit-in-bad-state, ordering-cycle, perl-modules-broken, package-missing, broken-upgrade, proxy-without-certificate, guest-not-running]
+unless: part.fields.problem=package_unfinished|package_removed|file_modified|file_missing
+answers: [daemon-crashed, daemon-start-limit, unit-in-bad-state, ordering-cycle, pmxcfs-not-running, proxy-without-certificate, guest-not-running]
 subject: "{part.fields.needs}"
 stage: quorum
 goal: Restore the Proxmox VE services[[ on {node}]].
 cautions:
   - text: Use the console if SSH refuses your key, because the authorized keys are in /etc/pve.
     when: part.fields.unit=pve-cluster
-  - text: Do not let apt remove proxmox-ve to resolve the conflict.
-    when: part.fields.problem=package_unfinished|package_removed
-forbids:
-  - {text: apt-get install -f, when: part.fields.problem=package_unfinished|package_removed}
 steps:
-  - role: change
-    when: part.fields.problem=package_unfinished
-    text: Complete the installation of {part.fields.package}[[, which needs {part.fields.lacks}]]. Move any running HA guests off the node first, because this can restart the cluster services.
-    on: "{node}"
-    command: ["dpkg --configure -a || true", apt-get update, apt-get --no-remove -f install]
-  - role: change
-    when: part.fields.problem=package_removed
-    text: Install {part.fields.package} again.
-    on: "{node}"
-    command: apt-get --no-remove install proxmox-ve {part.fields.package}
-  - role: verify
-    when: part.fields.problem=package_unfinished|package_removed
-    text: Verify that all packages are configured.
-    on: "{node}"
-    command: dpkg --audit
-    expect: no output.
-    otherwise: Correct the package repositories[[, or return to the previous version with `apt-get install {part.fields.package}={part.fields.old}`]].
-
-  - role: change
-    when: part.fields.hook
-    text: Move the apt hook aside, because it would edit {part.fields.name} again.
-    on: "{node}"
-    command: mv --backup=numbered {part.fields.hook} /root/
-  - role: change
-    when: part.fields.problem=file_modified|file_missing
-    text: Restore {part.fields.file} from its package. This discards all edits to the files of that package.
-    on: "{node}"
-    command: apt-get --no-remove install --reinstall {part.fields.package}
-  - role: verify
-    when: part.fields.problem=file_modified|file_missing
-    text: Verify the file, and then reload the web interface without the browser's cache.
-    on: "{node}"
-    command: dpkg --verify {part.fields.package}
-    expect: "{part.fields.name} is not listed."
-
   - role: change
     when: part.fields.problem=masked|disabled
     text: Enable {part.fields.unit}, unless it was turned off for work that is still in progress.
@@ -109,28 +71,13 @@ steps:
     on: "{node}"
     command: systemctl restart pveproxy
 
-  - role: change
-    when: part.fields.startable
-    text: Start the services that are not running.
-    on: "{node}"
-    command: systemctl reset-failed {part.words.units}; systemctl start {part.words.startable}
-  - role: verify
-    when: part.fields.startable
-    text: Verify the services.
-    on: "{node}"
-    command: systemctl is-active {part.words.startable}
-    expect: "`active` for each service."
-    otherwise: Stop, and collect again. The journal then has the reason.
+  - {include: start-unblocked-units}
   - role: verify
     when: part.fields.problem=certificate|key
     text: Verify that the web interface accepts connections.
     on: "{node}"
     command: true | timeout 10 openssl s_client -brief -connect localhost:8006
     expect: "`CONNECTION ESTABLISHED`."
-afterward:
-  - text: Shut down the guests[[ of {node}]] before the next reboot, because pve-guests is not active to do so.
-    when: guests
-    unless: part.fields.problem=waiting
 examples:
   - name: the proxy is masked
     base: masked-proxy

@@ -4,13 +4,16 @@ rules: [services-blocked]
 sentences:
   - role: trigger
     text: "[[{failure.at}, ]]{failure} because {because}."
-    covers: [perl-modules-broken, package-missing, broken-upgrade, proxy-without-certificate, ordering-cycle, unit-in-bad-state]
+    covers: [proxy-without-certificate, ordering-cycle, unit-in-bad-state]
+  - text: "Without a working {part.fields.package}, the programs of Proxmox VE do not load."
+    when: part.fields.units
+    covers: [perl-modules-broken, package-missing, broken-upgrade]
   - text: "The upgrade from version {part.fields.old} was not completed[[, and the package needs {part.fields.lacks}]]."
     when: part.fields.problem=package_unfinished
   - text: "{part.fields.file} has a syntax error near line {part.fields.number}, so browsers show a blank page."
     when: part.fields.problem=file_modified
   - text: "The apt hook {part.fields.hook} edits this file after package installations."
-  - text: "{part.fields.cycle} are each ordered after one another, so systemd had to skip one of them."
+  - text: "{part.fields.cycle} wait for each other at boot, so systemd had to skip one of them."
   - text: "Line {part.fields.number} of {part.fields.file} adds the dependency on {part.fields.other}."
   - role: effect
     text: "As a result, {part.words.units} {part.words.units:is|are} not running."

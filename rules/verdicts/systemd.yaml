@@ -100,4 +100,5 @@
   verdict: harmless
 - kinds: [udev.queue_timeout, udev.slow_program]
   verdict: trouble
+  rules: [base-service-failed]
   diagnose: [failed-units, journal]

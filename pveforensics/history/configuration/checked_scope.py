@@ -2,7 +2,8 @@
 
 from collections.abc import Callable, Iterator, Mapping
 
-from pveforensics.history.cluster_config import Configuration
+from pveforensics.history.cluster_config import Configuration, Guest
+from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.cluster_config.interfaces import network_of
 from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.dependencies.node_defects import listed_status
@@ -18,26 +19,33 @@ from pveforensics.model.scope import CheckedArea, CheckedScope, FirewallLimit
 def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScope:
     """Return the areas that work on every node of the bundle, and those that some node does not show."""
     results = {area: {check(view, node) for node in view.nodes} or {None} for area, check in _CHECKS.items()}
-    results[CheckedArea.STORAGES] = {_are_storages_active(configuration, node) for node in view.nodes} or {None}
-    guests = [guest for guest in configuration.guests.values() if not guest.template]
-    under_ha = configuration.sids_to_keep_running
-    expected = (guest for guest in guests if is_set(guest.options, "onboot") or guest.sid in under_ha)
-    statuses = [listed_status(view, guest) for guest in expected]
-    is_listed = configuration.whole or bool(guests)
-    results[CheckedArea.GUESTS] = (
-        {status == "running" if status else None for status in statuses} if is_listed else {None}
-    )
-    modified = {row["path"] for dump in view.dumps("package_files") for row in dump.rows if _is_program_file(row)}
+    statuses = [listed_status(view, guest) for guest in _guests_that_should_run(configuration)]
+    results[CheckedArea.GUESTS] = {status == "running" if status else None for status in statuses}
+    if not configuration.whole and not configuration.guests:
+        results[CheckedArea.GUESTS] = {None}
     return CheckedScope(
         working=tuple(area for area in CheckedArea if results[area] == {True}),
         unchecked=tuple(area for area in CheckedArea if None in results[area]),
         running_guests=statuses.count("running"),
-        modified_files=tuple(sorted(modified)),
+        modified_files=_modified_files(view),
         firewall=next(_firewall_limits(view), None),
     )
 
 
-def _are_storages_active(configuration: Configuration, node: str) -> bool | None:
+def _guests_that_should_run(configuration: Configuration) -> Iterator[Guest]:
+    for guest in configuration.guests.values():
+        starts_at_boot = is_set(guest.options, "onboot") and not configuration.is_under_ha(guest.sid)
+        if not guest.template and (starts_at_boot or guest.sid in configuration.sids_to_keep_running):
+            yield guest
+
+
+def _modified_files(view: TimelineIndex) -> tuple[str, ...]:
+    rows = (row for dump in view.dumps("package_files") for row in dump.rows)
+    return tuple(sorted({row["path"] for row in rows if _is_program_file(row)}))
+
+
+def _are_storages_active(view: TimelineIndex, node: str) -> bool | None:
+    configuration = configuration_of_view(view)
     enabled = (
         each for each in (configuration.storages or {}).values() if each.is_usable_on(node) and not each.disabled
     )
@@ -74,6 +82,7 @@ def _is_program_file(row: Mapping[str, str]) -> bool:
 
 
 _CHECKS: Mapping[CheckedArea, Callable[[TimelineIndex, str], bool | None]] = {
+    CheckedArea.STORAGES: _are_storages_active,
     CheckedArea.BRIDGES: _are_bridges_connected,
     CheckedArea.GATEWAY: is_gateway_responding,
     CheckedArea.SERVICES: _are_services_running,

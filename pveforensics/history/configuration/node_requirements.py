@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.by_node import first_lines
 from pveforensics.history.cluster_config import Configuration, Guest
 from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.dependencies.node_defects import NodeDefect, NodeFunction, last_boot_start, listed_status
@@ -62,22 +63,16 @@ def _lost_network(view: TimelineIndex, node: str, guests: Sequence[Guest]) -> It
     broken = dependencies_of_view(view).unmet(NodeFunction.NETWORK.on(node))
     if not broken:
         yield from (_as_state("without_time", *found) for found in _find_defects(view, NodeFunction.CLOCK.on(node)))
-    for unmet in broken:
-        if unmet.resource.kind is ResourceKind.NIC and unmet.defect.actual == "NO-CARRIER":
-            yield from _lost_carrier(view, unmet, guests)
+    for port in (unmet for unmet in broken if unmet.resource.kind is ResourceKind.NIC):
+        if port.defect.actual == "NO-CARRIER":
+            yield from _lost_carrier(view, port, guests)
             return
-        if (
-            unmet.resource.kind is ResourceKind.NIC
-            and len(unmet.chain) > 1
-            and unmet.defect.kind is not DefectKind.DOWN
-        ):
+        if len(port.chain) > 1 and port.defect.kind is not DefectKind.DOWN:
             return  # The bridge that lacks this port has a state of its own.
+    clustered = "yes" if node in view.numbered else ""
     for unmet, defect in _find_defects(view, NodeFunction.NETWORK.on(node)):
-        running = (guest for guest in guests if defect.problem == "silent" and listed_status(view, guest) == "running")
-        behind = (guest.sid for guest in running if _uses_gateway(guest, defect.facts["gateway"]))
-        yield _as_state(
-            "without_route", unmet, defect, sids=" ".join(behind), clustered="yes" if node in view.numbered else ""
-        )
+        behind = _guests_behind(view, guests, defect.facts["gateway"]) if defect.problem == "silent" else ()
+        yield _as_state("without_route", unmet, defect, sids=" ".join(behind), clustered=clustered)
 
 
 def _lost_carrier(view: TimelineIndex, unmet: UnmetRequirement, guests: Sequence[Guest]) -> Iterator[Interval]:
@@ -93,9 +88,12 @@ def _lost_carrier(view: TimelineIndex, unmet: UnmetRequirement, guests: Sequence
         yield _as_state("without_route", unmet, defect, port=port.name)
 
 
-def _uses_gateway(guest: Guest, gateway: str) -> bool:
-    nics = (parse_properties(value) for key, value in guest.options.items() if key.startswith(("net", "ipconfig")))
-    return any(gateway in (nic.get("gw"), nic.get("gw6")) for nic in nics)
+def _guests_behind(view: TimelineIndex, guests: Sequence[Guest], gateway: str) -> Iterator[str]:
+    """Yield the running guests whose configuration has a gateway. Most VMs set theirs inside."""
+    for guest in guests:
+        nics = (parse_properties(value) for key, value in guest.options.items() if key.startswith(("net", "ipconfig")))
+        if any(gateway in (nic.get("gw"), nic.get("gw6")) for nic in nics) and listed_status(view, guest) == "running":
+            yield guest.sid
 
 
 def _blocked_services(
@@ -104,25 +102,38 @@ def _blocked_services(
     """Yield `services_blocked` for each broken part, named after the most visible function that needs it."""
     unstarted = _unstarted_guests(view, node, guests)
     functions = [function for function, unit in UNIT_OF_FUNCTION.items() if unit != AUTOSTART or unstarted]
-    defects = (found for function in functions for found in _find_defects(view, function.on(node)))
-    for (unmet, defect), *_ in group_by_key((found[0].resource, found) for found in defects).values():
-        units = _units_kept_down(view, unmet.resource)
-        logged = [outages[subject] for unit in units if (subject := f"service:{unit}@{node}") in outages]
-        services = [resource.name for resource in unmet.resources if resource.kind is ResourceKind.SERVICE]
-        state = _as_state(
-            "services_blocked",
-            unmet,
-            defect,
-            function=unmet.user.name,
-            unit=services[-1],
-            units=" ".join(units),
-            startable=" ".join(unit for unit in units if unit != AUTOSTART),
-            sids=" ".join(unstarted) if AUTOSTART in units else "",
-        )
-        start = _first_failure(view, node, units, logged) if units else defect.since
-        failures = (line for outage in logged[:1] for line in outage.evidence[:1])
-        status = listed_service(view, node, services[-1]).evidence if units else ()
-        yield replace(state, start=start, evidence=distinct_lines(*state.evidence, *status, *failures))
+    states: dict[Resource, Interval] = {}
+    for function in functions:
+        for unmet, defect in _find_defects(view, function.on(node)):
+            if unmet.resource not in states:
+                state = _as_state("services_blocked", unmet, defect, function=function.value)
+                states[unmet.resource] = _with_affected_units(view, state, unmet, unstarted, outages)
+    yield from states.values()
+
+
+def _with_affected_units(
+    view: TimelineIndex,
+    state: Interval,
+    unmet: UnmetRequirement,
+    unstarted: Sequence[str],
+    outages: Mapping[str, Interval],
+) -> Interval:
+    """Return the state of a broken part with the `unit` right above it, and the `units` and guests that it keeps down."""
+    node = state.node
+    lowest = next(resource.name for resource in reversed(unmet.resources) if resource.kind is ResourceKind.SERVICE)
+    units = _units_kept_down(view, unmet.resource)
+    fields = {
+        **state.fields,
+        "unit": lowest,
+        "units": " ".join(units),
+        "startable": " ".join(unit for unit in units if unit != AUTOSTART),
+        "sids": " ".join(unstarted) if AUTOSTART in units else "",
+    }
+    if not units:
+        return replace(state, fields=fields)
+    logged = [outages[subject] for unit in units if (subject := f"service:{unit}@{node}") in outages]
+    lines = distinct_lines(*state.evidence, *listed_service(view, node, lowest).evidence, *first_lines(logged, 1))
+    return replace(state, start=_first_failure(view, node, units, logged), fields=fields, evidence=lines)
 
 
 def _units_kept_down(view: TimelineIndex, part: Resource) -> list[str]:
@@ -132,7 +143,9 @@ def _units_kept_down(view: TimelineIndex, part: Resource) -> list[str]:
     for unit in SERVICES:
         service = Resource(ResourceKind.SERVICE, unit, part.node)
         listed = listed_service(view, part.node, unit)
-        is_turned_off = listed.startup in ("disabled", "masked") and part.name != f"{unit}.service"
+        # The removal of a package can mask its units.
+        is_own_fault = part.name == f"{unit}.service" or (listed.startup, part.kind) == ("masked", ResourceKind.PACKAGE)
+        is_turned_off = listed.startup in ("disabled", "masked") and not is_own_fault
         if not listed.is_down or is_turned_off:
             continue
         if service == part or any(unmet.resource == part for unmet in dependencies.unmet(service)):
@@ -146,7 +159,11 @@ def _first_failure(view: TimelineIndex, node: str, units: Sequence[str], logged:
     times = [outage.start for outage in logged]
     for unit in units:
         # systemd forgets when a masked or disabled unit stopped.
-        stops = [at for at, _ in view.events_with(node, "unit", unit, "service.stopped")[-1:]]
+        stops = (
+            at
+            for name in (unit, f"{unit}.service")
+            for at, _ in view.events_with(node, "unit", name, "service.stopped")
+        )
         times.append(listed_service(view, node, unit).since or max(filter(None, (booted, *stops)), default=None))
     return min(filter(None, times), default=None)
 

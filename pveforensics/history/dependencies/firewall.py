@@ -110,9 +110,11 @@ def _concerns_port(rule: Mapping[str, str], port: int) -> bool:
 
 def firewall_of(view: TimelineIndex, node: str, local_network: Subnet | None) -> HostFirewall | None:
     """Return the firewall of a node, or None if it is off or its configuration was not collected in full."""
-    dumps = view.snapshots_of(node, "firewall_config")
-    cluster = next((dump for dump in dumps if dump.fields["scope"] == "cluster"), None)
-    host = next((dump for dump in dumps if (dump.fields["scope"], dump.fields["owner"]) == ("host", node)), None)
+    dumps = {
+        dump.fields["scope"]: dump for dump in view.snapshots_of(node, "firewall_config") if _applies_to(dump, node)
+    }
+    cluster = dumps.get("cluster")
+    host = dumps.get("host")
     if cluster is None or _enable_option(cluster) in ("", "0") or (host and _enable_option(host) == "0"):
         return None
     if any(row["state"] == "stopped" for row, _ in newest_rows(view, node, "firewall_status")):
@@ -125,6 +127,10 @@ def firewall_of(view: TimelineIndex, node: str, local_network: Subnet | None) ->
             return None
         lines += [FirewallLine(row, path, lines_of_rows(dump, row)) for row in dump.rows]
     return HostFirewall(lines, local_network)
+
+
+def _applies_to(dump: Snapshot, node: str) -> bool:
+    return dump.fields["scope"] == "cluster" or dump.fields["owner"] == node
 
 
 def _enable_option(dump: Snapshot) -> str:

@@ -23,7 +23,7 @@ find:
 diagnose:
   - text: "Compare the address of the name with those of the interfaces"
     on: "{node}"
-    command: "hostname --ip-address; ip -br address"
+    command: "getent hosts {node}; ip -br address"
 why: |
   pmxcfs resolves the name of its node when it starts. Other nodes connect to that address, and the firewall admits its subnet.
 not_to_confuse:

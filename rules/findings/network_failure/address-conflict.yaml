@@ -6,7 +6,7 @@ check: "Unique addresses of running guests and nodes"
 course: fault
 kind: state
 phrases:
-  use.fields.owner: {guest: "they use", node: "node {use.fields.actual} uses"}
+  use.fields.owner: {guest: "the guests use", node: "node {use.fields.actual} uses"}
 headline:
   subject: "{guests}"
   says: "was not reliably reachable"
@@ -30,7 +30,7 @@ find:
 diagnose:
   - text: "List the configurations that have the address"
     on: "{node}"
-    command: "grep -riwF --include='*.conf' {use.fields.address} /etc/pve/nodes"
+    command: "grep -s -i -w -F {use.fields.address} /etc/pve/nodes/*/*/*.conf"
 why: |
   A clone or a restored backup keeps the static IP address of the original. A restore also keeps the MAC address,
   unless the option “Unique” is set.

@@ -9,7 +9,7 @@ headline:
   says: "lost access to its guests"
   since: "has had no access to its guests"
   now: "has no access to its guests"
-  because: "their configurations remain under its old hostname {renamed.fields.former}"
+  because: "the configurations remain under its old hostname {renamed.fields.former}"
   lead: "The node was renamed to {renamed.fields.actual} and no longer reads /etc/pve/nodes/{renamed.fields.former}."
   reason: "node {renamed.fields.former} was renamed to {renamed.fields.actual}"
   weight: 20
