@@ -10,16 +10,22 @@ import re
 import sqlite3
 import struct
 import tomllib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing
 from email.message import EmailMessage
 from pathlib import Path
 
 import saved_ways
+from broken_references import files_after
 from compose import SCENARIOS
+from query_outputs import query_output
 from test_config_db import EPOCH, SCHEMA
 from test_every_reader import SAMPLES
 from test_settings import COROSYNC
+
+from pveforensics.resources import read_table
+from pveforensics.sources.documents.baseline import StoredFile, write_baseline
+from pveforensics.sources.documents.dumps import queries
 
 READER_TESTS = Path(__file__).parents[1] / "unit" / "sources"
 _SHORTEST, _LONGEST = 30, 6_000
@@ -97,6 +103,34 @@ def incidents() -> Iterator[bytes]:
     """Yield the files of each composed cluster as one input."""
     for compose in SCENARIOS.values():
         yield NEXT_FILE.join(named(path, data) for path, data in compose().files.items())
+
+
+def joined(files: Mapping[str, str]) -> bytes:
+    """Return several text files as one input."""
+    return NEXT_FILE.join(named(path, text.encode()) for path, text in files.items())
+
+
+def node_states() -> Iterator[bytes]:
+    """Yield the output of every query, and the other files that show what a node has or once had."""
+    files = files_after()
+    for kind, columns in read_table(queries.__file__, "queries.toml")["columns"].items():
+        rows = [dict.fromkeys(columns.split(), value) for value in ("101", "/etc/a", "missing")]
+        yield named(f"oak/commands/{kind.replace('_', '-')}.txt", query_output("oak", kind, rows).encode())
+    files["oak/etc/network/interfaces.new"] = files["oak/etc/network/interfaces"].replace("eno1", "eno2")
+    files["oak/ip-route.txt"] = "default via 192.0.2.9 dev vmbr0\n192.0.2.0/24 dev vmbr0 scope link src 192.0.2.1\n"
+    files["oak/ip-neighbors.txt"] = "192.0.2.9 dev vmbr0 FAILED\n192.0.2.8 dev vmbr0 lladdr 02:00:00:00:00:08 STALE\n"
+    files["oak/etc/default/pveproxy"] = 'ALLOW_FROM="192.0.2.1-192.0.2.5,10.0.0.0/8"\nDENY_FROM="all"\nPOLICY="allow"\n'
+    files["oak/etc/default/grub.dpkg-old"] = 'GRUB_DEFAULT=0\nGRUB_CMDLINE_LINUX_DEFAULT="quiet intel_iommu=on"\n'
+    yield from (named(path, text.encode()) for path, text in files.items())
+
+
+def baselines() -> Iterator[bytes]:
+    """Yield a baseline without its checksum."""
+    files = [
+        StoredFile("/etc/pve/qemu-server/101.conf", "", 1777800000, {("guest:vm:101", "net0"): "virtio,bridge=vmbr0"}),
+        StoredFile("/etc/network/interfaces", "oak", 0, {("interface:vmbr0", "address"): "192.0.2.7/24"}),
+    ]
+    yield write_baseline(files, 1777800000, 1777850000).rpartition(b"# sha256")[0]
 
 
 def login_records() -> Iterator[bytes]:

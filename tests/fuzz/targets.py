@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import contextlib
 import gzip
+import hashlib
 import os
 import random
 import sys
@@ -20,17 +22,21 @@ sys.path[:0] = [str(ROOT / folder) for folder in PYTEST["pythonpath"]]
 import composed
 import journal_files
 import samples
+from broken_references import files_after
 
+from pveforensics.authoring.run_examples import example_files
 from pveforensics.bundle.limits import ExpansionMeter, Limits
 from pveforensics.bundle.member import StreamPlace
 from pveforensics.bundle.stream import StreamReader
 from pveforensics.bundle.unpack import ReadingRecord, unpack
 from pveforensics.case.document import document_json, load_document, make_document
 from pveforensics.case.restore import restore_case
+from pveforensics.clocks.dating.window import parse_incident_time
 from pveforensics.clocks.sample_times import make_metric_store
+from pveforensics.common.raw_lines import shown_line, shown_part
 from pveforensics.errors import InputError, UsageError
 from pveforensics.history.tracker_runs import STRICT
-from pveforensics.model import BundleInfo, cite_sample
+from pveforensics.model import BundleInfo, WallClock, cite_sample
 from pveforensics.pipeline import make_case
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
@@ -45,6 +51,7 @@ from pveforensics.sources.logs.scan import make_matcher, scan_log
 from pveforensics.sources.members import MadeMember
 from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import NodeNames, ScannedLog
+from pveforensics.timebase import Instant
 
 PACK = load_pack()
 SIGNATURES = PACK.signatures
@@ -179,6 +186,30 @@ def incident(data: bytes) -> None:
     _analyze(files)
 
 
+def node_state(data: bytes) -> None:
+    """A named file of a node with unmet requirements, which reaches the diagnosis, the changes and the repairs."""
+    _analyze({path: text.encode() for path, text in files_after().items()} | named_file(data))
+
+
+def baseline(data: bytes) -> None:
+    """A baseline whose checksum is right, as chance would never make it."""
+    checksum = f"# sha256 {hashlib.sha256(data).hexdigest()}\n".encode()
+    node_state(samples.named("oak/20260503T000000Z.baseline", data + checksum))
+
+
+def quoted_lines(data: bytes) -> None:
+    """Any line can be quoted, whole or in part."""
+    for line in data.decode("utf-8", "replace").splitlines():
+        assert bool(shown_line(line)) == bool(line)
+        shown_part(line[len(line) // 2 :], line)
+
+
+def typed_time(data: bytes) -> None:
+    """A time from the command line or the upload form is read or refused."""
+    with contextlib.suppress(UsageError):
+        parse_incident_time(data.decode("utf-8", "replace"), Instant(1_773_450_000_000_000), WallClock("Europe/Berlin"))
+
+
 def _analyze(files: dict[str, bytes]) -> None:
     """Run every stage and write every output. The stored JSON report must open again."""
     sources = _read_files(files)
@@ -249,6 +280,19 @@ def _analysis_seeds() -> Iterator[bytes]:
     yield from (samples.named("alpha/var/log/daemon.log", log) for log in _sample_logs(28, 7))
 
 
+def _diagnosis_seeds() -> Iterator[bytes]:
+    """Yield the examples of the rules that read a query or the state of the network."""
+    for example in (example for rule in PACK.rules for example in rule.examples if example.fires):
+        files = example_files(example, PACK)
+        if any("] query " in text or "/ip-" in path or path.endswith(".fw") for path, text in files.items()):
+            yield samples.joined(files)
+
+
+def _time_seeds() -> Iterator[bytes]:
+    yield from (b"last Friday 10pm CET", b"03.12.2026 9.52", b"14 Mar 02:16 (01:16 UTC)", b"2 days ago 22:00 UTC+5:30")
+    yield from (b"-1h30m", b"2026-03-14T02:16:05.5-05:00", b"@1773450000", b"Dec 25 22h30 Asia/Tokyo")
+
+
 class Target(NamedTuple):
     """A check that must hold for any bytes, and the valid inputs that the fuzzer begins with."""
 
@@ -273,6 +317,12 @@ TARGETS = {
     "database": Target(database, samples.databases),
     "analysis": Target(analysis, _analysis_seeds),
     "incident": Target(incident, samples.incidents),
+    "state_file": Target(document, samples.node_states),
+    "node_state": Target(node_state, samples.node_states),
+    "diagnosis": Target(incident, _diagnosis_seeds),
+    "baseline": Target(baseline, samples.baselines),
+    "quoted_lines": Target(quoted_lines, _line_seeds),
+    "typed_time": Target(typed_time, _time_seeds),
 }
 
 

@@ -15,7 +15,15 @@ from pveforensics.sources.saved_text.workbooks import sheets_of_workbook
 
 SEED = 1
 USUAL_ROUNDS = 100
-ROUNDS = {"analysis": 15, "incident": 5, "document": 400, "saved_text": 200}
+ROUNDS = {
+    "analysis": 15,
+    "incident": 5,
+    "document": 400,
+    "saved_text": 200,
+    "node_state": 2,
+    "diagnosis": 2,
+    "baseline": 1,
+}
 """The number of damaged inputs. It is counted and not timed, so that every machine tries the same ones."""
 
 

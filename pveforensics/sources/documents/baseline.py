@@ -17,6 +17,7 @@ STORED = re.compile(r"(?:^|/)\d{8}T\d{6}Z\.baseline$")
 
 _TITLE = "# Configuration baseline"
 _PERIOD = re.compile(r"# seen from (?P<first>\d{1,11}) to (?P<last>\d{1,11})", re.ASCII)
+_ROW = re.compile(r"file(?:\t[^\t]*){2}\t-?[0-9]+|set(?:\t[^\t]*){3}")
 _CONTROL = re.compile(r"[\x00-\x1f]")
 
 
@@ -67,7 +68,7 @@ def _read(page: DocumentPage) -> DocumentReading:
     content = page.data[: -len(_trailer(b""))]
     lines = content.decode(errors="replace").split("\n")[:-1]
     period = _PERIOD.fullmatch("".join(lines[2:3]))
-    if period is None or not page.data.endswith(_trailer(content)):
+    if period is None or not page.data.endswith(_trailer(content)) or not all(map(_ROW.fullmatch, lines[3:])):
         return DocumentReading(problems=("the baseline is damaged, so it was not used",))
     rows = tuple(_parse_row(number, line) for number, line in enumerate(lines[3:], 4))
     return DocumentReading(snapshots=(UndatedSnapshot(KIND, 1, _TITLE, fields=period.groupdict(), rows=rows),))
