@@ -122,7 +122,9 @@ def _collect_from_columns(kind: str, row: Mapping[str, str], collector: Collecto
     columns = FORMS["columns"].get(kind, {})
     is_device = row.get("path", "").startswith("/dev/")
     for column, value in row.items():
-        if column in columns and not is_device:
+        if kind == "unit_properties" and column == "text":
+            continue  # The line is cut, and the start of `pveproxy.service` would be taken for a domain.
+        if columns.get(column) and not is_device:
             collector.add(columns[column], mask_secrets(value))
         collector.read_field("" if column in columns else column, value)
     section = row.get("section", "")

@@ -24,7 +24,7 @@ from test_every_reader import SAMPLES
 from test_settings import COROSYNC
 
 from pveforensics.resources import read_table
-from pveforensics.sources.documents.baseline import StoredFile, write_baseline
+from pveforensics.sources.documents.baseline import BaselineFile, write_baseline
 from pveforensics.sources.documents.dumps import queries
 
 READER_TESTS = Path(__file__).parents[1] / "unit" / "sources"
@@ -127,8 +127,10 @@ def node_states() -> Iterator[bytes]:
 def baselines() -> Iterator[bytes]:
     """Yield a baseline without its checksum."""
     files = [
-        StoredFile("/etc/pve/qemu-server/101.conf", "", 1777800000, {("guest:vm:101", "net0"): "virtio,bridge=vmbr0"}),
-        StoredFile("/etc/network/interfaces", "oak", 0, {("interface:vmbr0", "address"): "192.0.2.7/24"}),
+        BaselineFile(
+            "/etc/pve/qemu-server/101.conf", "", 1777800000, {("guest:vm:101", "net0"): "virtio,bridge=vmbr0"}
+        ),
+        BaselineFile("/etc/network/interfaces", "oak", 0, {("interface:vmbr0", "address"): "192.0.2.7/24"}),
     ]
     yield write_baseline(files, 1777800000, 1777850000).rpartition(b"# sha256")[0]
 

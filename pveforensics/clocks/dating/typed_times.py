@@ -164,15 +164,21 @@ def _read_date_and_clock(text: str, stated: TypedTime) -> TypedTime:
     from dateutil import parser  # noqa: PLC0415 - most runs have no window
 
     # Of a part that is stated twice, dateutil would silently drop one.
-    if _NUMERIC_DATE.search(text) or _ZONE.search(text) or _WEEKDAY.search(text) or _TWO_CLOCKS.search(text):
+    if any(pattern.search(text) for pattern in (_NUMERIC_DATE, _ZONE, _WEEKDAY, _TWO_CLOCKS)):
         raise ValueError(text)
     # A part is stated if it does not follow the default.
     one, other = (parser.parse(text, default=default) for default in _DEFAULTS)
     year = one.year if one.year == other.year else None
     month = one.month if one.month == other.month else None
     day = one.day if one.day == other.day else None
-    has_gap = (year and not month) or (month and not day and _HAS_CLOCK.search(text))
-    names_two_days = stated.days_back is not None and (month or day)
-    if has_gap or names_two_days or one.year < _EARLIEST_YEAR:
+    typed = stated._replace(time=one.time(), year=year, month=month, day=day)
+    if one.year < _EARLIEST_YEAR or not _names_one_day(typed, has_clock=_HAS_CLOCK.search(text) is not None):
         raise ValueError(text)
-    return stated._replace(time=one.time(), year=year, month=month, day=day)
+    return typed
+
+
+def _names_one_day(typed: TypedTime, *, has_clock: bool) -> bool:
+    """Return whether the parts of a date fit together, unlike `2026`, `December 12:00` or `yesterday 3 May`."""
+    has_gap = (typed.year and not typed.month) or (typed.month and not typed.day and has_clock)
+    names_two_days = typed.days_back is not None and (typed.month or typed.day)
+    return not has_gap and not names_two_days

@@ -147,6 +147,7 @@ def _heading(text: str) -> tuple[str, ...]:
     parts = text.split()
     if (
         parts[:1] != ["NAME"]
+        or "MAJ:MIN" in parts  # This is lsblk, which also has TYPE and MOUNTPOINT.
         or not all(map(_COLUMN.fullmatch, parts))
         or not any(word.lower() in COLUMNS for word in parts)
     ):

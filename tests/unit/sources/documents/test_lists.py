@@ -281,3 +281,10 @@ def test_selected_rows_of_a_list_are_read_without_its_heading():
     document = read_document("terminal.txt", paste.encode(), None)
     told = [(dump.kind, dump.node, [row["status"] for row in dump.rows]) for dump in document.snapshots]
     assert told == [("pvesm_status", "beta", ["inactive"]), ("qm_list", "beta", ["stopped"])]
+
+
+def test_a_list_of_block_devices_is_no_list_of_datasets():
+    document = read_document(
+        "lsblk.txt", b"NAME MAJ:MIN TYPE SIZE MOUNTPOINT\nsda 8:0 disk 2T\nsdb 8:16 disk 2T\n", None
+    )
+    assert document is None or document.kind != "zfs_list"
