@@ -36,7 +36,10 @@ def test_every_target_takes_damage(name):
 
 
 def test_every_document_reader_has_a_sample():
-    files = [targets.named_file(data) for data in (*samples.documents(), *samples.login_records())]
+    files = [
+        targets.named_file(data) for data in (*samples.documents(), *samples.login_records(), *samples.node_states())
+    ]
+    files += [{"baseline": data} for data in samples.baselines()]
     files += [{targets.RRD_PATH: data} for data in samples.rrd_files()]
     pages = [make_page(path, data) for file in files for path, data in file.items()]
     unfuzzed = [
