@@ -223,9 +223,17 @@ def network_of(view: TimelineIndex, node: str) -> NodeNetwork:
         for row in file.rows:
             stanzas[row["iface"]] = _merge_stanza(stanzas.get(row["iface"]), row, file)
     outputs = view.snapshots_of(node, "ip_addresses") or view.snapshots_of(node, "ip_links")
-    whole = [output for output in outputs if output.fields.get("is_whole") == "yes" and "is_cut" not in output.fields]
+    whole = list(filter(_lists_all_interfaces, outputs))
     live = {row["iface"]: _live_interface(output, row) for output in whole[-1:] or outputs for row in output.rows}
     return NodeNetwork(node, stanzas, live, whole[-1] if whole else None)
+
+
+def _lists_all_interfaces(output: Snapshot) -> bool:
+    """Return whether the output of `ip` is complete. A bridge is UP only through a port, which must then be listed."""
+    interfaces = [row for row in output.rows if row["iface"] != "lo"]
+    has_only_bridges = all(_kind_by_name(row["iface"]) is ResourceKind.BRIDGE for row in interfaces)
+    is_abridged = has_only_bridges and any(row["state"] == "UP" for row in interfaces)
+    return output.fields.get("is_whole") == "yes" and "is_cut" not in output.fields and not is_abridged
 
 
 def _merge_stanza(earlier: Stanza | None, row: Mapping[str, str], file: Snapshot) -> Stanza:

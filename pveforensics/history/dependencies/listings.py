@@ -99,7 +99,16 @@ def is_whole_output(view: TimelineIndex, output: Snapshot) -> bool:
     name = output.evidence[0].path.rpartition("/")[2]
     if _manifest_rows(view, output.node).get(f"commands/{name}", {}).get("outcome", "ok") != "ok":
         return False
+    if output.kind == "zfs_list" and not _has_all_parents(output):
+        return False
     return re.fullmatch(_UNFILTERED_OUTPUTS.get(output.kind, ".*"), name.removesuffix(".txt")) is not None
+
+
+def _has_all_parents(zfs_list: Snapshot) -> bool:
+    """Return whether each dataset is listed with its parent, and each snapshot with its dataset."""
+    names = {row["name"] for row in zfs_list.rows}
+    parents = {name.rpartition("@" if "@" in name else "/")[0] for name in names}
+    return parents <= {"", *names}
 
 
 @remembered

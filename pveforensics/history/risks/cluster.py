@@ -12,6 +12,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster_config import SERVER_OPTIONS, Configuration, Storage, split_words
 from pveforensics.history.cluster_config.interfaces import Stanza, network_of
 from pveforensics.history.dependencies.build import dependencies_of_view
+from pveforensics.history.dependencies.listings import sections_of
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows, whole_number
 from pveforensics.history.quorum_votes import options_against_qdevice, options_that_stop_corosync
 from pveforensics.history.risks import make_risk
@@ -76,7 +77,9 @@ def _unknown_ha_nodes(view: TimelineIndex) -> Iterator[Interval]:
     by_rule = group_by_key((unmet.user, unmet) for unmet in of_rules if unmet.resource.kind is ResourceKind.NODE)
     for rule, entries in by_rule.items():
         strangers = ", ".join(sorted(entry.resource.name for entry in entries))
-        yield make_risk("groups", "", rule.name, entries[0].evidence, strangers=strangers, **entries[0].state_fields)
+        file = sections_of(view, "ha_groups" if rule.kind is ResourceKind.HA_GROUP else "ha_rules")
+        lines = lines_of_options(view, file.rows[rule.name].line, "nodes")
+        yield make_risk("groups", "", rule.name, lines, strangers=strangers, **entries[0].state_fields)
 
 
 def _missing_ha_guests(view: TimelineIndex) -> Iterator[Interval]:

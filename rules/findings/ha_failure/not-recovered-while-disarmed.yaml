@@ -10,7 +10,6 @@ headline:
   since_many: "have not been recovered by the disarmed HA stack"
   now: "cannot be recovered while HA is disarmed"
   now_many: "cannot be recovered while HA is disarmed"
-  lead: "[[HA is disarmed in the resource mode {stuck.fields.mode}, which rules out a recovery on every node.]]"
   # The loss of the node leads, and this follows as its consequence.
   weight: -30
 phrases:

@@ -11,6 +11,7 @@ from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.linking import links
 from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.model import Criticality, Finding, Link
+from pveforensics.model.dependencies import Dependencies
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant
 
@@ -83,13 +84,13 @@ def every_pair(findings, most):
 @given(FINDINGS, st.sampled_from([2, 64]))
 def test_links_are_those_of_every_pair(findings, most):
     with mock.patch.object(links, "LOOKED_BACK", most):
-        assert links._links(findings, PATHS, CausePeriods()) == every_pair(findings, most)
+        assert links._links(findings, PATHS, CausePeriods(), Dependencies()) == every_pair(findings, most)
 
 
 def test_a_long_cause_is_found_despite_many_short_ones():
     long = built(0, "network_failure", 0, 5000, ("alpha",), 0.5, ())
     short = [built(number, "network_failure", 10 * number, 1, ("alpha",), 0.5, ()) for number in range(1, 40)]
     lost = built(99, "quorum_loss", 4000, 10, ("alpha",), 0.5, ())
-    assert [(link.cause, link.effect) for link in links._links([long, *short, lost], PATHS, CausePeriods())] == [
-        (long.id, lost.id)
-    ]
+    assert [
+        (link.cause, link.effect) for link in links._links([long, *short, lost], PATHS, CausePeriods(), Dependencies())
+    ] == [(long.id, lost.id)]

@@ -46,6 +46,7 @@ PVS = "  PV         VG  Fmt  Attr PSize  PFree\n  /dev/sda3  pve lvm2 a--  <8.00
 ZFS = "NAME  USED  AVAIL  REFER  MOUNTPOINT\nrpool  1G  1G  1G  /rpool\nrpool/data  1G  1G  1G  /rpool/data\n"
 LSPCI = "02:00.0 VGA compatible controller [0300]: NVIDIA Corporation GP107 [10de:1c82]\n"
 FULL_ROOT = "Filesystem Type 1K-blocks Used Available Use% Mounted on\n/dev/sda2 ext4 1000 960 0 100% /\n"
+ONLY_BRIDGE = "1: lo: <LOOPBACK,UP> mtu 65536\n    inet 127.0.0.1/8 scope host lo\n4: vmbr0: <UP> mtu 1500 state UP\n"
 NET = "virtio=BC:24:11:00:01:00,bridge="
 SDN = {"alpha/etc/pve/sdn/vnets.cfg": "vnet: dmz\n\tzone edge\n\ttag 10\n"}
 
@@ -173,6 +174,12 @@ def test_a_reference_is_followed_down_to_the_broken_part(line, files, expected):
             {"alpha/proc/self/mounts": "/dev/sda2 / ext4 rw 0 0\n/dev/sda2 /mnt ext4 ro 0 0\n"},
             id="a sandbox",
         ),
+        pytest.param(
+            "scsi0: local-zfs:vm-100-disk-0",
+            {"alpha/zfs-list.txt": ZFS.replace("rpool  1G", "tank  1G")},
+            id="datasets without parents",
+        ),
+        pytest.param(f"net0: {NET}vmbr0", {"alpha/ip-address.txt": ONLY_BRIDGE}, id="the ports were left out"),
         pytest.param("unused0: gone:vm-100-disk-0", {}, id="an unused disk"),
         pytest.param("ide2: local-lvm:vm-100-cloudinit,media=cdrom", {"alpha/lvs.txt": LVS}, id="cloud-init"),
         pytest.param("ide2: local:iso/a.iso,media=cdrom", {"alpha/df.txt": FULL_ROOT}, id="an image is only read"),

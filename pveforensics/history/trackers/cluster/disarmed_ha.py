@@ -33,10 +33,10 @@ def still_disarmed(view: TimelineIndex) -> Interval | None:
 
 
 def resource_mode(view: TimelineIndex) -> str:
-    """Return `freeze` or `ignore` if `ha-manager status` shows how disarmed HA treats its resources."""
-    modes = (
-        re.search(r"resource mode: (freeze|ignore)", dump.fields.get("fencing", "")) for dump in view.dumps("ha_status")
-    )
+    """Return `freeze` or `ignore` if the status of the manager shows how disarmed HA treats its resources."""
+    rows = (row for dump in view.dumps("ha_status") for row in dump.rows if row["type"] in ("master", "fencing"))
+    texts = [row["text"] for row in rows] + [dump.fields.get("disarm", "") for dump in view.dumps("manager_status")]
+    modes = (re.search(r"mode\W+(freeze|ignore)", text) for text in texts)
     return next((mode[1] for mode in modes if mode), "")
 
 
