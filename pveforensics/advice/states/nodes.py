@@ -50,8 +50,15 @@ def find_missing_nodes(context: StateContext) -> Iterator[Need]:
 
 def _unrecovered_by_node(context: StateContext) -> Mapping[str, list[Finding]]:
     """Return the findings about the guests that HA cannot recover, which the return of their node resolves."""
-    findings = context.open_findings(*_WAITING_FOR_A_NODE)
+    findings = filter(_has_known_reason, context.open_findings(*_WAITING_FOR_A_NODE))
     return group_by_key((context.node_of(guest), finding) for finding in findings for guest in finding.guests)
+
+
+def _has_known_reason(unrecovered: Finding) -> bool:
+    """Return whether the bundle shows why HA waits. Otherwise the checks of the finding's rule are still needed."""
+    return unrecovered.rule == _DISARMED or any(
+        "excluded" in match.steps or "limit" in match.steps for match in unrecovered.facts
+    )
 
 
 def _brought_back_for_data(context: StateContext) -> set[str]:
