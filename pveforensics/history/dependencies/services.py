@@ -22,6 +22,7 @@ from pveforensics.model.dependencies import (
     ResourceKind,
     ResourceState,
 )
+from pveforensics.timebase import Instant
 
 UNIT_OF_FUNCTION = {
     NodeFunction.WEB_INTERFACE: PROXY,
@@ -126,10 +127,7 @@ def _find_taken_port(view: TimelineIndex, node: str, service: Service) -> NodeDe
 
 
 def _find_unusable_certificate(view: TimelineIndex, node: str, service: Service) -> NodeDefect | None:
-    """Return what is wrong with the certificate that a service serves (pve-manager:PVE/Service/pveproxy.pm).
-
-    A running proxy keeps the certificate that it has loaded, so a bad file counts only after a logged error.
-    """
+    """Return what is wrong with the certificate that a service serves (pve-manager:PVE/Service/pveproxy.pm)."""
     files = {
         row["path"].rpartition("/")[2]: (row, lines) for row, lines in newest_rows(view, node, "certificate_files")
     }
@@ -138,8 +136,7 @@ def _find_unusable_certificate(view: TimelineIndex, node: str, service: Service)
         if name != service.certificates[-1] and "missing" in (row["state"], row["private"]):
             continue
         problem, actual = _fault_of_pair(row)
-        known_since = max(filter(None, (epoch_time(row["modified"]), last_boot_start(view, node))), default=None)
-        failed = view.times_of(node, "service.proxy_certificate").after(known_since.us if known_since else 0)
+        failed = _first_use(view, node, service, epoch_time(row["modified"]))
         if not problem or failed is None:
             return None
         facts = {"file": row["path"], "name": name}
@@ -147,6 +144,16 @@ def _find_unusable_certificate(view: TimelineIndex, node: str, service: Service)
             DefectKind.MISMATCH, "valid", actual, evidence=lines, problem=problem, facts=facts, since=failed
         )
     return None
+
+
+def _first_use(view: TimelineIndex, node: str, service: Service, modified: Instant | None) -> Instant | None:
+    """Return when a service loaded a certificate. A running proxy keeps its old one, and a wrong key logs no error."""
+    known_us = max((at.us for at in (modified, last_boot_start(view, node)) if at), default=0)
+    times = [view.times_of(node, "service.proxy_certificate").after(known_us)]
+    started = listed_service(view, node, service.unit).since
+    if modified and started and modified.us <= started.us:
+        times.append(started)
+    return min(filter(None, times), default=None)
 
 
 def _fault_of_pair(row: Mapping[str, str]) -> tuple[str, str]:

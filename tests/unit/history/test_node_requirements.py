@@ -69,6 +69,11 @@ def firewall(rules="", clients="10.9.0.0/24", last="09:59:00"):
     return config | query("web_clients", {"network": clients, "requests": 9, "last": epoch(last)})
 
 
+def mismatched_key(modified):
+    pair = {"path": "/etc/pve/local/pveproxy-ssl.pem", "state": "present", "private": "present", "matches": "no"}
+    return query("certificate_files", {**pair, "modified": epoch(modified)})
+
+
 def unit(name, active, **properties):
     return {"unit": f"{name}.service", "active": active, "startup": "enabled", **properties}
 
@@ -162,13 +167,7 @@ FAULTS = {
         ["/etc/apt/apt.conf.d/patch /root/", "--reinstall proxmox-widget-toolkit"],
     ),
     "wrong key": (
-        logged(
-            "10:20:00 pveproxy[9]: /etc/pve/local/pveproxy-ssl.key: failed to load local private key (key_file or key) at x"
-        )
-        | query(
-            "certificate_files",
-            {"path": "/etc/pve/local/pveproxy-ssl.pem", "state": "present", "private": "present", "matches": "no"},
-        ),
+        mismatched_key("09:00:10"),
         "the key of pveproxy-ssl.pem is for another certificate",
         ["pveproxy-ssl.key /root/", "restart pveproxy"],
     ),
@@ -250,6 +249,7 @@ UNUSUAL = {
     )
     | containers("ip=10.0.0.11/24,tag=6"),
     "gateway of a hosting provider": network(STATIC.replace("/24", "/32"), "inet 10.0.0.11/32"),
+    "certificate that is not loaded yet": mismatched_key("10:28:00"),
     "stopped clone": containers(*["ip=10.0.0.50/24"] * 2, states=("running", "stopped")),
     "harmless edit": query("package_files", {"package": "proxmox-widget-toolkit", "path": SCRIPT, "state": "modified"}),
     "guests started manually": status(pve_guests="disabled"),
