@@ -51,13 +51,13 @@ def test_a_restriction_fits_the_version_and_names_every_node_with_the_bridge():
     assert remedy.text == "Add bridge vmbr1 to hv03, or restrict VM 102 to hv01 and hv02 with a restricted HA group"
 
 
-def test_only_the_real_errors_of_the_own_units_are_listed(tmp_path):
+def test_the_lines_of_the_own_units_are_never_errors(tmp_path):
     log = (
         "Mar 14 02:00:00 oak pveforensics-boot[910]: Mailed to root: Unexpected reboot of oak\n"
         "Mar 14 02:05:00 oak pveforensics-check[990]: The mail to root was not sent: sendmail failed.\n"
     )
     case = analyze_node(tmp_path, {"var/log/syslog": log})
-    assert [error.program for error in case.unexplained] == ["pveforensics-check"]
+    assert not case.unexplained
 
 
 @pytest.mark.parametrize(
