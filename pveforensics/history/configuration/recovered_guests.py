@@ -185,7 +185,7 @@ def _find_recovery(view: TimelineIndex, configuration: Configuration, down: Inte
         last=_last_run_before(_known_runs(view, configuration, job), lost),
         disks=_ages_of_replicas(configuration, after, disks, job, lost),
         returned=_when_node_returned(view, before, lost),
-        unseen_s=_seconds_unseen(view, before, lost, down.end),
+        unseen_s=max(_seconds_unseen(view, before, lost, down.end), _seconds_while_cut_off(down, lost)),
     )
     return (
         found if down.fields.get("end_basis") != "seen_running" else _if_still_evident(view, configuration, down, found)
@@ -269,6 +269,14 @@ def _seconds_unseen(view: TimelineIndex, node: str, lost: Instant, restarted: In
     bounds = (missed.at if missed else None, view.starts_of_boots(node).after(lost.us), restarted)
     latest = min(filter(None, bounds), default=lost)
     return max(0.0, latest.seconds_since(lost))
+
+
+def _seconds_while_cut_off(down: Interval, lost: Instant) -> float:
+    """Return how long a guest may have written on a node that only its peers lost, until the watchdog reset it."""
+    lag_s = int(down.fields.get("lag_s", "0"))
+    if down.start is None or not lag_s:
+        return 0.0
+    return min(filter(None, (down.start.plus(lag_s), down.end))).seconds_since(lost)
 
 
 def _seconds_until_reset(view: TimelineIndex, node: str, last_line: Instant) -> float:

@@ -168,11 +168,12 @@ def test_a_recovered_guest_has_data_of_the_last_run_before_its_node_was_lost():
     history = case(files, rules=False).history
     (down,) = [each for each in history.intervals if each.state == "down" and each.subject.startswith("guest:")]
     (back,) = [each for each in history.intervals if each.state == "restored"]
-    assert (down.fields["data_age_s"], down.fields["name"]) == ("860", "web")
-    assert (back.fields["age"], back.fields["node_before"], back.fields["returned"]) == ("14 min 20 s", "alpha", "no")
+    # The sync was 860 s before the loss, and a node that was only cut off runs for another minute.
+    assert (down.fields["data_age_s"], down.fields["name"]) == ("920", "web")
+    assert (back.fields["age"], back.fields["node_before"], back.fields["returned"]) == ("15 min 20 s", "alpha", "no")
 
 
-@pytest.mark.parametrize(("seconds", "words"), [(63, "64 s"), (6, "7 s")])
+@pytest.mark.parametrize(("seconds", "words"), [(3, "64 s"), (6, "67 s")])
 def test_the_age_of_the_data_is_rounded_up_once_for_the_table_and_the_finding(seconds, words):
     synced = EPOCH + 600 - seconds
     files = {

@@ -107,7 +107,7 @@ def the(found, rule):
 def test_a_guest_that_came_back_says_how_old_its_data_is_and_what_must_not_run():
     found = back(**{STATE: state(last=EPOCH - 260, seen=EPOCH - 260)})
     came = the(found, "came-back-with-old-data")
-    assert came.title == "VM 100 (web) was recovered on beta with data up to 14 min 20 s old"
+    assert came.title == "VM 100 (web) was recovered on beta with data up to 15 min 20 s old"
     assert "keep the replication job 100-0 disabled, and do not let the guest migrate back to alpha" in came.summary
     assert ("fenced-by-peers-word", "came-back-with-old-data") in led_to(found)
     ticket = markdown_summary(case_document(found))
@@ -124,8 +124,8 @@ def test_each_disk_has_its_own_age():
     came = the(
         back(**{STATE: state(last=EPOCH - 260, seen=EPOCH - 260), "beta__zfs.txt": snaps}), "came-back-with-old-data"
     )
-    assert "data up to 29 min 20 s old" in came.title
-    assert "by disk: scsi0 up to 14 min 20 s, scsi1 up to 29 min 20 s" in came.summary
+    assert "data up to 30 min 20 s old" in came.title
+    assert "by disk: scsi0 up to 15 min 20 s, scsi1 up to 30 min 20 s" in came.summary
 
 
 def test_the_log_of_the_last_run_gives_the_replica_age_if_the_state_is_missing():
@@ -133,7 +133,7 @@ def test_the_log_of_the_last_run_gives_the_replica_age_if_the_state_is_missing()
     run = f"{stamp}0 100-0: start replication job\n{stamp}1 100-0: create snapshot '__replicate_100-0_{EPOCH - 260}__' on local-zfs:vm-100-disk-0\n"
     path = "alpha__var__log__pve__replicate__100-0"
     assert (
-        "data up to 14 min 20 s old"
+        "data up to 15 min 20 s old"
         in the(back(**{path: run + f"{stamp}5 100-0: end replication job\n"}), "came-back-with-old-data").title
     )
     assert "data of unknown age" in the(back(**{path: run}), "came-back-with-old-data").title
@@ -154,7 +154,7 @@ Mar 14 01:13:09 alpha systemd[1]: Started x.service.
 def test_a_failed_transfer_names_the_last_copy_that_both_sides_have():
     sent = f"pvesm export local-zfs:vm-100-disk-0 zfs - -with-snapshots 1 -snapshot __replicate_100-0_{EPOCH}__ -base __replicate_100-0_{EPOCH - 260}__"
     log = f"Mar 14 01:00:10 alpha pvescheduler[1501]: 100-0: got unexpected replication job error - command '{sent}' failed: exit code 255\n"
-    assert "data up to 14 min 20 s old" in the(back(alpha__var__log__syslog=log), "came-back-with-old-data").title
+    assert "data up to 15 min 20 s old" in the(back(alpha__var__log__syslog=log), "came-back-with-old-data").title
 
 
 def test_the_first_run_back_names_the_copy_that_the_guest_started_from():
@@ -162,7 +162,7 @@ def test_the_first_run_back_names_the_copy_that_the_guest_started_from():
     run = f"{stamp}0 100-0: start replication job\n{stamp}1 100-0: incremental sync 'local-zfs:vm-100-disk-0' ({names[0]} => {names[1]})\n"
     path = "beta__var__log__pve__replicate__100-0"
     found = the(back(**{path: run + f"{stamp}5 100-0: end replication job\n"}), "newer-data-was-overwritten")
-    assert "data up to 14 min 20 s old" in found.summary
+    assert "data up to 15 min 20 s old" in found.summary
 
 
 def test_a_lagging_replica_is_detected_from_its_schedule():
