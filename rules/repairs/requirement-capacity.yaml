@@ -6,6 +6,7 @@ subject: "{guest} {need.fields.option} {need.fields.resource}"
 stage: guests
 goal: Fit the setting `{need.fields.option}` of {label} to {node}.
 goal_many: Fit the CPU and memory settings of the guests to their nodes.
+table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fields.new_value}
 steps:
   - role: change
     text: Lower the setting. If the guest needs more than this, migrate it to a node that has enough instead.

@@ -6,6 +6,7 @@ subject: "{guest} {need.fields.option} {need.fields.resource}"
 stage: guests
 goal: Eject the missing ISO image from {label}.
 goal_many: Eject the missing ISO images.
+table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fields.new_value}
 steps:
   - role: change
     text: Eject the image from {every_guest}. If it is still needed, upload {need.fields.resource} again instead.
