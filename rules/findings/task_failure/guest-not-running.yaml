@@ -31,7 +31,7 @@ find:
 diagnose:
   - text: "Check whether the service that starts the guests at boot has run, or what it is waiting for"
     on: "{node}"
-    command: "systemctl status pve-guests --no-pager; systemctl list-jobs --no-pager"
+    command: "systemctl status pve-guests --no-pager; systemctl list-jobs"
     expect: "`active (exited)`, and no jobs."
     where: {symptom: not_started}
 why: |

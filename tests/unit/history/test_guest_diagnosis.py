@@ -215,3 +215,11 @@ def test_an_error_of_a_typed_start_is_a_warning_if_the_guest_then_runs():
     session = "root@alpha:~# qm start 100\nkvm: vfio: Cannot reset device\nroot@alpha:~# qm status 100\nstatus: {}\n"
     for status, has_failed in (("running", False), ("stopped", True)):
         assert any(map(is_failure, case({"alpha/session.txt": session.format(status)}).findings)) == has_failed
+
+
+def test_the_status_from_pvestatd_replaces_a_guest_list_that_timed_out(files):
+    del files["pve/commands/qm-list.txt"]
+    row = {"vmid": 101, "type": "vm", "node": "pve", "status": "stopped", "time": 1797876450}
+    files["pve/commands/guest-states.txt"] = query_output("pve", "guest_states", [row], COLLECTED)
+    add_task(files, "qmstart", 101, QEMU_EXITED)
+    assert states_of(analyze(files))["vm:101"] == "down"

@@ -10,6 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.row_times import row_time
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.model import Interval, Snapshot
@@ -25,6 +26,20 @@ def _listed_guests(
     for dump in view.dumps(*types):
         for row in dump.rows:
             yield f"{types[dump.kind]}:{row.get('vmid', '')}", dump, row
+    yield from _reported_by_pvestatd(view)
+
+
+@remembered
+def _reported_by_pvestatd(view: TimelineIndex) -> list[tuple[str, Snapshot, Mapping[str, str]]]:
+    """Return the last status of the guests that no list has, as when `qm list` timed out. Each has its own time."""
+    listed = {row.get("vmid") for dump in view.dumps(*_GUEST_TYPES) for row in dump.rows}
+    reports: list[tuple[str, Snapshot, Mapping[str, str]]] = []
+    for dump in view.dumps("guest_states"):
+        for row in dump.rows:
+            sent = row_time(view, dump.node, row["time"])
+            if sent and row["node"] == dump.node and row["vmid"] not in listed:
+                reports.append((f"{row['type']}:{row['vmid']}", replace(dump, at=sent), row))
+    return reports
 
 
 @remembered
