@@ -7,7 +7,13 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.certainty import doubt_about
 from pveforensics.incidents.durations import duration_between
-from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failure, role_of_requirement
+from pveforensics.incidents.failures import (
+    REQUIREMENT_RULE,
+    failure_time,
+    is_failed_start,
+    is_failure,
+    role_of_requirement,
+)
 from pveforensics.incidents.impact_level import find_threats_to_data
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.incidents.linking.grouping import daemon_family
@@ -120,7 +126,7 @@ def _when(logs: LogContext, group: Sequence[Finding], times: TimePhrases) -> Sen
     A node that went down at an unknown time is dated as `before` the end of its finding.
     """
     starts = sorted(filter(None, map(failure_time, group)))
-    ends = sorted(filter(None, (each.end for each in group)))
+    ends = sorted(filter(None, (each.end or (each.logged_end if is_failed_start(each) else None) for each in group)))
     if not starts:
         is_node_end = group[0].class_ in NODE_ENDING_CLASSES
         return times.before(ends[0]) if ends and is_node_end else ()
@@ -387,11 +393,23 @@ def _blocked_guests(logs: LogContext, incident: AssessedIncident) -> Iterator[Ph
 
 
 def _kept_down(incident: AssessedIncident) -> Iterator[Phrase]:
-    """Yield the setting, lock or unmet requirement that keeps all guests down which the loss of a node stopped."""
-    down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down"}
+    """Yield the guests that are still down after the loss of a node, with the reason or with the lost writes."""
+    down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down" and not row.presumed}
     if not down or incident.view.head.class_ not in NODE_ENDING_CLASSES:
         return
-    subject = f"{list_guests(down)} {'is' if len(down) == 1 else 'are'}"
+    # A second instance, and data that is old or can still be saved, matter more than a guest that needs a start.
+    has_run_twice = any(row.restart == "doubled" for row in incident.impact)
+    if not (has_run_twice or _has_old_data(incident.impact) or find_threats_to_data(incident.ongoing)):
+        yield from _sentences_on_guests_down(incident, down)
+
+
+def _sentences_on_guests_down(incident: AssessedIncident, down: set[str]) -> Iterator[Phrase]:
+    subject = f"{list_guests(down, 1)} {'is' if len(down) == 1 else 'are'}"
+    if rolled_back := {row.guest for row in incident.impact if row.data_age_s}:
+        others = list_guests(rolled_back) if len(rolled_back) == 1 else f"{len(rolled_back):,}"
+        for ending in (f", and {others} lost recent writes", f", and {others} lost writes", ""):
+            yield Phrase(f" {subject} still down{ending}.", strong=True)
+        return
     for reason in _reasons_to_stay_down(incident, down):
         yield Phrase(f" {subject} still down {reason}.", strong=True)
 

@@ -18,6 +18,7 @@ from pveforensics.model import (
     NODE_ENDING_CLASSES,
     AtEnd,
     Course,
+    Criticality,
     Finding,
     GuestAtEnd,
     GuestState,
@@ -133,7 +134,7 @@ def _describe_working(index: CaseIndex, at_end: AtEnd) -> list[str]:
 def _describe_totals(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding], stated: StatedFacts) -> list[str]:
     """Return the state of the nodes with the number of running guests, or nothing if that number is unknown."""
     # Guests on a failed storage or network may be running, but their number would read as an all-clear.
-    is_misleading = any(failure.class_ in _IMPAIR_RUNNING_GUESTS for failure in index.look_up(at_end.ongoing))
+    is_misleading = any(map(_may_impair_running_guests, index.look_up(at_end.ongoing)))
     states = {guest.guest: guest.state for guest in index.case.at_end.guests}
     explained = {guest for guest, state in states.items() if state is GuestState.DOWN}
     explained.update(guest for guest in stated.guests if states.get(guest) is GuestState.STOPPED)
@@ -144,6 +145,13 @@ def _describe_totals(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]
         return [f"The cluster has quorum, and {guests}."]
     nodes = list(_node_sentences(at_end, _GOOD_NODES, index.count_nodes()))
     return [f"{nodes[0].removesuffix('.')}, and {guests}."] if len(nodes) == 1 else [*nodes, as_sentence(guests)]
+
+
+def _may_impair_running_guests(failure: Finding) -> bool:
+    """Return whether a network or a storage has failed, other than a minor one without the disks of any guest."""
+    is_minor = failure.criticality.rank <= Criticality.LOW.rank
+    is_unused_storage = is_minor and bool(failure.storages) and not failure.guests
+    return failure.class_ in _IMPAIR_RUNNING_GUESTS and not is_unused_storage
 
 
 def _describe_running_without_storage(index: CaseIndex, at_end: AtEnd, stated: StatedFacts) -> Iterator[str]:

@@ -4,8 +4,8 @@ when: need.fields.thing=hookscript|cicustom
 unless: need.fields.role=dormant
 subject: "{guest} {need.fields.option} {need.fields.resource}"
 stage: guests
-goal: Repair the snippet {need.fields.resource} of {label}.
-goal_many: Repair the snippets of the guests.
+goal: Make the snippet {need.fields.resource} usable for {label}.
+goal_many: Make the snippets of the guests usable.
 steps:
   - role: change
     text: Make the script executable.

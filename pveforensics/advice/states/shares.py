@@ -12,8 +12,10 @@ from pveforensics.advice.states.storage_facts import (
     unguarded_storages,
     users_of_mount,
 )
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.cluster_config import Storage, split_words
 from pveforensics.history.configuration.storage_servers import server_of
+from pveforensics.incidents.failures import REQUIREMENT_RULE
 from pveforensics.model import Finding, StepMatch, join_names
 from pveforensics.model.dependencies import ResourceKind
 
@@ -36,9 +38,11 @@ def _offline_shares(context: StateContext) -> Iterator[Need]:
     running = running_guests(context)
     with_local_fault = {node for finding in context.open_findings(*_LOCAL_FAULTS) for node in finding.nodes}
     full = {finding.subject for finding in context.open_findings("share-full")}
+    lacking_a_part = {need.fields["user"] for need in matches_of(context.open_findings(REQUIREMENT_RULE), "need")}
     rules = ("nas-not-responding", "storage-offline", "share-mount-stale")
     for outage, findings in open_faults(context, *rules):
         is_explained = outage.node in with_local_fault and outage.fields["kind"] not in _MOUNTED_BY_PVE
+        is_explained |= outage.subject in lacking_a_part
         has_responded = outage.end is not None and outage.subject in full
         if outage.fields["how"] == "stale" or _may_be_stale(context, outage):
             yield _stale_mount(context, outage, findings, running)

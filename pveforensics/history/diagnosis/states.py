@@ -74,9 +74,11 @@ def _effect_on_user(obstacle: Obstacle) -> str:
 
 
 def _display_name(resource: Resource) -> str:
-    """Return the name of a resource without the type of a mapping, the tag of a bridge or the type of a guest."""
+    """Return the name of a resource as the web interface shows it."""
     if resource.kind is ResourceKind.MAPPING:
         return resource.name.partition("/")[2]
+    if resource.kind is ResourceKind.PCI_DEVICE and resource.name.count(":") == 1:
+        return f"0000:{resource.name}"
     if resource.kind is ResourceKind.VLAN_TAG:
         return resource.name.rpartition(".")[0]
     return resource.name.rpartition(":")[2] if resource.kind is ResourceKind.GUEST else resource.name
