@@ -96,7 +96,7 @@ def _guest_option(context: StateContext, candidate: CandidateChange) -> Iterator
         _without_change(file.settings.get((change.subject, change.key), UNSET).text, change) if file else change.old
     )
     resources = resources_in(context.view, change, restored)
-    is_disk = re.fullmatch(r"(?:ide|sata|scsi|virtio|efidisk|tpmstate|mp)\d+|rootfs", change.key)
+    is_disk = re.fullmatch(r"(?:ide|sata|scsi|virtio|efidisk|tpmstate|mp|unused)\d+|rootfs|vmstate", change.key)
     is_bind_mount = change.key.startswith("mp") and all(value[:1] in ("", "/") for value in (restored, change.new))
     is_cdrom = all("media=cdrom" in value for value in (restored, change.new) if value)
     if (
