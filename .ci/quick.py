@@ -104,7 +104,17 @@ def choose_rules(changed: Collection[str], pack: RulePack) -> list[str]:
     affected = {entry.id for entry in pack.entries if is_changed(entry.path) or reads_changed_kind(entry)}
     rules = (rule.id for rule in pack.rules if affected.intersection((rule.id, *_questions_of(rule))))
     benign = (entry.id for entry in pack.benign if entry.id in affected)
-    return sorted({*rules, *benign, *(signature.id for signature in signatures)})
+    stories = (story.id for story in pack.stories if is_changed(story.path))
+    repairs = _with_including({repair.id for repair in pack.procedures if is_changed(repair.path)}, pack)
+    return sorted({*rules, *benign, *stories, *repairs, *(signature.id for signature in signatures)})
+
+
+def _with_including(changed: set[str], pack: RulePack) -> set[str]:
+    """Return the repairs that are among these procedures or include one. A fragment has no examples of its own."""
+    including = {repair.id for repair in pack.procedures if any(step.include in changed for step in repair.steps)}
+    if not changed.issuperset(including):
+        return _with_including(changed | including, pack)
+    return {repair.id for repair in pack.procedures if repair.goal and repair.id in changed}
 
 
 def _questions_of(rule: Rule) -> list[str]:

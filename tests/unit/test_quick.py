@@ -65,3 +65,12 @@ def test_committed_edited_and_new_files_count_but_later_work_on_the_base_does_no
     (tmp_path / "edited").write_text("changed")
     (tmp_path / "new file").write_text("")
     assert quick.changed_files("main", tmp_path) == ["committed", "edited", "new file"]
+
+
+def test_a_changed_fragment_selects_the_repairs_that_include_it():
+    changed = ["rules/repairs/guard-directories.yaml", "rules/stories/oom-kill.yaml"]
+    assert quick.choose_rules(changed, load_pack(examples=False)) == [
+        "file-system-read-only",
+        "oom-kill",
+        "share-stale",
+    ]
