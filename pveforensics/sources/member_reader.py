@@ -506,6 +506,10 @@ def _read_journal(stored: TextMember, chunks: Iterable[bytes], options: _ScanOpt
     return MemberReading(skipped=NotRead(stored.path, reason, damage=bool(scan.problems)))
 
 
+def _lines_read_as_rows(document: Document) -> set[str | None]:
+    return {row.get("line") for dump in document.snapshots if dump.kind not in ip_state.KINDS for row in dump.rows}
+
+
 def _scan_quoted_messages(
     stored: TextMember,
     text: bytes,
@@ -526,8 +530,7 @@ def _scan_quoted_messages(
     scan = scan_log(
         stored.path, [text], options.signatures, recognition=recognition, matcher=options.matcher, sink=options.sink
     )
-    dumps = [dump for dump in document.snapshots if dump.kind not in ip_state.KINDS] if document is not None else []
-    rows = {row.get("line") for dump in dumps for row in dump.rows}
+    rows = _lines_read_as_rows(document) if document is not None else set()
     records = tuple(record for record in scan.records if str(record.line) not in rows)
     # Only known messages count here. The surrounding prose must not be reported as unrecognized errors.
     return _date_by_task_name(replace(scan, records=records, alarming=()), text, options.sink) if records else None
