@@ -6,7 +6,14 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
-from pveforensics.incidents.change_reach import PARTS, Footing, footing_of_fault, footing_of_need, thing_of
+from pveforensics.incidents.change_reach import (
+    PARTS,
+    Footing,
+    excluding_rules,
+    footing_of_fault,
+    footing_of_need,
+    thing_of,
+)
 from pveforensics.model import Change, Finding, GuestOutage, History, RequirementRow
 from pveforensics.model.changes import ChangeRole
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning
@@ -55,7 +62,7 @@ class ChangeIndex:
         self._first_seen_us = {(finding.rule, finding.subject): start_us(finding) for finding in newest_first}
 
     def candidates_for(
-        self, faults: Sequence[Finding], findings: Iterable[Finding] = (), outages: Iterable[GuestOutage] = ()
+        self, faults: Sequence[Finding], findings: Sequence[Finding] = (), outages: Iterable[GuestOutage] = ()
     ) -> list[CandidateChange]:
         """Return the relevant changes of an incident, each once: the causes first, and then the newest.
 
@@ -70,7 +77,7 @@ class ChangeIndex:
             for need, finding in needs
             for candidate in self._touching(footing_of_need(need, finding), finding, first_us)
         ]
-        for fault in _undiagnosed(faults, [need for need, _ in needs]):
+        for fault in (*_undiagnosed(faults, [need for need, _ in needs]), *filter(excluding_rules, findings)):
             footing = footing_of_fault(fault, self._history)
             if fault.start or footing.need:
                 found += self._touching(footing, fault, fault.start.us if fault.start else first_us)
@@ -139,6 +146,8 @@ class ChangeIndex:
         """Return the time until which the failed thing can be taken to have worked with its settings."""
         change, start = candidate.change, candidate.failure.start
         is_cause = candidate.role is ChangeRole.CAUSE
+        if change.subject.startswith(("ha_rule:", "ha_group:")):
+            return 0  # Only a recovery tries such a change.
         if change.guest and (change.kind == "task" or is_cause):
             return failed_us - DAY  # Only the next backup or replication tries such a change.
         # What was in effect in an earlier boot worked in that boot.

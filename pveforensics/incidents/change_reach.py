@@ -164,9 +164,15 @@ def footing_of_fault(fault: Finding, history: History) -> Footing:
     return Footing(things, parts, frozenset(fault.nodes), terms)
 
 
+def excluding_rules(finding: Finding) -> list[str]:
+    """Return the HA rules and groups that left a guest without a node to recover on."""
+    exclusions = (match.steps["excluded"].fields for match in finding.facts if "excluded" in match.steps)
+    return [f"{kind}:{fields.get('rule', '')}" for fields in exclusions for kind in ("ha_rule", "ha_group")]
+
+
 def _subjects_of(fault: Finding) -> list[str]:
     """Return the things that failed, apart from whole nodes. The guests of most faults are only their victims."""
-    subjects = [fault.subject, *fault.member_subjects]
+    subjects = excluding_rules(fault) or [fault.subject, *fault.member_subjects]
     if fault.class_.startswith(("task_failure", "replication_", "stuck_lock")):
         subjects += (f"guest:{guest}" for guest in fault.guests)
     return [subject for subject in subjects if subject and not subject.startswith(("node:", "cluster:"))]
