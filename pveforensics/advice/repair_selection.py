@@ -7,6 +7,7 @@ from itertools import filterfalse
 from msgspec.structs import replace
 
 from pveforensics.advice.states.guests_down import GUEST_IN_DOUBT, GUEST_PROCEDURES, GUEST_STOPPED
+from pveforensics.advice.states.undo import UNDOS
 from pveforensics.model import AdvisedStep, Purpose, Remedy, Repair, RepairStage, RepairStep, StepRole
 
 _KINDS = {StepRole.CHECK: "look", StepRole.PROTECT: "hold", StepRole.CHANGE: "press", StepRole.VERIFY: "look"}
@@ -20,10 +21,17 @@ def select_repairs(repairs: Sequence[Repair], leading: Collection[str]) -> tuple
     planned = [repair for repair in repairs if repair.alternative_to is None]
     own = [repair for repair in planned if any(key in leading for key in repair.findings)]
     chosen = list(filter(_ends_an_outage, own)) or own
+    chosen += _further_undos(chosen, planned)
     chosen += [repair for repair in planned if repair.stage is RepairStage.DATA]
     shown = _with_related(chosen, planned)
     goals = {repair.goal for repair in planned if repair.id in shown}
     return tuple(replace(repair, immediate=repair.id in shown or repair.alternative_to in goals) for repair in repairs)
+
+
+def _further_undos(chosen: Sequence[Repair], planned: Sequence[Repair]) -> list[Repair]:
+    """Return all undos if one is chosen, because a single reboot often brings several bad edits to light."""
+    undos = [repair for repair in planned if repair.procedure in UNDOS]
+    return undos if any(repair.procedure in UNDOS for repair in chosen) else []
 
 
 def _with_related(chosen: Sequence[Repair], planned: Sequence[Repair]) -> set[str]:

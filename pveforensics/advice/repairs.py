@@ -21,7 +21,7 @@ from pveforensics.advice.states.dead_nodes import find_alternative
 from pveforensics.advice.states.guests_down import GUEST_STOPPED, find_guests_down, find_start_obstacles
 from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.advice.states.rejoining import rejoin_facts
-from pveforensics.advice.states.undo import GUEST_OPTION, find_undos, prefer_undos
+from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.tracker_runs import attempt
@@ -226,7 +226,8 @@ class _Plan:
 def _without_general_search(drafts: Sequence[RepairDraft]) -> list[RepairDraft]:
     """Return the repairs without the general one for lost quorum, if another corrects its cause on those nodes."""
     restoring = PlanCondition(ConditionKind.QUORUM)
-    corrections = [draft for draft in drafts if draft.procedure.rules and restoring in draft.provides]
+    specific = (draft for draft in drafts if draft.procedure.rules or draft.procedure.id in UNDOS)
+    corrections = [draft for draft in specific if restoring in draft.provides]
     corrected = {planned.step.node for draft in corrections for planned in draft.steps}
     remaining = []
     for draft in drafts:

@@ -196,6 +196,8 @@ class ChangeIndex:
         later_us = [us for node in nodes for us in _next_us(self._boots_us.get(node, []), made_us)]
         if subject.startswith(_ONLY_AT_BOOT):
             return later_us
+        if not _can_wait_for_boot(candidate, footing):
+            later_us = [us for us in later_us if us - made_us <= _SETTLING_US]
         if subject.startswith(_NETWORK_FILE):
             reloads_us = _next_us(self._reloads_us.get(candidate.change.node, []), made_us - 2 * SECOND)
             later_us = sorted([*later_us, *reloads_us])[:1]
@@ -226,10 +228,25 @@ def _significant(changes: Iterable[Change]) -> list[_Dated]:
     return sorted(dated, key=_earliest_us)
 
 
+def _can_wait_for_boot(candidate: CandidateChange, footing: Footing) -> bool:
+    """Return whether a much later boot can still make a change relevant.
+
+    Most files in /etc/pve apply at once. A file's time alone is no reason to blame it for a full or silent resource.
+    """
+    subject = candidate.change.subject
+    if candidate.change.key or not subject.startswith("file:"):
+        return True
+    applies_at_once = subject.startswith("file:/etc/pve/") and not subject.endswith("corosync.conf")
+    return not applies_at_once and not (footing.need and footing.has_wear)
+
+
 def _narrow_to_cause(candidates: list[CandidateChange]) -> list[CandidateChange]:
     causes = [candidate for candidate in candidates if candidate.role is ChangeRole.CAUSE]
     if not causes:
-        return candidates
+        # A change that was made after the boot shows that the node was still in use then.
+        booted_us = max((candidate.boot.us for candidate in candidates if candidate.boot), default=0)
+        since_boot = [candidate for candidate in candidates if candidate.at.us > booted_us + MINUTE]
+        return since_boot or candidates
     cause = max(causes, key=lambda candidate: candidate.at.us)
     return [cause, *(candidate for candidate in candidates if _names_user_behind(candidate, cause))]
 

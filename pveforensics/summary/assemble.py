@@ -86,7 +86,7 @@ def write_summary(
     if planner is not None:
         case = planner.add_repairs(case, index, incidents)
     opening = choose(index, times, incidents)
-    case = describe_incidents(mark_relevant_changes(case, incidents), index, incidents, opening, teller)
+    case = describe_incidents(mark_relevant_changes(case, index, incidents), index, incidents, opening, teller)
     return add_repairs_to_findings(write_first_screen(case, index, incidents, opening))
 
 

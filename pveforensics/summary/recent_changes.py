@@ -11,6 +11,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.change_reach import terms_in
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.relevant_changes import list_relevant_changes
 from pveforensics.model import Case, Change, KeyFact, Phrase, join_names
 from pveforensics.model.change_wording import name_subject, word_edit
 from pveforensics.model.changes import SECTION_KEY, ChangeRole, ValueSource
@@ -36,13 +37,11 @@ _SOURCES = {
 _Dated = tuple[Instant, Change]
 
 
-def mark_relevant_changes(case: Case, incidents: Sequence[AssessedIncident]) -> Case:
+def mark_relevant_changes(case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident]) -> Case:
     """Return the case with the incident and role of each relevant change. The most important incident has precedence."""
-    marked = {
-        candidate.change: replace(candidate.change, incident=incident.id, role=candidate.role)
-        for incident in sorted(incidents, key=lambda incident: -incident.rank)
-        for candidate in incident.changes
-    }
+    marked: dict[Change, Change] = {}
+    for incident, candidate in list_relevant_changes(index, incidents):
+        marked.setdefault(candidate.change, replace(candidate.change, incident=incident, role=candidate.role))
     changes = tuple(marked.get(change, change) for change in case.history.changes)
     return replace(case, history=replace(case.history, changes=changes)) if marked else case
 

@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.case.schema import Document, Finding
-from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.wording import count_words, list_nodes, with_actor
@@ -109,9 +108,8 @@ class _NewsScreen(TextScreen):
         super().__init__(clock, _WIDTH, verbose=False, colour=False)
         self.news = news
         self.document = document
-        self.causes = group_by_key(
-            (change.incident, change) for change in document.changes if change.role == ChangeRole.CAUSE
-        )
+        causes = {change.incident: change for change in document.changes if change.role == ChangeRole.CAUSE}
+        self.cause_of = {key: causes.get(incident.id) for incident in document.incidents for key in incident.findings}
         self.now_us = now_us
         nodes = list_nodes(node.name for node in document.nodes)
         self.scope = f"cluster {document.cluster.name}" if document.cluster.name else nodes
@@ -245,7 +243,7 @@ class _NewsScreen(TextScreen):
         incident = self.report.incident_of.get(main.id)
         if incident and incident.kind == main.rule and incident.cause.brief:
             yield from self._wrap(f"Cause: {as_sentence(incident.cause.brief)}", _INDENT, near)
-        for change in self.causes[incident.incident if incident else None][:1]:
+        if change := self.cause_of.get(main.id):
             yield from self._wrap(f"Change: {as_sentence(with_actor(change.what, change.actor))}", _INDENT, near)
         if item.related:
             yield from self._wrap(self._describe_related(item.related), _INDENT, near)

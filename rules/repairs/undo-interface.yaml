@@ -9,7 +9,7 @@ cautions:
 forbids:
   - {text: pvecm expected, when: rejoins}
 steps:
-  - {include: before-power-on, when: rejoins}
+  - {include: before-power-on, unless: is_pending}
   - role: change
     text: Restore the previous `{key}` of {name}[[, which was {old}]].
     when: script
@@ -38,13 +38,21 @@ steps:
     command: ifquery --check -i {file} {name}
     expect: "`pass` in every line."
   - role: verify
+    text: Verify the ports of the bridge.
+    when: key=bridge-ports
+    unless: is_pending
+    on: "{node}"
+    command: bridge link
+    expect: "`state forwarding` for the uplink, and for the port of each running guest."
+    otherwise: If the port of a guest is missing, shut that guest down and start it again.
+  - role: verify
     text: Verify the quorum.
     when: rejoins
     on: "{node}"
     command: corosync-quorumtool -s
     expect: "`Quorate: Yes` within 30 seconds."
     otherwise: If corosync is not running on {node}, start it. Then collect again.
-  - {include: after-power-on, when: rejoins}
+  - {include: after-power-on, unless: is_pending}
 examples:
   - name: a pending change names a missing port
     base: pending-port

@@ -193,6 +193,8 @@ def test_an_old_network_edit_is_found_at_the_reboot_and_its_undo_works(node, exa
     ],
 )
 def test_the_nightly_check_warns_once_of_an_edit_that_is_not_in_effect(node, examine, path, old, new):
+    node.start(102, fails=True)
+    node.start(102)
     memory = find_news(CheckMemory(), make_document(examine()), node.now * 10**6).memory
     node.edit(path, old, new)
     counts = []
@@ -202,7 +204,7 @@ def test_the_nightly_check_warns_once_of_an_edit_that_is_not_in_effect(node, exa
         news = find_news(memory, make_document(case), node.now * 10**6)
         memory = news.memory
         counts.append(len(news.items))
-    assert (counts, case.summary.status) == ([1, 0], "no_failure")
+    assert (counts, case.at_end.ongoing) == ([1, 0], ())
     assert [repair.procedure[:5] for repair in case.repairs] == ["undo-"]
 
 

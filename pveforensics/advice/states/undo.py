@@ -12,12 +12,17 @@ from pveforensics.history.changes.collected_versions import current_versions
 from pveforensics.history.changes.settings import LINE_SEPARATOR, UNSET, FileId
 from pveforensics.history.changes.validity import find_missing, resources_in
 from pveforensics.incidents.candidate_changes import CandidateChange
+from pveforensics.incidents.relevant_changes import list_relevant_changes
 from pveforensics.model import Change
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.dependencies import ResourceKind
 
 GUEST_OPTION = "undo-guest-option"
+_INTERFACE = "undo-interface"
+_STORAGE = "undo-storage-option"
+_DATASET = "undo-zfs-command"
 _KERNEL = "previous-kernel"
+UNDOS = frozenset({GUEST_OPTION, _INTERFACE, _STORAGE, _DATASET})
 
 _TYPABLE = re.compile(r"[\w ,.:;=/+@|-]*")
 """A value with other characters is masked, withheld, or not safe in an expression of sed."""
@@ -27,7 +32,7 @@ _STORAGE_OPTIONS = ("content", "disable", "nodes", "is_mountpoint", "options", "
 
 def find_undos(context: StateContext) -> Iterator[Need]:
     """Yield a need for each cause that is still in place, and for a new kernel with which something fails."""
-    for candidate in (candidate for incident in context.incidents for candidate in incident.changes):
+    for _, candidate in list_relevant_changes(context.index, context.incidents):
         change = candidate.change
         is_open = candidate.need or candidate.role is ChangeRole.KEEPS_DOWN or context.may_persist(candidate.failure)
         if (
@@ -129,9 +134,9 @@ def _interface(context: StateContext, candidate: CandidateChange) -> Iterator[Ne
         "rejoins": change.node in context.without_quorum and not change.is_pending,
     }
     if change.key == SECTION_KEY and not change.new:
-        yield _need("undo-interface", candidate, stanza=_stanza_lines(change), **facts)
+        yield _need(_INTERFACE, candidate, stanza=_stanza_lines(change), **facts)
     elif change.key not in (SECTION_KEY, "method") and (script := _sed_script(change)):
-        yield _need("undo-interface", candidate, script=script, **facts)
+        yield _need(_INTERFACE, candidate, script=script, **facts)
 
 
 def _stanza_lines(removal: Change) -> list[str]:
@@ -162,12 +167,12 @@ def _sed_script(change: Change) -> str:
 
 def _storage(_context: StateContext, candidate: CandidateChange) -> Iterator[Need]:
     if candidate.change.key in _STORAGE_OPTIONS:
-        yield _need("undo-storage-option", candidate)
+        yield _need(_STORAGE, candidate)
 
 
 def _dataset(_context: StateContext, candidate: CandidateChange) -> Iterator[Need]:
     if candidate.change.key in ("name", "quota", "refquota", "readonly") and candidate.change.old:
-        yield _need("undo-zfs-command", candidate)
+        yield _need(_DATASET, candidate)
 
 
 def _previous_kernel(context: StateContext, candidate: CandidateChange) -> Iterator[Need]:

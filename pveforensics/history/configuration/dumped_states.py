@@ -8,7 +8,7 @@ from pveforensics.history.cluster_config import Configuration
 from pveforensics.history.dependencies.service_table import PROXMOX_UNITS, unit_of
 from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows, whole_number
 from pveforensics.history.row_times import row_time
-from pveforensics.history.standalone import reports_no_cluster
+from pveforensics.history.standalone import is_standalone, reports_no_cluster
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import boot_end_after
 from pveforensics.history.trackers.node.services import RESULTS
@@ -148,7 +148,7 @@ def _unit_failure(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -
         return None
     # `silent` comes from the error of a command that could not reach the service, not from systemd.
     is_silent = result == "silent"
-    if is_silent and unit == "corosync" and reports_no_cluster(view, dump.node):
+    if is_silent and unit == "corosync" and (reports_no_cluster(view, dump.node) or is_standalone(view)):
         return None  # A standalone node does not run corosync.
     if is_silent and _is_listed_as_stopped(view, dump.node, row["unit"]):
         return None
