@@ -7,6 +7,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failures import is_current_failed_start, is_failed_start, is_failure, role_of_requirement
 from pveforensics.model import Course, Ending, Finding, Interval, Link
 
+_PAUSE_RULE = "guest-paused-on-io-error"
 _REASON = "the configuration shows that one depends on the other"
 
 
@@ -28,12 +29,24 @@ class RequirementLinks:
             for finding in filter(role_of_requirement, findings)
             for match in finding.facts
         }
+        self._pauses = [failure for failure in failures if failure.rule == _PAUSE_RULE]
         self._undated = [failure for failure in failures if failure.start is None]
 
     def extend(self, links: Sequence[Link]) -> list[Link]:
         """Return the links together with those of the requirements, which replace any between the same findings."""
-        by_ends = {frozenset((link.cause, link.effect)): link for link in (*links, *self._find_links())}
-        return list(by_ends.values()) if self._needs else list(links)
+        own = [*self._links_to_pauses(), *self._find_links()]
+        by_ends = {frozenset((link.cause, link.effect)): link for link in (*links, *own)}
+        return list(by_ends.values()) if own else list(links)
+
+    def _links_to_pauses(self) -> Iterator[Link]:
+        """Yield a link to each paused VM from the open storage failures that name it, unless its cause is known."""
+        for pause in self._pauses:
+            if any(match.first.fields["blocked_by"] for match in pause.facts):
+                continue
+            naming = (failure for guest in pause.guests for failure in self._by_vmid[_vmid(guest)])
+            for outage in filter(_is_open_storage_failure, naming):
+                if outage.rule != _PAUSE_RULE:
+                    yield Link(outage.id, pause.id, "QEMU pauses a VM when its storage refuses a write")
 
     def _find_links(self) -> Iterator[Link]:
         """Yield the links from each cause, through the outage of its storage, to its symptoms."""
@@ -71,7 +84,7 @@ class RequirementLinks:
         return [
             failure
             for failure in self._by_vmid[_vmid(guest)]
-            if failure.rule == "guest-paused-on-io-error" or is_current_failed_start(failure, unstarted)
+            if failure.rule == _PAUSE_RULE or is_current_failed_start(failure, unstarted)
         ]
 
 

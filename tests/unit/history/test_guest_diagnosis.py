@@ -223,3 +223,10 @@ def test_the_status_from_pvestatd_replaces_a_guest_list_that_timed_out(files):
     files["pve/commands/guest-states.txt"] = query_output("pve", "guest_states", [row], COLLECTED)
     add_task(files, "qmstart", 101, QEMU_EXITED)
     assert states_of(analyze(files))["vm:101"] == "down"
+
+
+def test_a_paused_vm_belongs_to_the_outage_of_its_pool_even_without_its_configuration():
+    full = "Mar 14 02:00:00 alpha kernel: device-mapper: thin: 252:4: switching pool to out-of-data-space (error IO) mode\n"
+    result = case({"alpha/syslog": full, "alpha/session.txt": "root@alpha:~# qm status 100\nstatus: io-error\n"})
+    assert "pool 252:4" in result.summary.headline
+    assert "qm resume 100" in commands_of(result)
