@@ -19,11 +19,7 @@ class RequirementLinks:
         self._unstarted = {state.fields["guest"]: state for state in intervals if state.state == "unstarted"}
         failures = list(filter(is_failure, findings))
         self._by_vmid = group_by_key((_vmid(guest), failure) for failure in failures for guest in failure.guests)
-        self._by_storage = group_by_key(
-            (location, failure)
-            for failure in filter(_is_open_storage_failure, failures)
-            for location in product(failure.storages, failure.nodes)
-        )
+        self._by_storage = _outages_by_storage(failures)
         self._reports = {
             _key(match.first.fields): finding
             for finding in filter(role_of_requirement, findings)
@@ -86,6 +82,12 @@ class RequirementLinks:
             for failure in self._by_vmid[_vmid(guest)]
             if failure.rule == _PAUSE_RULE or is_current_failed_start(failure, unstarted)
         ]
+
+
+def _outages_by_storage(failures: Iterable[Finding]) -> Mapping[tuple[str, str], list[Finding]]:
+    """Return the open storage failures by storage and node."""
+    outages = filter(_is_open_storage_failure, failures)
+    return group_by_key((location, outage) for outage in outages for location in product(outage.storages, outage.nodes))
 
 
 def _pairs(causes: Iterable[Finding], effects: Iterable[Finding]) -> Iterator[tuple[str, str]]:
