@@ -50,7 +50,8 @@ def listed_units(view: TimelineIndex, node: str) -> Mapping[str, ListedUnit]:
     for dump in view.snapshots_of(node, "unit_properties")[-1:]:
         for row in dump.rows:
             unit = units.get(row["unit"], ListedUnit())
-            if not unit.active or row["active"] == "active":
+            has_started_meanwhile = row["active"] == "active" and unit.active != "active"
+            if not unit.active or has_started_meanwhile:
                 unit = ListedUnit(row["active"], row["startup"], listed_at=dump.at, evidence=lines_of_rows(dump, row))
             order = tuple(row["after"].split())
             is_queued = unit.is_queued or bool(row["job"])

@@ -167,7 +167,7 @@ FAULTS = {
         ["/etc/apt/apt.conf.d/patch /root/", "--reinstall proxmox-widget-toolkit"],
     ),
     "wrong key": (
-        mismatched_key("09:00:10"),
+        mismatched_key("09:00:10") | query("unit_properties", unit("pveproxy", "active")),
         "the key of pveproxy-ssl.pem is for another certificate",
         ["pveproxy-ssl.key /root/", "restart pveproxy"],
     ),
