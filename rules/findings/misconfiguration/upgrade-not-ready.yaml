@@ -4,9 +4,9 @@ title: "{run.fields.tool}[[ on {node}]] reported {run.fields.failed}"
 summary: "{run.fields.tool}[[ on {node}]] reported {run.fields.failed}[[, including “{run.fields.first}”]]."
 headline:
   subject: "{run.fields.tool}[[ on {node}]]"
-  says: "reported {run.fields.failed}"
+  says: "reported {run.fields.failed}[[ while HA on {mode.node} showed the node in maintenance mode]]"
   detail: "[[{run.fields.first}]]"
-  consequence: "The node is not ready for the upgrade.[[ The HA status on {mode.node} shows it in maintenance mode.]]"
+  consequence: "The node is not ready for the upgrade."
 phrases:
   run.fields.tool: {"": "A checklist script"}
 check:
