@@ -90,7 +90,9 @@ def _cited_lines(failures: Sequence[Finding]) -> dict[str, list[tuple[int, int]]
 
 def _is_status(finding: Finding) -> bool:
     """Return whether a finding comes from command output, in which adjoining lines have nothing to do with each other."""
-    return finding.start is None and finding.end is None and bool(CLASSES.get(finding.class_, {}).get("has_status"))
+    is_requirement = any("needs" in match.first.fields for match in finding.facts)
+    has_status = bool(CLASSES.get(finding.class_, {}).get("has_status"))
+    return finding.start is None and finding.end is None and (has_status or is_requirement)
 
 
 def _neighbors(
