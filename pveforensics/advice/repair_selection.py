@@ -67,7 +67,8 @@ def merge_with_repairs(
     The actions for a fault that has no repair precede the repairs of its effects. They follow those for data and
     quorum, because they might reconnect a node.
     """
-    steps = list_repair_steps(repairs)
+    listed = set(map(_action_on_node, actions))
+    steps = [step for step in list_repair_steps(repairs) if step.immediate or _action_on_node(step) not in listed]
     first = {repair.id for repair in repairs if repair.stage in (RepairStage.DATA, RepairStage.QUORUM)}
     cut = max((number for number, step in enumerate(steps, 1) if step.immediate and step.repair in first), default=0)
     if not any(step.immediate for step in steps[cut:]):
@@ -83,6 +84,10 @@ def merge_with_repairs(
     return tuple(sorted(merged, key=lambda step: not step.immediate))
 
 
+def _action_on_node(step: AdvisedStep) -> tuple[str, str]:
+    return step.remedy.node, step.remedy.command or step.remedy.text
+
+
 def starts_guest(command: str) -> bool:
     """Return whether a command starts a guest."""
     return _GUEST_START.match(command) is not None
@@ -94,7 +99,7 @@ def list_repair_steps(repairs: Sequence[Repair]) -> list[AdvisedStep]:
     planned = (repair for repair in repairs if repair.alternative_to is None)
     for repair in sorted(planned, key=lambda repair: not repair.immediate):
         for step in as_advised_steps(repair):
-            distinct.setdefault((step.remedy.node, step.remedy.command or step.remedy.text), step)
+            distinct.setdefault(_action_on_node(step), step)
     return list(distinct.values())
 
 

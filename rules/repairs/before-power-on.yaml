@@ -12,10 +12,10 @@ steps:
     otherwise: Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved the disks on that node.
   - role: check
     when: [may_be_overwritten, is_quorum_missing]
-    text: Before the node[[ {returning_node}]] rejoins, check that no replication job can overwrite newer data on it.
+    text: Before the nodes reconnect, check that no replication job can overwrite newer data on one of them.
     on: "{any_node}"
     command: pvesr list
-    expect: "no guest that HA has recovered from that node has an enabled job."
+    expect: "no guest that HA has recovered from a separated node has an enabled job."
     otherwise: >-
       Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved the disks on that
       node. Without quorum, stop pvescheduler on the other nodes, and start it again once the jobs are disabled.
