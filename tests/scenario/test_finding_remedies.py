@@ -24,3 +24,12 @@ def test_a_very_long_repair_is_only_referred_to(scenario_case):
     findings = add_repairs_to_findings(replace(case, repairs=(repair,))).findings
     texts = {remedy.text for finding in findings for remedy in finding.remedies}
     assert texts == {f"Follow this repair: {repair.goal.removesuffix('.')}"}
+
+
+def test_each_copied_step_names_the_repair_that_must_come_first(scenario_case):
+    case = without_remedies(scenario_case("service-in-error"))
+    first = replace(case.repairs[0], id="r-first", goal="Restore quorum.", findings=())
+    second = replace(case.repairs[0], requires=(first.id,))
+    findings = add_repairs_to_findings(replace(case, repairs=(first, second))).findings
+    cautions = {remedy.caution.partition(".")[0] for finding in findings for remedy in finding.remedies}
+    assert cautions == {"Complete this repair first: Restore quorum"}
