@@ -40,7 +40,6 @@ FREE_TEXT_OPTIONS = (
     "env",
     "smbios1",
     "sshkeys",
-    "tags",
     "future-option",
 )
 OF_MADE_UP_PROGRAMS = [

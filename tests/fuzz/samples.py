@@ -117,7 +117,7 @@ def node_states() -> Iterator[bytes]:
         rows = [dict.fromkeys(columns.split(), value) for value in ("101", "/etc/a", "missing")]
         yield named(f"oak/commands/{kind.replace('_', '-')}.txt", query_output("oak", kind, rows).encode())
     files["oak/etc/network/interfaces.new"] = files["oak/etc/network/interfaces"].replace("eno1", "eno2")
-    loopback = "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN mode DEFAULT\n"
+    loopback = "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN mode DEFAULT group default\n"
     files["oak/ip-link.txt"] = loopback + "    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n"
     files["oak/ip-address.txt"] = loopback + "    inet 127.0.0.1/8 scope host lo\n    inet6 ::1/128 scope host\n"
     files["oak/ip-route.txt"] = "default via 192.0.2.9 dev vmbr0\n192.0.2.0/24 dev vmbr0 scope link src 192.0.2.1\n"
