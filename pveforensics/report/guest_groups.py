@@ -16,7 +16,7 @@ MOST_UNGROUPED = 8
 _MOST_LABELS = 3
 
 
-class GuestOutcome(enum.Enum):
+class ImpactOutcome(enum.Enum):
     """What happened to a guest, the worst first. Each has a title, and a shorter one for the lane of a chart."""
 
     STILL_DOWN = ("Still down", "still down")
@@ -35,18 +35,18 @@ class GuestOutcome(enum.Enum):
 
 
 _NEEDING_ATTENTION = (
-    GuestOutcome.STILL_DOWN,
-    GuestOutcome.STILL_AFFECTED,
-    GuestOutcome.LOST_WRITES,
-    GuestOutcome.NO_RESTART,
+    ImpactOutcome.STILL_DOWN,
+    ImpactOutcome.STILL_AFFECTED,
+    ImpactOutcome.LOST_WRITES,
+    ImpactOutcome.NO_RESTART,
 )
-_OUTCOME_BY_STARTER = {"ha": GuestOutcome.BY_HA, "node": GuestOutcome.WITH_NODE}
+_OUTCOME_BY_STARTER = {"ha": ImpactOutcome.BY_HA, "node": ImpactOutcome.WITH_NODE}
 
 
 class GuestGroup(NamedTuple):
     """The guests with one outcome."""
 
-    outcome: GuestOutcome
+    outcome: ImpactOutcome
     rows: Sequence[schema.ImpactRow]
 
     @property
@@ -69,11 +69,11 @@ class GuestGroup(NamedTuple):
         return " ".join(filter(None, (self._describe_worst(), pools, tags, names)))
 
     def _describe_worst(self) -> str:
-        if self.outcome is GuestOutcome.LOST_WRITES:
+        if self.outcome is ImpactOutcome.LOST_WRITES:
             ages = [row.data_age_s for row in self.rows if row.data_age_s]
             return f"Data age: up to {upper_bound_words(max(ages))}." if len(ages) == len(self.rows) else ""
         longest = duration_text(max(self.rows, key=lambda row: row.duration_s or 0))
-        return f"Longest: {longest}." if longest and self.outcome is not GuestOutcome.UNKNOWN else ""
+        return f"Longest: {longest}." if longest and self.outcome is not ImpactOutcome.UNKNOWN else ""
 
 
 def group_guests(rows: Sequence[schema.ImpactRow]) -> list[GuestGroup]:
@@ -81,22 +81,22 @@ def group_guests(rows: Sequence[schema.ImpactRow]) -> list[GuestGroup]:
     if len(rows) <= MOST_UNGROUPED:
         return []
     by_outcome = group_by_key((_outcome_of(row), row) for row in worst_first(rows))
-    return [GuestGroup(outcome, by_outcome[outcome]) for outcome in GuestOutcome if outcome in by_outcome]
+    return [GuestGroup(outcome, by_outcome[outcome]) for outcome in ImpactOutcome if outcome in by_outcome]
 
 
-def _outcome_of(row: schema.ImpactRow) -> GuestOutcome:
+def _outcome_of(row: schema.ImpactRow) -> ImpactOutcome:
     if row.effect == "unknown":
-        return GuestOutcome.UNKNOWN
+        return ImpactOutcome.UNKNOWN
     if row.ongoing and row.effect != "data_lost":
         is_surely_down = row.effect == "down" and not row.presumed
-        return GuestOutcome.STILL_DOWN if is_surely_down else GuestOutcome.STILL_AFFECTED
+        return ImpactOutcome.STILL_DOWN if is_surely_down else ImpactOutcome.STILL_AFFECTED
     if row.data_age_s or row.effect == "data_lost":
-        return GuestOutcome.LOST_WRITES
+        return ImpactOutcome.LOST_WRITES
     if row.effect != "down":
-        return GuestOutcome.INTERRUPTED
+        return ImpactOutcome.INTERRUPTED
     if row.end is None:
-        return GuestOutcome.NO_RESTART
-    return _OUTCOME_BY_STARTER.get(row.restarted_by, GuestOutcome.RESTARTED)
+        return ImpactOutcome.NO_RESTART
+    return _OUTCOME_BY_STARTER.get(row.restarted_by, ImpactOutcome.RESTARTED)
 
 
 def _count_labels(title: str, labels: Sequence[str]) -> str:
