@@ -40,6 +40,7 @@ FREE_TEXT_OPTIONS = (
     "env",
     "smbios1",
     "sshkeys",
+    "tags",
     "future-option",
 )
 OF_MADE_UP_PROGRAMS = [
