@@ -21,6 +21,7 @@ CODE_CHECKS = ("tests/unit/test_complexity.py", "tests/unit/test_names.py", "tes
 TESTS_BY_PREFIX = {
     "pveforensics/inventory/collect_parts/": ("tests/collector",),
     "pveforensics/cli/": ("tests/cli",),
+    "pveforensics/redaction/": ("tests/unit/redaction", "tests/cli/test_redaction.py"),
     "pveforensics/serve/": ("tests/serve",),
     "reports/": ("tests/unit/report",),
     "packaging/": ("tests/unit/test_packaging.py",),
