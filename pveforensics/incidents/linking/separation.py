@@ -65,7 +65,7 @@ def join_findings(
     """Return the groups that pairs of ids connect, in the order of the findings. A cause comes first in its pair."""
     by_id = {finding.id: finding for finding in findings}
     drafts = {finding.id: _IncidentDraft(finding, history) for finding in findings}
-    for cause, effect in _closest_first([(by_id[one], by_id[other]) for one, other in pairs]):
+    for cause, effect in _closest_first([(by_id[one], by_id[other]) for one, other in pairs], history):
         of_cause = drafts[cause.id]
         of_effect = drafts[effect.id]
         if of_cause is of_effect or of_effect.was_over_before(of_cause):
@@ -78,7 +78,7 @@ def join_findings(
     return list(group_by_key((drafts[finding.id], finding) for finding in findings).values())
 
 
-def _closest_first(pairs: Sequence[_Pair]) -> Iterator[_Pair]:
+def _closest_first(pairs: Sequence[_Pair], history: OutageHistory) -> Iterator[_Pair]:
     """Yield the pairs in such an order that a finding which fits two outages joins the nearer one.
 
     A condition, such as a setting, was seen at collection. It goes with its latest effects and those that persist.
@@ -88,7 +88,8 @@ def _closest_first(pairs: Sequence[_Pair]) -> Iterator[_Pair]:
     for of_condition in group_by_key((pair[0].id, pair) for pair in pairs if _is_condition(pair[0])).values():
         latest_us = max(start_us(effect) for _, effect in of_condition)
         for condition, effect in sorted(of_condition, key=lambda pair: -_seen_us(pair[1])):
-            if effect.end is None or latest_us <= effect.end.us + RELAPSE_US:
+            is_still_out = any(latest_us <= outage.end_us for outage in history.around(effect))
+            if is_still_out or effect.end is None or latest_us <= effect.end.us + RELAPSE_US:
                 yield condition, effect
 
 
