@@ -4,6 +4,8 @@ stage: quorum
 goal: If {lost} cannot come back, continue on the rest of the cluster instead.
 steps:
   - role: check
+    each: lost
+    changes: ["not online {item}"]
     text: Confirm on site or through the BMC that {lost} {lost:is|are} powered off, and disconnect the power.
     expect: "{lost} cannot start again unnoticed."
     otherwise: Stop. With a node that is still running, these steps cause a split-brain and corrupt guest disks.
@@ -189,6 +191,18 @@ examples:
       alpha/etc/pve/ha/resources.cfg: "vm: 100\n\tstate started\n"
       alpha/etc/pve/ha/rules.cfg: "node-affinity: pinned\n\tnodes alpha\n\tresources vm:100\n\tstrict 1\n"
     expect: {commands: [node-affinity pinned --strict 0, ha-manager status], never: [mv /etc/pve]}
+  - name: the start on the replica failed, and a rule prefers the lost node
+    base: failed-on-replica
+    files:
+      alpha/etc/pve/ha/rules.cfg: "node-affinity: home\n\tnodes alpha:2,beta:1\n\tresources vm:100\n"
+    expect: {commands: [pvesr disable 100-0, --state disabled, --state started], says: [turn off HA failback]}
+  - name: the storage of an HA guest is unknown
+    base: lost-node
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: "memory: 2048\nscsi0: san:vm-100-disk-0\n"
+      alpha/etc/pve/storage.cfg: "dir: local\n\tpath /var/lib/vz\n\tcontent iso\n\nvendor: san\n\tcontent images\n"
+      alpha/etc/pve/ha/resources.cfg: "vm: 100\n\tstate started\n"
+    expect: {repair: false}
   - name: the node keeps logging
     base: lost-node
     lines:

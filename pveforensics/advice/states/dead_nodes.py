@@ -146,7 +146,9 @@ class _Evacuation:
         targets = [node for node in self._survivors if node != guest.node and _has_disks(guest, checks[node])]
         if not targets:
             is_unknown = any(check.verdict == "unknown" for of_node in checks.values() for check in of_node)
-            yield "restored", {**facts, **self._backup_facts(guest), "may_have_disks": is_unknown}
+            # HA tries another node in any case, and its result shows whether the disks are there.
+            outcome = "recovered" if is_unknown and facts["is_ha"] else "restored"
+            yield outcome, {**facts, **self._backup_facts(guest), "may_have_disks": is_unknown}
             return
         target = min(
             targets, key=lambda node: (len(_obstacles(checks[node])), _age(checks[node]), self._received[node])
