@@ -56,12 +56,17 @@ class Footing(Struct, frozen=True):
 
     def is_touched_by(self, change: Change) -> bool:
         """Return whether a change concerns one of the things or parts, on a node where that matters."""
+        if self.has_wear and _only_sets_up_storage(change):
+            return False
         is_local = not change.node or change.node in self.nodes
         if change.guest:
             return thing_of(change) in self.things and (self.need is None or self._is_needed_option(change))
         if is_local and (thing_of(change) in self.things or self._lost_named_value(change)):
             # Where the broken value is known, another key of the same section is beside the point.
             return self.need is None or not change.file or self.has_wear or self.is_explained_by(change)
+        return self._is_of_a_part(change, is_local=is_local)
+
+    def _is_of_a_part(self, change: Change, *, is_local: bool) -> bool:
         parts = (part for part in self.parts if is_local or part.spans_cluster)
         return any(change.subject.startswith((*part.settings, *part.software)) for part in parts)
 
@@ -97,6 +102,8 @@ class Footing(Struct, frozen=True):
 
     def _is_needed_option(self, change: Change) -> bool:
         """Return whether a change of a guest can have set the line that has the unmet need."""
+        if change.key and change.actor and self.need and self.need.needs.startswith("volume:"):
+            return False  # The API attaches only a volume that exists, so it was lost afterward.
         return not self.has_wear and (not change.key or (self._cites(change) and self.is_explained_by(change)))
 
     def _cites(self, change: Change) -> bool:
@@ -107,6 +114,12 @@ class Footing(Struct, frozen=True):
         """Return whether an interface or hosts entry has lost a value that is needed. The model no longer has it."""
         is_of_network = change.subject.startswith(("interface:", "nic:", "host:"))
         return is_of_network and self.is_explained_by(change)
+
+
+def _only_sets_up_storage(change: Change) -> bool:
+    """Return whether a change shows no more than that a storage was configured. One that hangs or fills up has worked."""
+    is_added = change.subject.startswith("storage:") and change.key == SECTION_KEY and not change.old
+    return is_added or change.subject == "file:/etc/pve/storage.cfg"
 
 
 def thing_of(change: Change) -> str:

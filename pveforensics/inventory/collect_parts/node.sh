@@ -723,15 +723,14 @@ bmc_commands() {
 # Do not add pvereport, because it runs pvesm.
 commands() {
     run processes 10 ps -eo pid,ppid,stat,etimes,wchan:32,comm # This runs before any of our own commands can hang.
-    together cluster_commands system_commands guest_and_storage_commands
+    write_queries
+    together cluster_commands system_commands guest_and_storage_commands software_queries
     # These run alone, so that they show no lock of our own commands, and whether /etc/pve still responds.
     run_pve cluster-locks 10 ls -l --time-style=full-iso etc/pve/priv/lock
     # Do not use lslocks, because it accesses the open files of each lock holder, which can be on a hung storage.
     run guest-locks 10 sh -c "find run/lock -maxdepth 2 \( -name 'lock-*' -o -name 'pve-config-*.lock' \) -printf '%D %i %p\n'; cat proc/locks"
     run_pve certificate 10 openssl x509 -noout -subject -enddate -in "etc/pve/nodes/$node/pve-ssl.pem"
-    together network_commands bmc_commands disk_commands
-    write_queries
-    together guest_queries software_queries access_queries
+    together network_commands guest_queries access_queries bmc_commands disk_commands
     detail_commands
 }
 

@@ -101,6 +101,12 @@ def test_a_change_is_a_candidate_only_for_what_it_touches(subject, second, is_ca
     assert bool(ChangeIndex(history, faults).candidates_for(faults)) is is_candidate
 
 
+def test_the_time_of_storage_cfg_does_not_explain_a_storage_that_stopped_responding():
+    edit = Change(at(-20), "", "it changed", "config", subject="file:/etc/pve/storage.cfg")
+    faults = [finding("storage-offline", 0, subject="storage:nas@alpha")]
+    assert ChangeIndex(History(Cluster(), changes=(edit,)), faults).candidates_for(faults) == []
+
+
 def test_a_crash_and_the_units_that_failed_in_the_next_boot_are_one_incident():
     case = lived_in_case("half-repaired")
     (crash,) = (found for found in case.findings if found.rule == "boot-without-shutdown")
