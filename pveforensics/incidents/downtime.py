@@ -66,7 +66,7 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
         outage_count=len(outages),
         actor=last.actor,
         stays_down=last.stays_down,
-        restarted_by=starter_of(*last.interval.evidence[-1:]) if last.down_to else "",
+        restarted_by=_restarted_by(last),
     )
     row = _with_preserved_data(index, row, outages)
     row = _with_end(index, row, last.interval)
@@ -84,6 +84,11 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
         return replace(row, text=_describe_unseen_restart(last.interval))
     row = replace(row, text=_describe_effect(row, outages, first))
     return _with_network_loss(index, row, last) if len(outages) == 1 and not last.planned else row
+
+
+def _restarted_by(outage: GuestOutage) -> str:
+    """Return what started the guest again. The start is the last line of a downtime that has ended."""
+    return starter_of(*outage.interval.evidence[-1:]) if outage.down_to else ""
 
 
 def is_presumably_down(index: CaseIndex, guest: str) -> bool:

@@ -85,13 +85,17 @@ def _judge_series(series: Sequence[AssessedIncident], end_us: int) -> LongStandi
     keeps_failing = last.status is not Status.RECOVERED and end_us - _last_sign_us(last) <= LONGEST_DAILY_PAUSE
     if first.at is None or first.at.us > week_ago_us or not (last.ongoing or keeps_failing):
         return None
-    harms = [harm for incident in series for problem in incident.view.problems for harm in _dated_harms(problem)]
-    old = {harm for at_us, harm in harms if at_us <= week_ago_us}
-    if any(harm not in old for _, harm in harms):
+    if _has_spread(series, week_ago_us):
         return None
     events = (failure for incident in series for failure in incident.view.group if failure.course is Course.EVENT)
     starts = (match.first.start for event in events for match in event.facts)
     return LongStandingTrouble(first.at, last.id, days=len({start.us // DAY for start in starts if start}))
+
+
+def _has_spread(series: Sequence[AssessedIncident], since_us: int) -> bool:
+    harms = [harm for incident in series for problem in incident.view.problems for harm in _dated_harms(problem)]
+    old = {harm for at_us, harm in harms if at_us <= since_us}
+    return any(harm not in old for _, harm in harms)
 
 
 def _dated_harms(problem: Finding) -> Iterator[tuple[int, tuple[str, str]]]:

@@ -66,8 +66,7 @@ class _Situation:
         self._has_outage_today = any(failure.is_outage and self._age_us(failure) <= DAY for failure in failures)
         self._has_lasting_harm = any(failure.ongoing and _has_touched_guests(failure) for failure in failures)
         self._recoveries = SpanIndex(recovered, lambda failure: span_of_times(failure.end))
-        troubles = [incident.long_standing for incident in incidents if incident.long_standing]
-        self._has_news = bool(troubles) and self._is_any_newer(failures, max(trouble.since.us for trouble in troubles))
+        self._has_news = self._is_any_newer(failures, _start_of_newest_trouble_us(incidents))
 
     def _is_any_newer(self, failures: Sequence[AssessedIncident], trouble_us: int) -> bool:
         """Return whether a failure is news. A run that succeeds at its retry, as others did a week ago, is none."""
@@ -140,6 +139,10 @@ class _Situation:
             return self._has_outage_today or self._has_lasting_harm
         may_be_weeks_old = _onset_us(incident) is None and _can_go_unnoticed(incident)
         return may_be_weeks_old and self._has_outage_today
+
+
+def _start_of_newest_trouble_us(incidents: Sequence[AssessedIncident]) -> int:
+    return max((incident.long_standing.since.us for incident in incidents if incident.long_standing), default=0)
 
 
 def _start_of_system_logs_us(index: CaseIndex) -> int:

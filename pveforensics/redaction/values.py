@@ -127,10 +127,8 @@ def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None
         collector.read_path(text)
     elif key == "name" and isinstance(owner, _WITH_GUEST_NAME):
         collector.add_guest(text, owner.guest)
-    elif key in _LABEL_FIELDS:
-        collector.read_field(_LABEL_FIELDS[key], text)
-    elif key in ("node", "nodes", "storages", "open_logins", *ACTOR_FIELDS):
-        collector.read_field(key, text)
+    elif key in ("node", "nodes", "storages", "open_logins", *ACTOR_FIELDS, *_LABEL_FIELDS):
+        collector.read_field(_LABEL_FIELDS.get(key, key), text)
     elif key in _SUBJECT_LISTS or (key == "subject" and isinstance(owner, _FINDINGS)):
         collector.read_text(text.rpartition("@")[0] or text, is_quoted=False)  # `disk:sda@pve` names no user.
     elif key != "subject":

@@ -11,8 +11,8 @@ from pveforensics.model import FindingRole, IncidentCategory, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent, paragraphs_of
-from pveforensics.report.guest_groups import group_guests
-from pveforensics.report.impact_table import impact_cells
+from pveforensics.report.guest_groups import GuestGroup, group_guests
+from pveforensics.report.impact_table import ImpactCells, impact_cells
 from pveforensics.report.labels import status_of_incident
 from pveforensics.report.phrases import time_us
 from pveforensics.report.timeline_command import option_time
@@ -42,13 +42,14 @@ class IncidentPart:
         self.key_rows = [row for row in story if row.key]
         self.rows = _listed_rows(story)
         self.rows_left_out = len(story) - len(self.rows)
-        impact = report.lead_impact if incident == report.lead_id else report.impacts[incident]
-        self.guest_groups = report.guest_groups if incident == report.lead_id else group_guests(impact)
-        grouped = [(row, group.outcome.title) for group in self.guest_groups for row in group.rows]
-        # Every guest of the leading incident is listed. The limit keeps dozens of other outages from swelling the page.
-        most = None if incident == report.lead_id else _MOST_GUESTS
-        listed = grouped[:most] or [(row, "") for row in impact]
-        self.impact = [impact_cells(row)._replace(outcome=outcome) for row, outcome in listed]
+        if incident == report.lead_id:
+            impact, self.guest_groups = report.lead_impact, report.guest_groups
+            self.impact = _list_guests(impact, self.guest_groups)
+        else:
+            impact = report.impacts[incident]
+            self.guest_groups = group_guests(impact)
+            # The limit keeps dozens of other outages from swelling the page.
+            self.impact = _list_guests(impact, self.guest_groups)[:_MOST_GUESTS]
         self.needs_caption = _needs_caption(report, impact, has_story=bool(self.paragraphs))
         self.guests_left_out = len(impact) - len(self.impact)
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
@@ -60,6 +61,12 @@ class IncidentPart:
         shows_title = report.doc.repairs is None and report.doc.guest_story is None
         self.chain_title = record.title if record and shows_title else ""
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
+
+
+def _list_guests(impact: Sequence[schema.ImpactRow], groups: Sequence[GuestGroup]) -> list[ImpactCells]:
+    """Return the rows of the table, in the order of their groups if they have any."""
+    grouped = [impact_cells(row)._replace(outcome=group.outcome.title) for group in groups for row in group.rows]
+    return grouped or list(map(impact_cells, impact))
 
 
 def _needs_caption(report: ReportContent, impact: Sequence[schema.ImpactRow], *, has_story: bool) -> bool:

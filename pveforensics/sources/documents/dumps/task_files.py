@@ -160,14 +160,8 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
     Each guest that vzdump backed up has a row with `vmid` and the start time `at`.
     """
     upid = upid_of_file(page.path)
-    number, result, error, unfinished = 1, "", "", ""
-    for index in range(len(page.lines), 0, -1):
-        if found := _RESULT.match(page.lines[index - 1]):
-            number = index
-            result = next(name for name in ("ok", "error", "warnings") if found[name])
-            parts = (found["error"], *page.lines[index : index + 3]) if found["error"] else ()
-            error = " ".join(part.strip() for part in parts if part.strip())
-            break
+    number, result, error = _find_result(page.lines)
+    unfinished = ""
     text = _read_text_of_log(page, "" if upid else page.name, error)
     if not result and text.failed:
         number, result, error = text.line, "error", text.reason
@@ -195,6 +189,16 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
     return DocumentReading(
         snapshots=(UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows),)
     )
+
+
+def _find_result(lines: Sequence[str]) -> tuple[int, str, str]:
+    """Return the number of the closing line, its result and its error, which can go on in the lines below."""
+    for number in range(len(lines), 0, -1):
+        if found := _RESULT.match(lines[number - 1]):
+            result = next(name for name in ("ok", "error", "warnings") if found[name])
+            parts = (found["error"], *lines[number : number + 3]) if found["error"] else ()
+            return number, result, " ".join(part.strip() for part in parts if part.strip())
+    return 1, "", ""
 
 
 def _read_text_of_log(page: DocumentPage, name: str, error: str) -> TaskText:
