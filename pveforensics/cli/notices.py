@@ -29,7 +29,7 @@ def warn_about_pack(pack: "RulePack") -> None:
     main, *added = map(Path, pack.folders)
     if missing := count_missing_files(main):
         warn(
-            f"{main} replaces the built-in rules, but this copy lacks {missing} of their files. Only missing repairs "
+            f"{main} replaces the built-in rules, but this copy lacks {missing} of their files. Only the repairs "
             "and stories are taken from the built-in rules. Move your own rules into a separate pack."
         )
     for path in find_unused_files(added):

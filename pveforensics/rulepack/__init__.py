@@ -151,12 +151,14 @@ def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
 
 
 def _load_with_shipped(load: Callable[[Path], tuple[_Template, ...]], folder: Path) -> tuple[_Template, ...]:
-    """Return the repairs or stories of the shipped pack or of its copy. An older copy gets those that it lacks."""
+    """Return the repairs or stories of the shipped pack or of its copy.
+
+    An older copy gets the shipped ones. Its own may have steps that were withdrawn, or expect other facts.
+    """
     own = load(folder)
-    if folder.resolve() == rules_folder().resolve():
+    if not count_missing_files(folder):
         return own
-    ids = {template.id for template in own}
-    return (*own, *(template for template in load(rules_folder()) if template.id not in ids))
+    return tuple({template.id: template for template in (*own, *load(rules_folder()))}.values())
 
 
 def _search_for_named_kinds(entries: Sequence[Rule | Question | BenignRule], pack: RulePack) -> tuple[Signature, ...]:

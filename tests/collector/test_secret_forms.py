@@ -57,8 +57,8 @@ def test_every_form_is_masked_in_command_output(gathered):
 
 def test_text_that_is_not_a_secret_is_kept(gathered):
     lines = gathered["commands/lspci.txt"].splitlines()[2:-1]
-    # The script cannot decode a hexadecimal command line, so it masks every one.
-    assert [line for line in lines if line not in CLEAN] == ["proctitle=(masked)"]
+    assert [line for line in lines if line not in CLEAN] == []
+    assert lines
 
 
 def test_a_secret_found_in_one_file_is_removed_from_the_others(gathered):
