@@ -123,7 +123,9 @@ def test_the_first_screen_answers(open_report, name):
 def test_a_phone_shows_the_goal_of_the_first_repair_without_scrolling(open_report):
     report = complete_document(document.make_document(cases.many()))
     problems = [schema.OtherProblem(text="A storage of this cluster is nearly full. " * 4)] * 5
-    repair = schema.Repair(id="start", goal="Start VM 104.", steps=[schema.RepairStep(text="Start it.")])
+    repair = schema.Repair(
+        id="start", goal="Start VM 104.", immediate=True, steps=[schema.RepairStep(text="Start it.")]
+    )
     page = open_report(replace(report, repairs=[repair], summary=replace(report.summary, other_problems=problems)))
     goal = page.locator("header").get_by_role("link", name="Repair: Start VM 104.")
     assert not goal.is_visible()

@@ -30,6 +30,7 @@ def stop(start):
 LAST_NIGHT = reset(start=NOW - 8 * HOUR_S, end=NOW - 8 * HOUR_S + 120)
 LAST_WEEK = reset(start=NOW - 5 * DAY_S, end=NOW - 5 * DAY_S + 120)
 OLD_JOB = failure("beta", DAY_S, None, "replication_failure", course=Course.FAULT, guests=("vm:101",))
+NEW_JOB = failure("beta", NOW - DAY_S, None, "replication_failure", course=Course.FAULT, guests=("vm:101",))
 WRONG_CLOCK = failure("beta", NOW - HOUR_S, None, "clock_jump")
 RISK = failure("beta", None, None, "ha_replication_mismatch", course=Course.FAULT, guests=("vm:102",))
 HUNG_GUEST = failure("beta", NOW - 2 * DAY_S, None, "storage_failure", guests=("vm:101",), impact=GuestEffect("hung"))
@@ -47,7 +48,8 @@ HUNG_GUEST = failure("beta", NOW - 2 * DAY_S, None, "storage_failure", guests=("
         pytest.param(failed_task(NOW - 6 * DAY_S), RISK, False, id="a risk displaces no recent failure"),
         pytest.param(stop(NOW - HOUR_S), LAST_NIGHT, False, id="a stop after the last failure"),
         pytest.param(LAST_NIGHT, stop(NOW - 9 * HOUR_S), True, id="a stop before it"),
-        pytest.param(OLD_JOB, stop(NOW - HOUR_S), True, id="a stop during an ongoing failure"),
+        pytest.param(NEW_JOB, stop(NOW - HOUR_S), True, id="a stop during an ongoing failure"),
+        pytest.param(stop(NOW - HOUR_S), OLD_JOB, True, id="a stop during long-standing trouble"),
     ],
 )
 def test_what_leads(leader, other, is_other_listed):

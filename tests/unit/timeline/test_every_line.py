@@ -203,7 +203,7 @@ def test_tiny_and_long_texts_give_the_same_rows(tmp_path, seed):
 
 
 def test_many_small_logs_share_few_batches_and_their_secrets(tmp_path):
-    messages = [f"logger[7]: the word is Xq7-{number}-bR2k9z" for number in range(64)]
+    messages = [f"pvedaemon[7]: the word is Xq7-{number}-bR2k9z" for number in range(64)]
     messages[-1] = "logger[7]: password=Xq7-0-bR2k9z"
     files = {
         f"alpha/var/log/syslog.{number}": f"{stamp('zulu', NEWEST - 900 + number)} alpha {message}\n".encode()
@@ -325,7 +325,10 @@ def test_blocks_of_a_clock_that_was_set_move_by_the_offset_that_held(tmp_path):
         for number in range(24):
             at, ahead = NEWEST - 30_000 + 1_000 * number, 300 * bool(turned) if number < 12 else turned
             log.append(ring(at, host, 16 + number, ahead))
-            log += [f"{stamp('zulu', at + more + ahead)} {host} x[1]: y{at + more}\n" for more in range(100, 1_000, 50)]
+            log += [
+                f"{stamp('zulu', at + more + ahead)} {host} pvestatd[1]: y{at + more}\n"
+                for more in range(100, 1_000, 50)
+            ]
         files[f"{host}/var/log/syslog"] = "".join(log).encode()
     folder = bundle(tmp_path, files)
     with small_blocks(900):
