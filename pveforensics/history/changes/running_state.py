@@ -125,7 +125,7 @@ def has_other_nics_than_configured(view: TimelineIndex, node: str, file: Setting
 
 
 def _nic_names(view: TimelineIndex, node: str) -> Settings:
-    """Return the name of each NIC by its MAC address. The ports of a bond share one, so they cannot be told apart."""
+    """Return the name of each NIC by its MAC address. The ports of a bond share one, so they cannot be distinguished."""
     interfaces = _interfaces_of(view, node)
     bonds = {name for name, (row, _) in interfaces.items() if row["type"] == "bond"}
     return {

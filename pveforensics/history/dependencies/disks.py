@@ -66,7 +66,7 @@ def _needs_disks(
 
 
 def describe_disk(view: TimelineIndex, resource: Resource) -> ResourceState:
-    """Return what a partition, logical volume, RAID array or multipath device lies on."""
+    """Return what a partition, logical volume, RAID array or multipath device is stored on."""
     defect = _failed_disks(view, resource.node).get(resource.name)
     if need := _base_of_disk(view, resource):
         return ResourceState((need,), defect, is_complete=True)

@@ -1,4 +1,4 @@
-"""What mount points and host paths lie on, and whether they are mounted, present and writable."""
+"""What mount points and host paths are stored on, and whether they are mounted, present and writable."""
 
 from collections.abc import Mapping
 

@@ -58,7 +58,7 @@ def is_gateway_responding(view: TimelineIndex, node: str) -> bool | None:
 
 
 def _check_address(network: NodeNetwork, stanza: Stanza) -> NodeDefect | None:
-    """Return the defect of an uplink without any address, unless a further interface may stand in for it."""
+    """Return the defect of an uplink without any address, unless a further interface may replace it."""
     if network.listing is None or network.listing.kind != "ip_addresses":
         return None
     uplinks = (other for other in network.stanzas.values() if other.gateway or other.options.get("method") == "dhcp")

@@ -20,7 +20,7 @@ sub query_boot_kernels {
     }
 }
 
-# Snapshots come and go with each replication, and other properties than the listed ones can hold secrets.
+# Snapshots change with each replication, and other properties than the listed ones can hold secrets.
 sub query_zpool_history {
     local $ENV{TZ} = 'UTC';
     my @rows;
