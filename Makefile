@@ -118,7 +118,7 @@ fuzz: $(PROGRAM)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2))
 
 # Build the demo bundle from the simulated cluster that the tests also use.
-demo/demo-cluster.tgz: tests/fixtures/cluster_story.py tests/fixtures/metric_files.py $(wildcard tests/fixtures/demo_*.py) | $(STAMP)
+demo/demo-cluster.tgz: tests/fixtures/cluster_simulation.py tests/fixtures/metric_files.py $(wildcard tests/fixtures/demo_*.py) | $(STAMP)
 	$(BIN)/python tests/fixtures/compose.py --demo
 
 # Update the README's image from the demo. Also save each golden report in light and dark mode, 1280 and 390 px wide.

@@ -20,7 +20,7 @@ from scan import ANALYZE, measure
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "tests/fixtures"))
 
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from growing_bundles import AXES
 from growing_nodes import nodes_with_guests
 

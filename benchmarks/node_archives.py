@@ -1,6 +1,6 @@
 """Generates a cluster's evidence as people bring it: `collect` archives, and exports of the journals.
 
-The last node is fenced six hours before the logs end. The tests' `Story` writes that incident, and systemd writes the
+The last node is fenced six hours before the logs end. The tests' `Simulation` writes that incident, and systemd writes the
 binary journals and their exports.
 """
 
@@ -28,7 +28,7 @@ from generate import HABITS, NOISE
 FIXTURES = Path(__file__).resolve().parents[1] / "tests/fixtures"
 sys.path.append(str(FIXTURES))
 
-from cluster_story import PIDS, Story, tarball  # noqa: E402 - the fixtures are not a package
+from cluster_simulation import PIDS, Simulation, tarball  # noqa: E402 - the fixtures are not a package
 
 JOURNAL_REMOTE = shutil.which("systemd-journal-remote", path="/usr/lib/systemd:/lib/systemd")
 
@@ -108,7 +108,7 @@ def cached_bundle(cluster: Cluster, cache: Path) -> Path:
 
     It contains `archives`, `cluster` and `text`, and with `with_exports` also `journals`, `export` and `json`.
     """
-    generators = (Path(__file__), Path(__file__).with_name("generate.py"), FIXTURES / "cluster_story.py")
+    generators = (Path(__file__), Path(__file__).with_name("generate.py"), FIXTURES / "cluster_simulation.py")
     version = hashlib.sha256(repr(cluster).encode() + b"".join(path.read_bytes() for path in generators))
     folder = cache / f"{cluster.nodes}-nodes-{cluster.days}-days-{version.hexdigest()[:8]}"
     if folder.exists():
@@ -125,12 +125,12 @@ def cached_bundle(cluster: Cluster, cache: Path) -> Path:
 
 def write_node(cluster: Cluster, folder: Path, node: str) -> None:
     """Write the evidence of one node in all forms."""
-    story = fence_story(cluster)
+    simulation = fence_simulation(cluster)
     tasks = list(finished_tasks(cluster, node))
-    entries = sorted([*story_entries(story, node), *routine_entries(cluster, node), *task_entries(tasks)])
+    entries = sorted([*simulation_entries(simulation, node), *routine_entries(cluster, node), *task_entries(tasks)])
     journals = folder / "journals" / node
     write_journal(journals, node, entries)
-    files = {**configuration(cluster, story, node), **task_files(tasks)}
+    files = {**configuration(cluster, simulation, node), **task_files(tasks)}
     files |= {f"var/log/journal/{id_of(node)}/{path.name}": path.read_bytes() for path in sorted(journals.iterdir())}
     write_archive(folder / "archives" / f"{node}-evidence.tgz", cluster, node, files)
     with gzip.open(folder / "text" / f"{node}.log.gz", "wt", compresslevel=6) as text:
@@ -143,21 +143,21 @@ def write_node(cluster: Cluster, folder: Path, node: str) -> None:
             subprocess.run(["journalctl", "-D", journals, "-o", form], stdout=file, check=True)
 
 
-def fence_story(cluster: Cluster) -> Story:
+def fence_simulation(cluster: Cluster) -> Simulation:
     """Return the start of the cluster and the incident: a node is cut off, is reset by its watchdog and rejoins."""
-    story = Story(*cluster.names, begin=BEGIN.isoformat())
+    simulation = Simulation(*cluster.names, begin=BEGIN.isoformat())
     others, fenced, cut = cluster.names[:-1], cluster.fenced, cluster.cut_s
-    story.start_all(ha=cluster.names, master=others[0])
-    formed = story.lose((others, (fenced,)), cut, quorate=others)
-    story.expire(fenced, formed, cut - 4)
-    story.fence_seen(others[0], fenced, formed, cut, guest=f"vm:{cluster.guests(fenced)[0]}", target=others[0])
-    story.rejoin(fenced, cut + 170, dirty=True)
-    return story
+    simulation.start_all(ha=cluster.names, master=others[0])
+    formed = simulation.lose((others, (fenced,)), cut, quorate=others)
+    simulation.expire(fenced, formed, cut - 4)
+    simulation.fence_seen(others[0], fenced, formed, cut, guest=f"vm:{cluster.guests(fenced)[0]}", target=others[0])
+    simulation.rejoin(fenced, cut + 170, dirty=True)
+    return simulation
 
 
-def story_entries(story: Story, node: str) -> Iterator[JournalEntry]:
-    """Yield the lines of a story. Those of the same second are a microsecond apart, which keeps their order."""
-    for number, (at, _, program, message) in enumerate(story.lines[node]):
+def simulation_entries(simulation: Simulation, node: str) -> Iterator[JournalEntry]:
+    """Yield the lines of a simulation. Those of the same second are a microsecond apart, which keeps their order."""
+    for number, (at, _, program, message) in enumerate(simulation.lines[node]):
         yield JournalEntry(at + number / 1e6, program, PIDS[program], message)
 
 
@@ -204,14 +204,14 @@ def task_files(tasks: list[FinishedTask]) -> dict[str, bytes]:
     return {f"var/log/pve/tasks/{path}": text.encode() for path, text in files.items() if text}
 
 
-def configuration(cluster: Cluster, story: Story, node: str) -> dict[str, bytes]:
+def configuration(cluster: Cluster, simulation: Simulation, node: str) -> dict[str, bytes]:
     """Return a node's files in /etc. Its copy of /etc/pve has the guests of the entire cluster."""
     recovered = cluster.guests(cluster.fenced)[0]
     files = {
         "hostname": f"{node}\n",
         "timezone": "Etc/UTC\n",
-        "corosync/corosync.conf": story.corosync_conf(),
-        "pve/corosync.conf": story.corosync_conf(),
+        "corosync/corosync.conf": simulation.corosync_conf(),
+        "pve/corosync.conf": simulation.corosync_conf(),
         "pve/storage.cfg": "zfspool: local-zfs\n\tpool rpool/data\n\nrbd: shared\n\tpool guests\n\tcontent images\n",
         "pve/ha/resources.cfg": f"vm: {recovered}\n\tstate started\n",
     }

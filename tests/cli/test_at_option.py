@@ -6,7 +6,7 @@ from datetime import datetime
 
 import pytest
 from command_line import run
-from stories_reset import begun, ended, expired
+from simulations_reset import begun, ended, expired
 
 import pveforensics
 from pveforensics.clocks.dating.window import parse_incident_time
@@ -19,11 +19,11 @@ from pveforensics.timebase import parse_moment
 def directory(tmp_path_factory):
     """Return a directory with a bundle and its reports. gamma is fenced at 02:16 CET, and alpha at 04:01."""
     root = tmp_path_factory.mktemp("at")
-    story = begun(begin="2026-03-14T02:00:00+01:00")
+    simulation = begun(begin="2026-03-14T02:00:00+01:00")
     for node, cut in (("gamma", 960), ("alpha", 7260)):
-        expired(story, node, cut - 3)
-        ended(story, node, cut, cut + 200)
-    for name, content in story.tree().items():
+        expired(simulation, node, cut - 3)
+        ended(simulation, node, cut, cut + 200)
+    for name, content in simulation.tree().items():
         path = root / "bundle" / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(content if isinstance(content, bytes) else content.encode())

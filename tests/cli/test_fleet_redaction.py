@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from cluster_story import tarball
+from cluster_simulation import tarball
 from fleet_bundles import Fault, Visit, bundle_files, write_bundle
 from pyarrow import parquet
 

@@ -8,7 +8,7 @@ import string
 import compose
 import pytest
 from broken_references import files_after, files_before
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from command_line import run
 
 from pveforensics.case.document import load_document

@@ -236,15 +236,15 @@ def _sample_logs(step: int, count: int, first: int = 0) -> Iterator[bytes]:
 
 
 def _journal_seeds() -> Iterator[bytes]:
-    story = journal_files.story(12, odd=0.6)
+    entries = journal_files.random_entries(12, odd=0.6)
     for packing in (0, 1, 2, 4):
         for compact in (False, True):
-            yield journal_files.written(story, compact=compact, packing=packing)
+            yield journal_files.written(entries, compact=compact, packing=packing)
 
 
 def _line_seeds() -> Iterator[bytes]:
     yield from _sample_logs(7, 7)
-    yield journal_files.export(journal_files.story(6, odd=0.6))
+    yield journal_files.export(journal_files.random_entries(6, odd=0.6))
     yield (
         b'{"MESSAGE":"[TOTEM ] x","__REALTIME_TIMESTAMP":"1773450000000000","_HOSTNAME":"a","SYSLOG_IDENTIFIER":"corosync"}\n'
         * 2

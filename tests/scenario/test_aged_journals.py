@@ -6,7 +6,7 @@ import random
 import compose
 import pytest
 from aged_journals import filtered, logs_of, rotated, time_of, vacuumed
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from collected_state import manifest, output
 from invariants import SUMMARY_CHECKS
 from less_evidence import no_node_goes_down_that_kept_running, no_other_cause
@@ -19,7 +19,7 @@ from pveforensics.timebase import MINUTE
 PACK = load_pack((), examples=False)
 STARTUP = datetime.timedelta(seconds=100)
 """Every composed cluster is up and quiet this long after its first line."""
-CLUSTERS = {name: files for name, story in compose.SCENARIOS.items() if logs_of(files := story().files)}
+CLUSTERS = {name: files for name, simulation in compose.SCENARIOS.items() if logs_of(files := simulation().files)}
 FILTERS = (("corosync", "pmxcfs"), ("pve-ha",), ("CRON",), ("watchdog-mux", "pvestatd"))
 
 

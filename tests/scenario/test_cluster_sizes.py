@@ -3,8 +3,8 @@
 import functools
 
 import pytest
-from cluster_story import Story
-from stories_network import everybody_else
+from cluster_simulation import Simulation
+from simulations_network import everybody_else
 
 from pveforensics.authoring.run_examples import MemoryBundle
 from pveforensics.model import Options
@@ -17,55 +17,55 @@ VICTIM = "hv02"
 
 
 def cluster_of(size):
-    story = Story(*(f"hv{number:02}" for number in range(1, size + 1)))
-    story.start_all(ha=story.names, master="hv01")
-    story.quiet(100, CUT - 5, every=120)
-    story.quiet(CUT + 400, CUT + 1200, every=120)
-    return story
+    simulation = Simulation(*(f"hv{number:02}" for number in range(1, size + 1)))
+    simulation.start_all(ha=simulation.names, master="hv01")
+    simulation.quiet(100, CUT - 5, every=120)
+    simulation.quiet(CUT + 400, CUT + 1200, every=120)
+    return simulation
 
 
-def boot_all(story):
-    for node in story.names:
-        story.boot(node, CUT + 200, dirty=True)
-        story.start_corosync(node, CUT + 214)
-    story.join(story.names, CUT + 220, joined=everybody_else(story.names), gained=story.names)
+def boot_all(simulation):
+    for node in simulation.names:
+        simulation.boot(node, CUT + 200, dirty=True)
+        simulation.start_corosync(node, CUT + 214)
+    simulation.join(simulation.names, CUT + 220, joined=everybody_else(simulation.names), gained=simulation.names)
 
 
 def switch_fences_all(size):
-    story = cluster_of(size)
-    formed = story.lose(tuple((node,) for node in story.names), CUT)
-    for node in story.names:
-        story.expire(node, formed, CUT - 2)
-    boot_all(story)
-    return story
+    simulation = cluster_of(size)
+    formed = simulation.lose(tuple((node,) for node in simulation.names), CUT)
+    for node in simulation.names:
+        simulation.expire(node, formed, CUT - 2)
+    boot_all(simulation)
+    return simulation
 
 
 def node_is_fenced(size):
-    story = cluster_of(size)
-    peers = everybody_else(story.names)[VICTIM]
-    story.say(VICTIM, CUT, "kernel", "igb 0000:01:00.1 eno2: igb: eno2 NIC Link is Down")
-    formed = story.lose(((VICTIM,), peers), CUT, quorate=peers)
-    story.expire(VICTIM, formed, CUT - 2)
-    story.fence_seen("hv01", VICTIM, formed, CUT, guest="vm:100", target="hv03")
-    story.rejoin(VICTIM, CUT + 200, dirty=True)
-    return story
+    simulation = cluster_of(size)
+    peers = everybody_else(simulation.names)[VICTIM]
+    simulation.say(VICTIM, CUT, "kernel", "igb 0000:01:00.1 eno2: igb: eno2 NIC Link is Down")
+    formed = simulation.lose(((VICTIM,), peers), CUT, quorate=peers)
+    simulation.expire(VICTIM, formed, CUT - 2)
+    simulation.fence_seen("hv01", VICTIM, formed, CUT, guest="vm:100", target="hv03")
+    simulation.rejoin(VICTIM, CUT + 200, dirty=True)
+    return simulation
 
 
 def messages_are_retransmitted(size):
-    story = cluster_of(size)
+    simulation = cluster_of(size)
     for second in range(30):
-        story.corosync(VICTIM, CUT + second, "TOTEM", f"Retransmit List: {0x1A0 + second:x}")
-    return story
+        simulation.corosync(VICTIM, CUT + second, "TOTEM", f"Retransmit List: {0x1A0 + second:x}")
+    return simulation
 
 
 def majority_loses_power(size):
-    story = cluster_of(size)
-    survivors = story.names[: size // 3]
-    formed = story.lose((survivors,), CUT)
+    simulation = cluster_of(size)
+    survivors = simulation.names[: size // 3]
+    formed = simulation.lose((survivors,), CUT)
     for node in survivors:
-        story.expire(node, formed, CUT - 2)
-    boot_all(story)
-    return story
+        simulation.expire(node, formed, CUT - 2)
+    boot_all(simulation)
+    return simulation
 
 
 _pack = functools.cache(load_pack)

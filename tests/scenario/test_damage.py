@@ -5,8 +5,8 @@ import random
 import tarfile
 
 import pytest
-import stories_basic
-from cluster_story import tarball
+import simulations_basic
+from cluster_simulation import tarball
 
 from pveforensics.case import document
 from pveforensics.errors import InputError, PveForensicsError
@@ -23,7 +23,7 @@ def pack():
 
 @pytest.fixture(scope="module")
 def packed():
-    return tarball(stories_basic.isolated_node_fenced().files)
+    return tarball(simulations_basic.isolated_node_fenced().files)
 
 
 def analyze_or_refuse(path, pack):

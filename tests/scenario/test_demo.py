@@ -4,7 +4,7 @@ import gzip
 import json
 
 import pytest
-from cluster_story import tarball
+from cluster_simulation import tarball
 from demo_cluster import demo_files
 
 import pveforensics

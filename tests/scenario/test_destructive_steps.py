@@ -6,7 +6,7 @@ import tarfile
 from pathlib import Path
 
 import pytest
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from less_evidence import guarded_commands
 
 from pveforensics.authoring.run_examples import case_of_example

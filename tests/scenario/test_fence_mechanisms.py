@@ -1,7 +1,7 @@
 """Each fence is explained by what stopped the watchdog updates, and only a network failure is blamed on the network."""
 
 import pytest
-from cluster_story import Story, write_tree
+from cluster_simulation import Simulation, write_tree
 
 from pveforensics.case.document import make_document
 from pveforensics.pipeline import analyze
@@ -18,34 +18,34 @@ def pack():
 
 @pytest.fixture
 def report(tmp_path, pack):
-    def analyze_story(story, without=()):
-        write_tree(story.tree(without=without), tmp_path)
+    def analyze_simulation(simulation, without=()):
+        write_tree(simulation.tree(without=without), tmp_path)
         return make_document(analyze([str(tmp_path)], pack))
 
-    return analyze_story
+    return analyze_simulation
 
 
 def cluster(size, idle=()):
-    story = Story(*NAMES[:size])
-    story.start_all(ha=tuple(name for name in story.names if name not in idle), master="alpha")
-    story.quiet(100, FAULT - 5, every=60)
-    story.quiet(FAULT + 400, FAULT + 900, every=60)
-    return story
+    simulation = Simulation(*NAMES[:size])
+    simulation.start_all(ha=tuple(name for name in simulation.names if name not in idle), master="alpha")
+    simulation.quiet(100, FAULT - 5, every=60)
+    simulation.quiet(FAULT + 400, FAULT + 900, every=60)
+    return simulation
 
 
-def peers(story, node):
-    return tuple(name for name in story.names if name != node)
+def peers(simulation, node):
+    return tuple(name for name in simulation.names if name != node)
 
 
-def expire_silently(story, node):
-    story.say(node, FAULT + 50, "watchdog-mux", "client (PID 1900) watchdog is about to expire")
-    story.say(node, FAULT + 60, "watchdog-mux", "client (PID 1900) watchdog expired - disable watchdog updates")
+def expire_silently(simulation, node):
+    simulation.say(node, FAULT + 50, "watchdog-mux", "client (PID 1900) watchdog is about to expire")
+    simulation.say(node, FAULT + 60, "watchdog-mux", "client (PID 1900) watchdog expired - disable watchdog updates")
 
 
-def reset(story, node, lost=FAULT + 70):
+def reset(simulation, node, lost=FAULT + 70):
     """The peers lose the node, by default only at its reset, and it boots again."""
-    story.lose((peers(story, node),), lost, quorate=peers(story, node))
-    story.rejoin(node, FAULT + 200, dirty=True)
+    simulation.lose((peers(simulation, node),), lost, quorate=peers(simulation, node))
+    simulation.rejoin(node, FAULT + 200, dirty=True)
 
 
 def fact(document, topic="root_cause"):
@@ -64,126 +64,128 @@ def assert_network_is_not_blamed(document):
 
 @pytest.mark.parametrize(("size", "without"), [(3, ()), (5, ()), (3, ("alpha",)), (3, ("alpha", "gamma"))])
 def test_a_silent_lrm_with_sound_links_is_a_hang(report, size, without):
-    story = cluster(size)
-    expire_silently(story, "beta")
-    reset(story, "beta")
-    document = report(story, without)
+    simulation = cluster(size)
+    expire_silently(simulation, "beta")
+    reset(simulation, "beta")
+    document = report(simulation, without)
     assert "likely because the HA LRM or pmxcfs hung" in document.summary.headline
     assert ("kept quorum and stayed up" in fact(document)) is ("gamma" not in without)
     assert_network_is_not_blamed(document)
 
 
 def test_a_frozen_corosync_is_not_a_network_failure(report):
-    story = cluster(3)
-    expire_silently(story, "beta")
-    reset(story, "beta", lost=FAULT + 2)
-    assert "because corosync on beta hung" in report(story).summary.headline
+    simulation = cluster(3)
+    expire_silently(simulation, "beta")
+    reset(simulation, "beta", lost=FAULT + 2)
+    assert "because corosync on beta hung" in report(simulation).summary.headline
 
 
 def test_a_dead_pmxcfs_is_named(report):
-    story = cluster(3)
+    simulation = cluster(3)
     for second in range(5, 60, 5):
         text = "cluster file system update failed - ipcc_send_rec[1] failed: Connection refused"
-        story.say("beta", FAULT + second, "pve-ha-lrm", text)
-    expire_silently(story, "beta")
-    reset(story, "beta")
-    document = report(story)
+        simulation.say("beta", FAULT + second, "pve-ha-lrm", text)
+    expire_silently(simulation, "beta")
+    reset(simulation, "beta")
+    document = report(simulation)
     assert "pmxcfs was not running" in document.summary.headline
     assert_network_is_not_blamed(document)
 
 
 def test_a_stalled_disk_outranks_the_silence_that_it_causes(report):
-    story = cluster(3)
-    story.say("beta", FAULT + 40, "kernel", "INFO: task jbd2/dm-1-8:412 blocked for more than 122 seconds.")
-    expire_silently(story, "beta")
-    reset(story, "beta")
-    document = report(story)
+    simulation = cluster(3)
+    simulation.say("beta", FAULT + 40, "kernel", "INFO: task jbd2/dm-1-8:412 blocked for more than 122 seconds.")
+    expire_silently(simulation, "beta")
+    reset(simulation, "beta")
+    document = report(simulation)
     assert only_fence(document).causes[0].cause == "storage_stall"
     assert "Disk writes on beta hung" in fact(document)
 
 
 def test_a_clock_step_outranks_the_silence_that_it_causes(report):
-    story = cluster(3)
-    story.say("beta", FAULT + 59, "chronyd", "System clock was stepped by 90.120000 seconds")
-    story.say("beta", FAULT + 60, "watchdog-mux", "client (PID 1900) watchdog expired - disable watchdog updates")
-    reset(story, "beta")
-    document = report(story)
+    simulation = cluster(3)
+    simulation.say("beta", FAULT + 59, "chronyd", "System clock was stepped by 90.120000 seconds")
+    simulation.say("beta", FAULT + 60, "watchdog-mux", "client (PID 1900) watchdog expired - disable watchdog updates")
+    reset(simulation, "beta")
+    document = report(simulation)
     assert only_fence(document).causes[0].cause == "clock_step"
     assert "The clock on beta was stepped forward" in fact(document)
 
 
 def test_a_lock_that_another_node_took_is_named(report):
-    story = cluster(3)
-    story.say("alpha", FAULT - 30, "pve-ha-crm", "successfully acquired lock 'ha_agent_beta_lock'")
-    story.expire("beta", FAULT + 5, FAULT)
-    reset(story, "beta")
-    assert "because another node had taken over the HA lock" in report(story).summary.headline
+    simulation = cluster(3)
+    simulation.say("alpha", FAULT - 30, "pve-ha-crm", "successfully acquired lock 'ha_agent_beta_lock'")
+    simulation.expire("beta", FAULT + 5, FAULT)
+    reset(simulation, "beta")
+    assert "because another node had taken over the HA lock" in report(simulation).summary.headline
 
 
 def test_a_membership_that_never_completes_fences_a_node_with_quorum(report):
-    story = cluster(3)
-    story.corosync("beta", FAULT + 2, "TOTEM", "Token has not been received in 2737 ms")
+    simulation = cluster(3)
+    simulation.corosync("beta", FAULT + 2, "TOTEM", "Token has not been received in 2737 ms")
     for turn in range(12):
-        story.corosync("beta", FAULT + 8 + 4.4 * turn, "TOTEM", f"A new membership (1.{80 + turn}) was formed. Members")
-    expire_silently(story, "beta")
-    reset(story, "beta")
-    assert "Despite quorum, corosync on beta never completed its new membership" in fact(report(story))
+        simulation.corosync(
+            "beta", FAULT + 8 + 4.4 * turn, "TOTEM", f"A new membership (1.{80 + turn}) was formed. Members"
+        )
+    expire_silently(simulation, "beta")
+    reset(simulation, "beta")
+    assert "Despite quorum, corosync on beta never completed its new membership" in fact(report(simulation))
 
 
 def test_a_node_without_ha_guests_survives_the_loss_of_quorum(report):
-    story = cluster(3, idle=("gamma",))
-    lost = story.lose((("alpha",), ("beta",), ("gamma",)), FAULT)
+    simulation = cluster(3, idle=("gamma",))
+    lost = simulation.lose((("alpha",), ("beta",), ("gamma",)), FAULT)
     for node in ("alpha", "beta"):
-        story.expire(node, lost, FAULT)
-        story.boot(node, FAULT + 200, dirty=True)
-    assert "gamma stayed up because no active HA guest had armed the watchdog" in fact(report(story))
+        simulation.expire(node, lost, FAULT)
+        simulation.boot(node, FAULT + 200, dirty=True)
+    assert "gamma stayed up because no active HA guest had armed the watchdog" in fact(report(simulation))
 
 
 @pytest.mark.parametrize(("without", "verb"), [((), "went down unexpectedly"), (("beta",), "became unreachable")])
 def test_a_crash_during_a_planned_reboot_names_both(report, without, verb):
-    story = cluster(3)
-    story.lines["alpha"] = [line for line in story.lines["alpha"] if not FAULT - 100 < line[0] < FAULT + 200]
-    story.shut_down("alpha", FAULT - 100)
-    story.links_down("gamma", ("beta",), FAULT + 1)
-    story.corosync("gamma", FAULT + 8, "TOTEM", "A new membership (3.90) was formed. Members left: 2")
-    story.corosync("gamma", FAULT + 8, "TOTEM", "Failed to receive the leave message. failed: 2")
+    simulation = cluster(3)
+    simulation.lines["alpha"] = [line for line in simulation.lines["alpha"] if not FAULT - 100 < line[0] < FAULT + 200]
+    simulation.shut_down("alpha", FAULT - 100)
+    simulation.links_down("gamma", ("beta",), FAULT + 1)
+    simulation.corosync("gamma", FAULT + 8, "TOTEM", "A new membership (3.90) was formed. Members left: 2")
+    simulation.corosync("gamma", FAULT + 8, "TOTEM", "Failed to receive the leave message. failed: 2")
     lost = "This node is within the non-primary component and will NOT provide any services."
-    story.corosync("gamma", FAULT + 8, "QUORUM", lost)
-    story.corosync("gamma", FAULT + 8, "QUORUM", "Members[1]: 3")
-    story.expire("gamma", FAULT + 8, FAULT)
-    for node in story.names:
-        story.boot(node, FAULT + 250, dirty=node != "alpha")
-    assert f"because beta {verb} while alpha was rebooting" in report(story, without).summary.headline
+    simulation.corosync("gamma", FAULT + 8, "QUORUM", lost)
+    simulation.corosync("gamma", FAULT + 8, "QUORUM", "Members[1]: 3")
+    simulation.expire("gamma", FAULT + 8, FAULT)
+    for node in simulation.names:
+        simulation.boot(node, FAULT + 250, dirty=node != "alpha")
+    assert f"because beta {verb} while alpha was rebooting" in report(simulation, without).summary.headline
 
 
 def test_a_reboot_without_the_qdevice_names_both(report):
-    story = cluster(2)
-    story.quorum = "  device {\n    model: net\n    votes: 1\n    net {\n      host: 192.0.2.99\n    }\n  }\n"
+    simulation = cluster(2)
+    simulation.quorum = "  device {\n    model: net\n    votes: 1\n    net {\n      host: 192.0.2.99\n    }\n  }\n"
     for second in range(-600, 60, 8):
-        story.say(
+        simulation.say(
             "beta",
             FAULT + second,
             "corosync-qdevice",
             "Can't connect to qnetd host. (-5986): Network address not available (in use?)",
         )
-    story.shut_down("alpha", FAULT)
+    simulation.shut_down("alpha", FAULT)
     lost = "This node is within the non-primary component and will NOT provide any services."
-    story.corosync("beta", FAULT + 18, "QUORUM", lost)
-    story.expire("beta", FAULT + 18, FAULT + 15)
-    story.boot("alpha", FAULT + 200)
-    story.boot("beta", FAULT + 210, dirty=True)
-    document = report(story)
+    simulation.corosync("beta", FAULT + 18, "QUORUM", lost)
+    simulation.expire("beta", FAULT + 18, FAULT + 15)
+    simulation.boot("alpha", FAULT + 200)
+    simulation.boot("beta", FAULT + 210, dirty=True)
+    document = report(simulation)
     assert "because alpha was rebooted while the QDevice was unreachable" in document.summary.headline
     assert_network_is_not_blamed(document)
 
 
 @pytest.mark.parametrize("has_next_boot", [True, False])
 def test_one_reset_is_one_finding_wherever_the_log_ends(report, has_next_boot):
-    story = cluster(3)
-    lost = story.lose((("beta",), ("alpha", "gamma")), FAULT, quorate=("alpha", "gamma"))
-    story.expire("beta", lost, FAULT)
-    story.fence_seen("alpha", "beta", lost, FAULT)
-    story.lines["beta"] = [line for line in story.lines["beta"] if line[0] < FAULT + 70]
+    simulation = cluster(3)
+    lost = simulation.lose((("beta",), ("alpha", "gamma")), FAULT, quorate=("alpha", "gamma"))
+    simulation.expire("beta", lost, FAULT)
+    simulation.fence_seen("alpha", "beta", lost, FAULT)
+    simulation.lines["beta"] = [line for line in simulation.lines["beta"] if line[0] < FAULT + 70]
     if has_next_boot:
-        story.boot("beta", FAULT + 100, dirty=True)
-    assert "Without quorum, HA on beta could not renew its lock" in only_fence(report(story)).summary
+        simulation.boot("beta", FAULT + 100, dirty=True)
+    assert "Without quorum, HA on beta could not renew its lock" in only_fence(report(simulation)).summary

@@ -10,7 +10,7 @@ import zlib
 import compose
 import pytest
 from cases import first_sentence
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from metric_files import JOURNAL, journal_line
 
 from pveforensics.case.document import make_document

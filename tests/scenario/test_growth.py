@@ -1,7 +1,7 @@
 """No function does quadratic work. The tests count executed lines at two sizes, so they do not depend on the machine."""
 
 import pytest
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from executed_lines import count_lines, find_superlinear
 from growing_bundles import AXES
 

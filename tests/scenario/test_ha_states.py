@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from cluster_story import Story, write_tree
+from cluster_simulation import Simulation, write_tree
 
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
@@ -24,9 +24,9 @@ def case_of(tmp_path):
 
 
 @pytest.fixture
-def story():
+def simulation():
     """A cluster in which oak runs an HA guest until it loses power at second 1000."""
-    cluster = Story(*NODES)
+    cluster = Simulation(*NODES)
     cluster.start_all(ha=NODES, master="fir")
     cluster.say("oak", 80, "pve-ha-lrm", "service status vm:100 started")
     cluster.quiet(90, 1000, every=100)
@@ -52,30 +52,30 @@ def test_the_mode_of_an_lrm_shows_its_node_online_only_if_it_is_recent(case_of, 
     assert case.summary.status == status
 
 
-def test_the_outage_of_a_node_ends_with_its_removal(case_of, story):
-    story.fence_seen("fir", "oak", 1008, 1000, guest="vm:100", target="fir")
-    story.say("fir", 2000, "pve-ha-crm", "node 'oak': state changed from 'unknown' => 'gone'")
-    story.quiet(1000, 3000, nodes=PEERS)
-    files = story.tree(without=("oak",))
+def test_the_outage_of_a_node_ends_with_its_removal(case_of, simulation):
+    simulation.fence_seen("fir", "oak", 1008, 1000, guest="vm:100", target="fir")
+    simulation.say("fir", 2000, "pve-ha-crm", "node 'oak': state changed from 'unknown' => 'gone'")
+    simulation.quiet(1000, 3000, nodes=PEERS)
+    files = simulation.tree(without=("oak",))
     case = case_of({path: re.sub(rb"  node \{\n    name: oak[^}]*\}\n", b"", text) for path, text in files.items()})
     assert case.summary.status == "recovered"
     assert "oak was removed from the cluster" in case.at_end.statement
     assert not case.repairs
 
 
-def test_guests_wait_for_disarmed_ha_although_their_node_is_back(case_of, story):
-    story.say("fir", 500, "pve-ha-crm", "HA stack fully disarmed, releasing CRM watchdog")
-    story.quiet(story.rejoin("oak", 1300, dirty=True), 2000)
-    case = case_of(story.tree())
+def test_guests_wait_for_disarmed_ha_although_their_node_is_back(case_of, simulation):
+    simulation.say("fir", 500, "pve-ha-crm", "HA stack fully disarmed, releasing CRM watchdog")
+    simulation.quiet(simulation.rejoin("oak", 1300, dirty=True), 2000)
+    case = case_of(simulation.tree())
     assert case.summary.status == "ongoing"
     assert "VM 100 cannot be recovered while HA is disarmed" in case.at_end.statement
 
 
-def test_a_guest_that_was_recovered_to_a_node_without_a_log_goes_down_again_with_it(case_of, story):
-    story.quiet(story.rejoin("oak", 1300, dirty=True), 3500)
-    formed = story.lose((("oak", "elm"),), 3000, quorate=("oak", "elm"))
-    story.fence_seen("elm", "fir", formed, 3000, guest="vm:100", target="elm")
-    first, second = case_of(story.tree(without=("fir",))).guest_outages
+def test_a_guest_that_was_recovered_to_a_node_without_a_log_goes_down_again_with_it(case_of, simulation):
+    simulation.quiet(simulation.rejoin("oak", 1300, dirty=True), 3500)
+    formed = simulation.lose((("oak", "elm"),), 3000, quorate=("oak", "elm"))
+    simulation.fence_seen("elm", "fir", formed, 3000, guest="vm:100", target="elm")
+    first, second = case_of(simulation.tree(without=("fir",))).guest_outages
     assert (first.node_before, second.node_before, second.node_after) == ("oak", "fir", "elm")
     assert first.incident != second.incident
 
@@ -84,31 +84,31 @@ def test_a_refused_move_names_the_affinity_rule(case_of):
     refusal = "error - service 'vm:101' on node 'elm' in negative affinity with service 'vm:100'"
     files = {
         "var/log/syslog": f"Mar 14 02:13:07 fir pve-ha-crm[1950]: crm command 'migrate vm:100 elm' {refusal}\n",
-        "etc/pve/corosync.conf": Story(*NODES).corosync_conf(),
+        "etc/pve/corosync.conf": Simulation(*NODES).corosync_conf(),
         "etc/pve/ha/resources.cfg": "vm: 100\n\tstate started\n\nvm: 101\n\tstate started\n",
         "etc/pve/ha/rules.cfg": "resource-affinity: dc-apart\n\taffinity negative\n\tresources vm:100,vm:101\n",
     }
     assert "dc-apart" in case_of({f"fir/{path}": text.encode() for path, text in files.items()}).summary.headline
 
 
-def test_a_second_power_cut_after_the_recovery_is_not_blamed_on_the_guest_that_moved(case_of, story):
-    story.fence_seen("fir", "oak", 1008, 1000, guest="vm:100", target="elm")
-    story.quiet(story.rejoin("oak", 1300, dirty=True), 1600, every=50)
-    formed = story.lose((("oak", "fir"),), 1600, quorate=("oak", "fir"))
-    story.fence_seen("fir", "elm", formed, 1600, guest="vm:100", target="fir")
-    story.rejoin("elm", 1800, dirty=True)
-    outages = case_of(story.tree()).summary.incidents
+def test_a_second_power_cut_after_the_recovery_is_not_blamed_on_the_guest_that_moved(case_of, simulation):
+    simulation.fence_seen("fir", "oak", 1008, 1000, guest="vm:100", target="elm")
+    simulation.quiet(simulation.rejoin("oak", 1300, dirty=True), 1600, every=50)
+    formed = simulation.lose((("oak", "fir"),), 1600, quorate=("oak", "fir"))
+    simulation.fence_seen("fir", "elm", formed, 1600, guest="vm:100", target="fir")
+    simulation.rejoin("elm", 1800, dirty=True)
+    outages = case_of(simulation.tree()).summary.incidents
     assert [outage.nodes for outage in outages] == [("oak",), ("elm",)]
 
 
 def test_a_node_that_returns_last_belongs_to_the_loss_of_quorum_that_it_caused(case_of):
-    story = Story(*NODES)
-    story.quiet(story.start_all(), 1000, every=20)
-    story.shut_down("oak", 1000)
-    story.quiet(1000, 1060, nodes=PEERS, every=5)
-    story.lose((("fir",),), 1060)
-    story.boot("oak", 1200)
-    story.start_corosync("oak", 1214)
-    story.join(("oak", "fir"), 1220, joined={"oak": ("fir",), "fir": ("oak",)}, gained=("oak", "fir"))
-    story.rejoin("elm", 1500, dirty=True)
-    assert len(case_of(story.tree()).summary.incidents) == 1
+    simulation = Simulation(*NODES)
+    simulation.quiet(simulation.start_all(), 1000, every=20)
+    simulation.shut_down("oak", 1000)
+    simulation.quiet(1000, 1060, nodes=PEERS, every=5)
+    simulation.lose((("fir",),), 1060)
+    simulation.boot("oak", 1200)
+    simulation.start_corosync("oak", 1214)
+    simulation.join(("oak", "fir"), 1220, joined={"oak": ("fir",), "fir": ("oak",)}, gained=("oak", "fir"))
+    simulation.rejoin("elm", 1500, dirty=True)
+    assert len(case_of(simulation.tree()).summary.incidents) == 1

@@ -5,20 +5,20 @@ import os
 import subprocess
 import sys
 
-from cluster_story import Story, write_tree
+from cluster_simulation import Simulation, write_tree
 
 NODES = ("alpha", "beta", "gamma")
 
 
 def kernel_oops_and_equal_failures():
     """Return a cluster with a kernel oops, and with lasting failures of equal weight that the headline chooses from."""
-    story = Story(*NODES)
-    begin = story.start_all(ha=NODES, master="alpha")
-    story.say("alpha", begin + 3290, "kernel", "BUG: kernel NULL pointer dereference, address: 0000000000000010")
+    simulation = Simulation(*NODES)
+    begin = simulation.start_all(ha=NODES, master="alpha")
+    simulation.say("alpha", begin + 3290, "kernel", "BUG: kernel NULL pointer dereference, address: 0000000000000010")
     for node in NODES:
-        story.say(node, begin + 3400, "systemd", "pvestatd.service: Failed with result 'signal'.")
-    story.quiet(begin, begin + 3600)
-    return story.tree()
+        simulation.say(node, begin + 3400, "systemd", "pvestatd.service: Failed with result 'signal'.")
+    simulation.quiet(begin, begin + 3600)
+    return simulation.tree()
 
 
 def reports_with_seed(bundle, seed):

@@ -22,7 +22,7 @@ from pveforensics.pipeline import make_case
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.read import read_sources
 
-STORIES = (
+SIMULATIONS = (
     "isolated-node-fenced",
     "switch-outage-fences-all",
     "planned-reboot",
@@ -46,7 +46,7 @@ def pack():
 
 
 @cache
-def story(name):
+def simulation(name):
     return compose.SCENARIOS[name]().files
 
 
@@ -66,7 +66,7 @@ def told(files):
 
 @cache
 def untouched(name):
-    return told(story(name))[:2]
+    return told(simulation(name))[:2]
 
 
 def moved(data, seconds):
@@ -98,9 +98,9 @@ def nodes_of(files):
     return sorted({path.partition("/")[0] for path in files})
 
 
-@pytest.mark.parametrize(("name", "seconds"), list(zip(STORIES, cycle([37, -3600, -1234.5]))))
+@pytest.mark.parametrize(("name", "seconds"), list(zip(SIMULATIONS, cycle([37, -3600, -1234.5]))))
 def test_one_wrong_clock_changes_no_verdict(name, seconds):
-    files = story(name)
+    files = simulation(name)
     nodes = nodes_of(files)
     for node in nodes[:1] + nodes[-1:]:
         found, ends, case = told(shifted(files, seconds, node + "/"))
@@ -109,16 +109,16 @@ def test_one_wrong_clock_changes_no_verdict(name, seconds):
         assert max(map(abs, offsets.values())) == pytest.approx(abs(seconds), abs=2.5) or len(nodes) < 2
 
 
-@pytest.mark.parametrize(("name", "seconds"), list(zip(STORIES, cycle([-86400 * 40, 7200, 86400 * 3]))))
+@pytest.mark.parametrize(("name", "seconds"), list(zip(SIMULATIONS, cycle([-86400 * 40, 7200, 86400 * 3]))))
 def test_the_time_of_the_year_changes_no_verdict(name, seconds):
-    assert told(shifted(story(name), seconds))[:2] == untouched(name)
+    assert told(shifted(simulation(name), seconds))[:2] == untouched(name)
 
 
 @settings(max_examples=25)
 @given(data=st.data())
 def test_generated_changes_change_no_verdict(data):
     name = data.draw(st.sampled_from(ALL))
-    files = dict(story(name))
+    files = dict(simulation(name))
     for change in data.draw(
         st.lists(st.sampled_from([one_clock, noise, renamed, rotated]), min_size=1, max_size=3, unique=True)
     ):
@@ -128,13 +128,13 @@ def test_generated_changes_change_no_verdict(data):
 
 @settings(max_examples=12)
 @given(
-    st.sampled_from(STORIES),
+    st.sampled_from(SIMULATIONS),
     st.sampled_from(sorted(FORMS)),
     st.lists(st.sampled_from(sorted(WAYS)), unique=True, min_size=1, max_size=4),
     st.sampled_from(ENCODINGS),
 )
 def test_how_a_log_was_saved_changes_no_verdict(name, form, ways, encoding):
-    files = dict(story(name))
+    files = dict(simulation(name))
     for path, data in files.items():
         if "/log/" in path:
             files[path] = save(data.decode(), ways, encoding, form if STAMP.match(data) else "log")
@@ -145,7 +145,7 @@ def test_how_a_log_was_saved_changes_no_verdict(name, form, ways, encoding):
 @pytest.mark.parametrize("name", ["planned-reboot", "node-removed"])
 @pytest.mark.parametrize("nodes", ["alpha beta gamma", "alpha"])
 def test_lines_truncated_to_a_width_do_not_turn_a_planned_stop_into_a_fault(name, nodes, width):
-    files = {path: data for path, data in story(name).items() if path.partition("/")[0] in nodes}
+    files = {path: data for path, data in simulation(name).items() if path.partition("/")[0] in nodes}
     cut = {
         path: b"\n".join(line[:width] for line in data.split(b"\n")) if "/log/" in path else data
         for path, data in files.items()
@@ -167,7 +167,7 @@ def test_lines_truncated_to_a_width_do_not_turn_a_planned_stop_into_a_fault(name
     "first", ["Unloading all", "Journal stopped", "Linux version", "Members[1]: 3", "node has quorum"]
 )
 def test_a_log_that_begins_during_a_planned_reboot_reports_no_fault(first):
-    log = story("planned-reboot")["gamma/var/log/syslog"]
+    log = simulation("planned-reboot")["gamma/var/log/syslog"]
     found, ends, _ = told({"syslog": log[log.rindex(b"\n", 0, log.rindex(first.encode())) + 1 :]})
     assert {class_ for class_, _ in found} <= {"planned_shutdown", "misconfiguration", "evidence_gap"}
     assert {end for _, boots in ends for end in boots} <= {"clean_shutdown", "end_of_log"}
@@ -198,9 +198,9 @@ def test_a_second_copy_from_a_log_server_changes_no_verdict(name, host):
 
     The log server's copies of the messages supply it, and no event is duplicated.
     """
-    files = {path: without_zone(data) for path, data in story(name).items() if "/log/" in path}
+    files = {path: without_zone(data) for path, data in simulation(name).items() if "/log/" in path}
     found, ends, case = told(files)
-    both = told({**files, "graylog.csv": central_log(story(name), host)})
+    both = told({**files, "graylog.csv": central_log(simulation(name), host)})
     assert both[:2] == (found, ends)
     assert [node.name for node in both[2].nodes] == [node.name for node in case.nodes]
     assert len(both[2].events) == len(case.events)
@@ -218,7 +218,7 @@ def test_a_second_copy_from_a_log_server_changes_no_verdict(name, host):
 def test_where_a_log_was_cut_changes_no_verdict(name, cuts, as_name):
     """The newer file may contain few programs and begin in the middle of a second. The two files are still one log."""
     chosen = iter([as_name, *cuts.values()])
-    files = renamed(story(name), lambda _: next(chosen))
+    files = renamed(simulation(name), lambda _: next(chosen))
     assert sorted(cuts) == nodes_of({path: data for path, data in files.items() if "/log/" in path})
     assert told(rotated(files, lambda _: next(chosen)))[:2] == untouched(name)
 
@@ -279,7 +279,7 @@ def about(case, node):
 
 
 def test_without_the_fenced_nodes_log_confidence_drops_but_the_verdict_stays():
-    files = story("isolated-node-fenced")
+    files = simulation("isolated-node-fenced")
     whole = about(told(files)[2], "gamma")
     others = {path: data for path, data in files.items() if not path.startswith("gamma/")}
     less = about(told(others)[2], "gamma")
@@ -289,7 +289,7 @@ def test_without_the_fenced_nodes_log_confidence_drops_but_the_verdict_stays():
 
 
 def test_without_peer_logs_the_fence_rests_on_the_nodes_own_log_and_gains_no_confidence():
-    files = story("isolated-node-fenced")
+    files = simulation("isolated-node-fenced")
     whole = about(told(files)[2], "gamma")
     own = {path: data for path, data in files.items() if path.startswith("gamma/")}
     found, ends, case = told(own)
@@ -303,7 +303,7 @@ def test_without_peer_logs_the_fence_rests_on_the_nodes_own_log_and_gains_no_con
 @pytest.mark.parametrize("name", ["planned-reboot", "power-loss", "kernel-panic", "fence-words-after-planned-shutdown"])
 @pytest.mark.parametrize("kept", ["own", "others"])
 def test_missing_logs_from_one_side_never_create_a_false_fence(name, kept):
-    files = {path: data for path, data in story(name).items() if path.startswith("gamma/") == (kept == "own")}
+    files = {path: data for path, data in simulation(name).items() if path.startswith("gamma/") == (kept == "own")}
     _, ends, case = told(files)
     fences = [f for f in case.findings if f.class_ == "fencing"]
     assert all(f.confidence < 0.75 for f in fences), fences
@@ -323,7 +323,7 @@ def test_missing_logs_from_one_side_never_create_a_false_fence(name, kept):
 )
 def test_a_multi_node_log_that_begins_during_a_planned_reboot_reports_no_fault(nodes, first):
     lines = sorted(
-        line for node in nodes for line in story("planned-reboot")[f"{node}/var/log/syslog"].decode().splitlines()
+        line for node in nodes for line in simulation("planned-reboot")[f"{node}/var/log/syslog"].decode().splitlines()
     )
     begin = next(place for place, line in enumerate(lines) if line > "2026-03-14T02:15" and first in line)
     found, ends, _ = told({"syslog": "\n".join([lines[begin][60:], *lines[begin + 1 :], ""]).encode()})

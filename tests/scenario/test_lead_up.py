@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from cluster_story import tarball
+from cluster_simulation import tarball
 from command_line import run
 from demo_cluster import demo_files
 from demo_state import LINK_LOST, epoch

@@ -3,7 +3,7 @@
 from unittest import mock
 
 import pytest
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from executed_lines import count_lines, find_superlinear
 from growing_nodes import nodes_with_guests
 

@@ -11,7 +11,7 @@ from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND
 
 RESETS = {"fencing", "unclean_boot", "kernel_crash", "node_lost"}
-STORIES = (
+SIMULATIONS = (
     "planned-reboot",
     "two-node-split",
     "isolated-node-fenced",
@@ -40,7 +40,7 @@ def tell(tmp_path_factory):
     return analyze_files
 
 
-@pytest.mark.parametrize("name", STORIES)
+@pytest.mark.parametrize("name", SIMULATIONS)
 def test_a_merged_journal_shows_the_same_resets_at_the_same_times(name, tell):
     files = compose.SCENARIOS[name]().files
     resets, ends, times = tell(files)

@@ -11,7 +11,7 @@ import re
 import compose
 import msgspec
 import pytest
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from demo_cluster import demo_files
 
 from pveforensics import pipeline

@@ -7,7 +7,7 @@ import pytest
 from pveforensics.case.document import make_document
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
-from tests.fixtures.cluster_story import Story, write_tree
+from tests.fixtures.cluster_simulation import Simulation, write_tree
 
 THREE = ("ash", "birch", "cedar")
 FIVE = (*THREE, "elm", "fir")
@@ -15,14 +15,14 @@ CUT = 900
 
 
 def started(names):
-    story = Story(*names)
-    story.start_all()
-    story.quiet(60, 2400)
-    return story
+    simulation = Simulation(*names)
+    simulation.start_all()
+    simulation.quiet(60, 2400)
+    return simulation
 
 
-def report_of(story, folder, without=()):
-    write_tree(story.tree(without=without), folder)
+def report_of(simulation, folder, without=()):
+    write_tree(simulation.tree(without=without), folder)
     return make_document(analyze([str(folder)], load_pack((), examples=False)))
 
 
@@ -30,28 +30,28 @@ def network_findings(report):
     return [each for each in report.findings if each.class_ == "network_failure"]
 
 
-def drop_link(story, node, peer, at, seconds):
-    story.links_down(node, (peer,), at)
-    story.corosync(node, at + seconds, "KNET", f"rx: host: {story.id(peer)} link: 0 is up")
+def drop_link(simulation, node, peer, at, seconds):
+    simulation.links_down(node, (peer,), at)
+    simulation.corosync(node, at + seconds, "KNET", f"rx: host: {simulation.id(peer)} link: 0 is up")
 
 
-def miss_token(story, at):
-    for node in story.names:
-        story.corosync(node, at, "TOTEM", "Token has not been received in 2737 ms")
+def miss_token(simulation, at):
+    for node in simulation.names:
+        simulation.corosync(node, at, "TOTEM", "Token has not been received in 2737 ms")
 
 
 @pytest.mark.parametrize(("names", "without"), [(THREE, ()), (THREE, ("birch",)), (FIVE, ()), (FIVE, ("fir",))])
 def test_all_nodes_lose_each_other(tmp_path, names, without):
-    story = started(names)
-    story.lose(tuple((name,) for name in names), CUT)
-    (finding,) = network_findings(report_of(story, tmp_path, without))
+    simulation = started(names)
+    simulation.lose(tuple((name,) for name in names), CUT)
+    (finding,) = network_findings(report_of(simulation, tmp_path, without))
     assert finding.title == f"All {len(names)} nodes lost contact with each other at the same time"
 
 
 def test_two_nodes_that_lose_each_other_are_one_finding_and_no_switch(tmp_path):
-    story = started(THREE[:2])
-    story.lose((("ash",), ("birch",)), CUT)
-    report = report_of(story, tmp_path)
+    simulation = started(THREE[:2])
+    simulation.lose((("ash",), ("birch",)), CUT)
+    report = report_of(simulation, tmp_path)
     (finding,) = network_findings(report)
     assert finding.rule == "one-end-unknown"
     assert set(finding.nodes) == {"ash", "birch"}
@@ -59,22 +59,22 @@ def test_two_nodes_that_lose_each_other_are_one_finding_and_no_switch(tmp_path):
 
 
 def test_loss_of_the_last_peer_does_not_blame_the_survivor(tmp_path):
-    story = started(THREE)
-    story.shut_down("ash", 600, off=True, ha=False)
-    story.links_down("cedar", ("birch",), CUT)
-    story.corosync("cedar", CUT + 7, "TOTEM", "A new membership (3.7e) was formed. Members left: 2")
-    story.corosync("cedar", CUT + 7, "QUORUM", "This node is within the non-primary component.")
-    assert [each.rule for each in network_findings(report_of(story, tmp_path, ("birch",)))] == ["one-end-unknown"]
+    simulation = started(THREE)
+    simulation.shut_down("ash", 600, off=True, ha=False)
+    simulation.links_down("cedar", ("birch",), CUT)
+    simulation.corosync("cedar", CUT + 7, "TOTEM", "A new membership (3.7e) was formed. Members left: 2")
+    simulation.corosync("cedar", CUT + 7, "QUORUM", "This node is within the non-primary component.")
+    assert [each.rule for each in network_findings(report_of(simulation, tmp_path, ("birch",)))] == ["one-end-unknown"]
 
 
 @pytest.mark.parametrize("names", [THREE, FIVE])
 @pytest.mark.parametrize("without", [(), *combinations(THREE, 1)])
 def test_one_broken_path(tmp_path, names, without):
-    story = started(names)
-    drop_link(story, "ash", "cedar", CUT, 40)
-    drop_link(story, "cedar", "ash", CUT, 40)
-    miss_token(story, CUT + 1)
-    report = report_of(story, tmp_path, without)
+    simulation = started(names)
+    drop_link(simulation, "ash", "cedar", CUT, 40)
+    drop_link(simulation, "cedar", "ash", CUT, 40)
+    miss_token(simulation, CUT + 1)
+    report = report_of(simulation, tmp_path, without)
     (finding,) = network_findings(report)
     assert finding.title == "The network path between ash and cedar failed"
     assert "direction" not in report.summary.headline
@@ -82,20 +82,20 @@ def test_one_broken_path(tmp_path, names, without):
 
 
 def test_path_that_only_one_end_loses_points_to_one_way_loss(tmp_path):
-    story = started(THREE)
-    drop_link(story, "ash", "cedar", CUT, 40)
-    miss_token(story, CUT + 1)
-    assert "apparently in one direction" in report_of(story, tmp_path).summary.headline
+    simulation = started(THREE)
+    drop_link(simulation, "ash", "cedar", CUT, 40)
+    miss_token(simulation, CUT + 1)
+    assert "apparently in one direction" in report_of(simulation, tmp_path).summary.headline
 
 
 @pytest.mark.parametrize("names", [THREE, FIVE])
 @pytest.mark.parametrize(("offset", "rule"), [(4, "flapping-links-of-one-node"), (0, "flapping-link")])
 def test_links_that_drop_out_of_step_are_packet_loss(tmp_path, names, offset, rule):
-    story = started(names)
+    simulation = started(names)
     for turn in range(5):
         for place, peer in enumerate(names[1:]):
-            drop_link(story, peer, "ash", CUT + 20 * turn + offset * place, 3)
-    (finding,) = network_findings(report_of(story, tmp_path))
+            drop_link(simulation, peer, "ash", CUT + 20 * turn + offset * place, 3)
+    (finding,) = network_findings(report_of(simulation, tmp_path))
     assert (finding.rule, list(finding.nodes)) == (rule, ["ash"])
 
 
@@ -103,43 +103,43 @@ def test_links_that_drop_out_of_step_are_packet_loss(tmp_path, names, offset, ru
 @pytest.mark.parametrize("start", [CUT + 1, CUT + 30, CUT + 57])
 @pytest.mark.parametrize(("step", "rule"), [(0, "retransmits-never-arrive"), (1, "retransmit-storm")])
 def test_only_numbers_that_stay_point_to_large_packets(tmp_path, names, start, step, rule):
-    story = started(names)
+    simulation = started(names)
     for second in range(62):
-        story.corosync("ash", start + second, "TOTEM", f"Retransmit List: {0x4A + step * second:x}")
-    assert [each.rule for each in network_findings(report_of(story, tmp_path))] == [rule]
+        simulation.corosync("ash", start + second, "TOTEM", f"Retransmit List: {0x4A + step * second:x}")
+    assert [each.rule for each in network_findings(report_of(simulation, tmp_path))] == [rule]
 
 
 @pytest.mark.parametrize("without", [(), ("ash",), ("cedar",)])
 def test_node_with_another_key_is_named(tmp_path, without):
-    story = started(THREE)
-    story.shut_down("cedar", 600, ha=False)
-    story.boot("cedar", CUT - 20)
-    story.start_corosync("cedar", CUT - 2)
+    simulation = started(THREE)
+    simulation.shut_down("cedar", 600, ha=False)
+    simulation.boot("cedar", CUT - 20)
+    simulation.start_corosync("cedar", CUT - 2)
     for second in range(0, 80, 4):
         for node, sender in (("ash", "cedar"), ("birch", "cedar"), ("cedar", "ash"), ("cedar", "birch")):
-            text = f"rx: Unable to decrypt packet from 192.0.2.{10 + story.id(sender)}:5405 (size 80)!"
-            story.corosync(node, CUT + second, "KNET", text)
-    (finding,) = [each for each in network_findings(report_of(story, tmp_path, without)) if "key" in each.title]
+            text = f"rx: Unable to decrypt packet from 192.0.2.{10 + simulation.id(sender)}:5405 (size 80)!"
+            simulation.corosync(node, CUT + second, "KNET", text)
+    (finding,) = [each for each in network_findings(report_of(simulation, tmp_path, without)) if "key" in each.title]
     assert list(finding.nodes) == ["cedar"]
 
 
 def test_a_wrong_key_explains_the_fence_after_a_restart_of_corosync(tmp_path):
-    story = Story(*THREE)
-    story.start_all(ha=THREE, master="ash")
-    story.quiet(60, CUT + 70, every=20)
-    story.say("cedar", CUT - 3, "systemd", "Stopping corosync.service - Corosync Cluster Engine...")
-    story.corosync("cedar", CUT - 3, "MAIN", "Node was shut down by a signal")
-    story.corosync("cedar", CUT - 2, "MAIN", "Corosync Cluster Engine exiting normally")
-    story.say("cedar", CUT - 2, "systemd", "Stopped corosync.service - Corosync Cluster Engine.")
-    story.start_corosync("cedar", CUT - 1)
-    story.expire("cedar", CUT + 10, CUT + 9)
-    story.boot("cedar", CUT + 90, dirty=True)
-    story.start_corosync("cedar", CUT + 102)
+    simulation = Simulation(*THREE)
+    simulation.start_all(ha=THREE, master="ash")
+    simulation.quiet(60, CUT + 70, every=20)
+    simulation.say("cedar", CUT - 3, "systemd", "Stopping corosync.service - Corosync Cluster Engine...")
+    simulation.corosync("cedar", CUT - 3, "MAIN", "Node was shut down by a signal")
+    simulation.corosync("cedar", CUT - 2, "MAIN", "Corosync Cluster Engine exiting normally")
+    simulation.say("cedar", CUT - 2, "systemd", "Stopped corosync.service - Corosync Cluster Engine.")
+    simulation.start_corosync("cedar", CUT - 1)
+    simulation.expire("cedar", CUT + 10, CUT + 9)
+    simulation.boot("cedar", CUT + 90, dirty=True)
+    simulation.start_corosync("cedar", CUT + 102)
     for second in (*range(0, 70, 4), *range(104, 200, 4)):
         for node, sender in (("ash", "cedar"), ("birch", "cedar"), ("cedar", "ash")):
-            text = f"rx: Unable to decrypt packet from 192.0.2.{10 + story.id(sender)}:5405 (size 80)!"
-            story.corosync(node, CUT + second, "KNET", text)
-    report = report_of(story, tmp_path)
+            text = f"rx: Unable to decrypt packet from 192.0.2.{10 + simulation.id(sender)}:5405 (size 80)!"
+            simulation.corosync(node, CUT + second, "KNET", text)
+    report = report_of(simulation, tmp_path)
     rules = {finding.id: finding.rule for finding in report.findings}
     (incident,) = [incident for incident in report.incidents if "self-fence" in map(rules.get, incident.findings)]
     assert rules[incident.root] == "corosync-key-differs"
@@ -150,15 +150,15 @@ def test_a_wrong_key_explains_the_fence_after_a_restart_of_corosync(tmp_path):
 
 
 def test_a_node_that_is_alone_now_leads_over_its_earlier_fence(tmp_path):
-    story = Story(*THREE)
-    story.start_all(ha=THREE, master="ash")
-    story.say("cedar", 300, "pvedaemon", "VM 100 started with PID 40211.")
-    story.quiet(60, CUT, every=20)
-    lost = story.lose((THREE[:2], ("cedar",)), CUT, quorate=THREE[:2])
-    story.expire("cedar", lost, CUT)
-    story.rejoin("cedar", CUT + 200, dirty=True, ha=False)
-    story.quiet(CUT + 300, CUT + 1500, every=20)
-    story.lose((THREE[:2], ("cedar",)), CUT + 1400, quorate=THREE[:2])
-    headline = report_of(story, tmp_path, without=THREE[:2]).summary.headline
+    simulation = Simulation(*THREE)
+    simulation.start_all(ha=THREE, master="ash")
+    simulation.say("cedar", 300, "pvedaemon", "VM 100 started with PID 40211.")
+    simulation.quiet(60, CUT, every=20)
+    lost = simulation.lose((THREE[:2], ("cedar",)), CUT, quorate=THREE[:2])
+    simulation.expire("cedar", lost, CUT)
+    simulation.rejoin("cedar", CUT + 200, dirty=True, ha=False)
+    simulation.quiet(CUT + 300, CUT + 1500, every=20)
+    simulation.lose((THREE[:2], ("cedar",)), CUT + 1400, quorate=THREE[:2])
+    headline = report_of(simulation, tmp_path, without=THREE[:2]).summary.headline
     assert "quorum" in headline
     assert "watchdog" not in headline

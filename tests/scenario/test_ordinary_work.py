@@ -1,7 +1,7 @@
 """Ordinary administration is no failure, and the real failures next to it are reported once and by name."""
 
 import pytest
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from growing_clusters import link_flaps
 from lived_in import lived_in_case
 

@@ -3,7 +3,7 @@
 import os
 
 import pytest
-from cluster_story import tarball
+from cluster_simulation import tarball
 from repeated_outages import random_pair
 
 from pveforensics.model import Options

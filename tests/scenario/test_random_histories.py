@@ -6,7 +6,7 @@ import re
 from functools import cached_property
 
 import pytest
-from cluster_story import tarball
+from cluster_simulation import tarball
 from random_histories import HOUR, OUTAGES, random_history
 
 from pveforensics.case.document import make_document

@@ -3,7 +3,7 @@
 import os
 
 import pytest
-from cluster_story import Story, write_tree
+from cluster_simulation import Simulation, write_tree
 from msgspec.structs import replace
 from random_incidents import false_claims, random_incident, random_views
 
@@ -29,20 +29,20 @@ def test_no_view_has_a_false_claim(seed, tmp_path):
 
 def test_the_judge_rejects_the_report_of_another_incident(tmp_path):
     fence, isolation = random_incident(0), random_incident(1)
-    case = case_of(fence.story.tree(), tmp_path)
+    case = case_of(fence.simulation.tree(), tmp_path)
     assert any(claim.endswith("the fault was: isolation") for claim in false_claims(isolation, case))
     shortened = replace(case, impact=tuple(replace(row, duration_s=5) for row in case.impact))
     assert any("instead of" in claim for claim in false_claims(fence, shortened))
 
 
 def test_a_planned_reboot_is_not_the_cause_of_a_fence_in_the_next_boot(tmp_path):
-    story = Story("oak", "elm", "fir")
-    story.quiet(story.start_all(master="fir"), 1500, nodes=("elm", "fir"), every=60)
-    story.shut_down("oak", 500)
-    story.rejoin("oak", 600, ha=False)
-    story.arm("oak", 630)
-    story.expire("oak", 640, 630)
-    story.lose((("elm", "fir"),), 700, quorate=("elm", "fir"))
-    story.rejoin("oak", 900, dirty=True)
-    (fence,) = (finding for finding in case_of(story.tree(), tmp_path).findings if finding.class_ == "fencing")
+    simulation = Simulation("oak", "elm", "fir")
+    simulation.quiet(simulation.start_all(master="fir"), 1500, nodes=("elm", "fir"), every=60)
+    simulation.shut_down("oak", 500)
+    simulation.rejoin("oak", 600, ha=False)
+    simulation.arm("oak", 630)
+    simulation.expire("oak", 640, 630)
+    simulation.lose((("elm", "fir"),), 700, quorate=("elm", "fir"))
+    simulation.rejoin("oak", 900, dirty=True)
+    (fence,) = (finding for finding in case_of(simulation.tree(), tmp_path).findings if finding.class_ == "fencing")
     assert fence.causes[0].cause != "operator"

@@ -29,7 +29,7 @@ def pack():
     return load_pack()
 
 
-class Story:
+class Simulation:
     """Logs of two nodes, as they are composed: lines with their second since the beginning."""
 
     def __init__(self, length):
@@ -79,10 +79,10 @@ def told(folder, pack, few):
     return findings, {(state.subject, state.state, state.start, state.end) for state in case.history.intervals}
 
 
-def both(story, folder, pack, few=CHOSEN):
+def both(simulation, folder, pack, few=CHOSEN):
     """The findings, which are the same whether all routine lines are recalled or those that matter."""
-    story.save(folder)
-    assert min((folder / node / "var/log/syslog").stat().st_size for node in story.lines) > 1 << 16
+    simulation.save(folder)
+    assert min((folder / node / "var/log/syslog").stat().st_size for node in simulation.lines) > 1 << 16
     findings, states = told(folder, pack, ALL)
     chosen = told(folder, pack, few)
     assert chosen[0] == findings
@@ -100,105 +100,105 @@ def down(states, guest):
 
 @pytest.mark.parametrize("ticks", ["0A31F7C2", "12345678"])  # digits alone look like a guest's number
 def test_a_lock_is_held_by_the_task_that_set_it_hours_and_thousands_of_lines_earlier(tmp_path, pack, ticks):
-    story = Story(3 * DAY)
-    story.ordinary(2_600)
-    story.task("alpha", 2 * DAY, "qmigrate", 101, lasts=20 * HOUR, ticks=ticks)
-    story.say("alpha", 2 * DAY + 15 * HOUR, "pvedaemon[900]", "VM 101 is locked (migrate)")
-    findings, states = both(story, tmp_path, pack, few=select_lines.FEW)
+    simulation = Simulation(3 * DAY)
+    simulation.ordinary(2_600)
+    simulation.task("alpha", 2 * DAY, "qmigrate", 101, lasts=20 * HOUR, ticks=ticks)
+    simulation.say("alpha", 2 * DAY + 15 * HOUR, "pvedaemon[900]", "VM 101 is locked (migrate)")
+    findings, states = both(simulation, tmp_path, pack, few=select_lines.FEW)
     assert any(row[0] == "lock:vm:101@alpha" for row in states)
     assert not any(row[0].startswith("guest-lock") for row in findings)
 
 
 @pytest.mark.parametrize("number", [" 101", ""])
 def test_a_lock_of_a_backup_of_several_guests_is_held_until_the_last_is_done(tmp_path, pack, number):
-    story = Story(2 * DAY)
-    story.ordinary(400)
-    story.task("alpha", DAY, "vzdump", "", lasts=6 * HOUR)
-    story.say("alpha", DAY + 20, "vzdump[7]", "INFO: Starting Backup of VM 101 (qemu)")
-    story.say("alpha", DAY + 900, "vzdump[7]", "INFO: Finished Backup of VM 101 (00:14:40)")
-    story.say("alpha", DAY + 3 * HOUR, "pvedaemon[900]", f"VM{number} is locked (backup)")
-    both(story, tmp_path, pack)
+    simulation = Simulation(2 * DAY)
+    simulation.ordinary(400)
+    simulation.task("alpha", DAY, "vzdump", "", lasts=6 * HOUR)
+    simulation.say("alpha", DAY + 20, "vzdump[7]", "INFO: Starting Backup of VM 101 (qemu)")
+    simulation.say("alpha", DAY + 900, "vzdump[7]", "INFO: Finished Backup of VM 101 (00:14:40)")
+    simulation.say("alpha", DAY + 3 * HOUR, "pvedaemon[900]", f"VM{number} is locked (backup)")
+    both(simulation, tmp_path, pack)
 
 
 def test_a_guest_is_down_with_its_node_though_it_was_started_long_before(tmp_path, pack):
-    story = Story(6 * DAY)
-    story.ordinary(900)
-    story.task("alpha", HOUR, "qmstart", 101)
-    story.task("alpha", 2 * DAY, "qmresume", 101)
-    story.say("alpha", 5 * DAY, "kernel", BOOT)
-    story.task("alpha", 5 * DAY + 20 * HOUR, "qmstart", 101)
-    _, states = both(story, tmp_path, pack)
+    simulation = Simulation(6 * DAY)
+    simulation.ordinary(900)
+    simulation.task("alpha", HOUR, "qmstart", 101)
+    simulation.task("alpha", 2 * DAY, "qmresume", 101)
+    simulation.say("alpha", 5 * DAY, "kernel", BOOT)
+    simulation.task("alpha", 5 * DAY + 20 * HOUR, "qmstart", 101)
+    _, states = both(simulation, tmp_path, pack)
     (row,) = down(states, "vm:101")
     assert row[3].seconds_since(row[2]) > 19 * HOUR
 
 
 @pytest.mark.parametrize(("mover", "back"), [("alpha", False), ("beta", True)])
 def test_a_guest_that_was_moved_is_down_with_the_node_where_it_was_last(tmp_path, pack, mover, back):
-    story = Story(6 * DAY)
-    story.ordinary(900)
-    story.task(mover, HOUR, "qmstart", 101)
-    story.task(mover, 2 * DAY, "qmigrate", 101, lasts=4 * HOUR)
+    simulation = Simulation(6 * DAY)
+    simulation.ordinary(900)
+    simulation.task(mover, HOUR, "qmstart", 101)
+    simulation.task(mover, 2 * DAY, "qmigrate", 101, lasts=4 * HOUR)
     if back:
-        story.task("alpha", 3 * DAY, "qmstart", 101)
-    story.say("alpha", 5 * DAY, "kernel", BOOT)
-    _, states = both(story, tmp_path, pack)
+        simulation.task("alpha", 3 * DAY, "qmstart", 101)
+    simulation.say("alpha", 5 * DAY, "kernel", BOOT)
+    _, states = both(simulation, tmp_path, pack)
     assert bool(down(states, "vm:101")) == back
 
 
 def test_every_stay_of_a_guest_is_known_far_from_any_failure(tmp_path, pack):
-    story = Story(4 * DAY)
-    story.ordinary(300)
-    story.task("alpha", 5 * HOUR, "qmstart", 101)
-    story.task("alpha", 20 * HOUR, "qmigrate", 101, lasts=400)
-    story.task("beta", 20 * HOUR + 5, "qmstart", 101)
-    story.task("beta", 2 * DAY, "qmshutdown", 101)
-    story.task("alpha", 2 * DAY + HOUR, "qmstart", 101)
-    story.task("alpha", 3 * DAY + HOUR, "qmstart", 101)
-    _, states = both(story, tmp_path, pack)
+    simulation = Simulation(4 * DAY)
+    simulation.ordinary(300)
+    simulation.task("alpha", 5 * HOUR, "qmstart", 101)
+    simulation.task("alpha", 20 * HOUR, "qmigrate", 101, lasts=400)
+    simulation.task("beta", 20 * HOUR + 5, "qmstart", 101)
+    simulation.task("beta", 2 * DAY, "qmshutdown", 101)
+    simulation.task("alpha", 2 * DAY + HOUR, "qmstart", 101)
+    simulation.task("alpha", 3 * DAY + HOUR, "qmstart", 101)
+    _, states = both(simulation, tmp_path, pack)
     arrivals = sorted(row[2].us / SECOND - BEGIN.timestamp() for row in states if row[1] == "hosted")
     assert arrivals == [5 * HOUR + 3, 20 * HOUR + 400, 2 * DAY + HOUR + 3]
 
 
 def test_the_end_of_a_guest_follows_from_the_stop_that_was_ordered_before(tmp_path, pack):
-    story = Story(2 * DAY)
-    story.ordinary(400)
-    story.task("alpha", HOUR, "qmstart", 101)
-    story.task("alpha", DAY, "qmshutdown", 101, lasts=700)
-    story.say("alpha", DAY + 690, "qmeventd[700]", "Starting cleanup for 101")
-    _, states = both(story, tmp_path, pack)
+    simulation = Simulation(2 * DAY)
+    simulation.ordinary(400)
+    simulation.task("alpha", HOUR, "qmstart", 101)
+    simulation.task("alpha", DAY, "qmshutdown", 101, lasts=700)
+    simulation.say("alpha", DAY + 690, "qmeventd[700]", "Starting cleanup for 101")
+    _, states = both(simulation, tmp_path, pack)
     assert down(states, "vm:101")
 
 
 @pytest.mark.parametrize("gaps", [[9] * 6, [25, 25, 25, 25, 3, 3, 3], [50, 30, 10, 10, 10, 100, 100], [29] * 25])
 def test_a_storm_is_found_whole_within_a_sea_of_single_retransmits(tmp_path, pack, gaps):
-    story = Story(2 * DAY)
-    story.ordinary(400)
-    for second in range(600, story.length - 600, 1_700):
-        story.say("alpha", second, "corosync[800]", RETRANSMIT)
+    simulation = Simulation(2 * DAY)
+    simulation.ordinary(400)
+    for second in range(600, simulation.length - 600, 1_700):
+        simulation.say("alpha", second, "corosync[800]", RETRANSMIT)
     second = DAY + 47
     for gap in gaps:
-        story.say("alpha", second, "corosync[800]", RETRANSMIT)
+        simulation.say("alpha", second, "corosync[800]", RETRANSMIT)
         second += gap
-    findings, _ = both(story, tmp_path, pack)
+    findings, _ = both(simulation, tmp_path, pack)
     assert "retransmit-storm" in rules_of(findings)
 
 
 def test_any_number_of_isolated_retransmits_is_not_a_storm(tmp_path, pack):
-    story = Story(6 * DAY)
-    for second in range(600, story.length - 600, 170):
-        story.say("alpha", second, "corosync[800]", RETRANSMIT)
-        story.say("beta", second, "CRON[9]", "(root) CMD (true)")
-    findings, _ = both(story, tmp_path, pack)
+    simulation = Simulation(6 * DAY)
+    for second in range(600, simulation.length - 600, 170):
+        simulation.say("alpha", second, "corosync[800]", RETRANSMIT)
+        simulation.say("beta", second, "CRON[9]", "(root) CMD (true)")
+    findings, _ = both(simulation, tmp_path, pack)
     assert "retransmit-storm" not in rules_of(findings)
 
 
 def test_a_failed_task_is_found_among_thousands_of_good_ones(tmp_path, pack):
-    story = Story(2 * DAY)
-    story.ordinary(2_600)
-    story.task(
+    simulation = Simulation(2 * DAY)
+    simulation.ordinary(2_600)
+    simulation.task(
         "alpha", DAY, "qmstart", 101, lasts=4_000, status="start failed: command '/usr/bin/kvm' failed: exit code 1"
     )
-    findings, _ = both(story, tmp_path, pack, few=select_lines.FEW)
+    findings, _ = both(simulation, tmp_path, pack, few=select_lines.FEW)
     assert "guest-start-failed" in rules_of(findings)
 
 
@@ -234,44 +234,44 @@ DEEDS = st.tuples(
     phases=[Phase.explicit, Phase.generate],  # Shrinking a failure takes five minutes, with two analyses per step.
     suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
-def test_every_story_gives_the_same_result(tmp_path, pack, deeds):
-    story = Story(2 * DAY)
-    story.ordinary(300)
+def test_every_simulation_gives_the_same_result(tmp_path, pack, deeds):
+    simulation = Simulation(2 * DAY)
+    simulation.ordinary(300)
     for what, node, second, guest, lasts in deeds:
         match what:
             case "lock":
-                story.say(node, second, "pvedaemon[900]", f"VM {guest} is locked (migrate)")
+                simulation.say(node, second, "pvedaemon[900]", f"VM {guest} is locked (migrate)")
             case "end":
-                story.say(node, second, "qmeventd[700]", f"Starting cleanup for {guest}")
+                simulation.say(node, second, "qmeventd[700]", f"Starting cleanup for {guest}")
             case "boot":
-                story.say(node, second, "kernel", BOOT)
+                simulation.say(node, second, "kernel", BOOT)
             case "storm":
                 for place in range(7):
-                    story.say(node, second + place * (lasts % 31), "corosync[800]", RETRANSMIT)
+                    simulation.say(node, second + place * (lasts % 31), "corosync[800]", RETRANSMIT)
             case "quorum":
                 lost = "  [QUORUM] This node is within the non-primary component and will NOT provide any services."
-                story.say(node, second, "corosync[800]", lost)
-                story.say(
+                simulation.say(node, second, "corosync[800]", lost)
+                simulation.say(
                     node,
                     second + 90,
                     "corosync[800]",
                     "  [QUORUM] This node is within the primary component and will provide service.",
                 )
             case "vzstart" | "vzmigrate":
-                story.task(node, second, what, guest + 100, lasts)  # A container never has the ID of a VM.
+                simulation.task(node, second, what, guest + 100, lasts)  # A container never has the ID of a VM.
             case _:
-                story.task(node, second, what, guest, lasts)
-    both(story, tmp_path, pack)
+                simulation.task(node, second, what, guest, lasts)
+    both(simulation, tmp_path, pack)
 
 
-def analyzed(story, folder, pack, **options):
-    story.save(folder)
+def analyzed(simulation, folder, pack, **options):
+    simulation.save(folder)
     return analyze([str(folder)], pack, Options(year=2026, **options))
 
 
-def complain(story, seconds):
+def complain(simulation, seconds):
     for second in seconds:
-        story.say("alpha", second, "pvestatd[1620]", "storage 'nas' is not online")
+        simulation.say("alpha", second, "pvestatd[1620]", "storage 'nas' is not online")
 
 
 def spans_of(case, rule):
@@ -284,9 +284,9 @@ def spans_of(case, rule):
 
 
 def test_a_complaint_of_days_is_few_events_and_hides_no_pause(tmp_path, pack):
-    story = Story(3 * DAY)
-    complain(story, [*range(1_000, DAY + 1_200, 10), *range(DAY + 2_700, 2 * DAY, 10)])
-    case = analyzed(story, tmp_path, pack)
+    simulation = Simulation(3 * DAY)
+    complain(simulation, [*range(1_000, DAY + 1_200, 10), *range(DAY + 2_700, 2 * DAY, 10)])
+    case = analyzed(simulation, tmp_path, pack)
     spans = [(event.at, event.last or event.at) for event in case.events if event.program == "pvestatd"]
     told = [tuple(edge.us / 1e6 - BEGIN.timestamp() for edge in span) for span in merge_spans(spans, 10 * SECOND)]
     assert told == [(1_000, DAY + 1_190), (DAY + 2_700, 2 * DAY - 10)]
@@ -294,18 +294,18 @@ def test_a_complaint_of_days_is_few_events_and_hides_no_pause(tmp_path, pack):
 
 
 def test_a_quorum_device_that_is_unreachable_for_a_day_counts_as_one_loss(tmp_path, pack):
-    story = Story(2 * DAY)
+    simulation = Simulation(2 * DAY)
     for second in range(1_000, DAY, 8):
-        story.say("alpha", second, "corosync-qdevice[870]", "Connect timeout")
-    assert spans_of(analyzed(story, tmp_path, pack), "qdevice-lost") == [(1_000, DAY - 8)]
+        simulation.say("alpha", second, "corosync-qdevice[870]", "Connect timeout")
+    assert spans_of(analyzed(simulation, tmp_path, pack), "qdevice-lost") == [(1_000, DAY - 8)]
 
 
 def test_routine_lines_near_other_events_are_counted_per_minute_and_add_no_tasks(tmp_path, pack):
-    story = Story(2 * DAY)
-    story.ordinary(1_500)
-    complain(story, range(1_000, 2 * DAY, 10))
-    story.say("alpha", DAY + 1_800, "pmxcfs[7]", "[status] notice: node lost quorum")
-    case = analyzed(story, tmp_path, pack)
+    simulation = Simulation(2 * DAY)
+    simulation.ordinary(1_500)
+    complain(simulation, range(1_000, 2 * DAY, 10))
+    simulation.say("alpha", DAY + 1_800, "pmxcfs[7]", "[status] notice: node lost quorum")
+    case = analyzed(simulation, tmp_path, pack)
     lost = next(event.at for event in case.events if event.kind == "pmxcfs_quorum_lost")
     before = [
         event.count for event in case.events if event.program == "pvestatd" and 0 < lost.seconds_since(event.at) <= 600
@@ -315,26 +315,26 @@ def test_routine_lines_near_other_events_are_counted_per_minute_and_add_no_tasks
 
 
 def test_a_window_within_an_hour_of_routine_lines_shows_them(tmp_path, pack):
-    story = Story(2 * DAY)
-    complain(story, range(1_000, 2 * DAY, 10))
+    simulation = Simulation(2 * DAY)
+    complain(simulation, range(1_000, 2 * DAY, 10))
     assert spans_of(
-        analyzed(story, tmp_path, pack, since="2026-03-03 00:20", until="2026-03-03 00:40"), "storage-offline"
+        analyzed(simulation, tmp_path, pack, since="2026-03-03 00:20", until="2026-03-03 00:40"), "storage-offline"
     )
 
 
 @pytest.mark.parametrize(("every", "told"), [(20, [(1_000, DAY - 20)]), (240, [])])
 def test_a_rule_that_asks_how_dense_lines_are_sees_through_their_hours(tmp_path, pack, every, told):
-    story = Story(2 * DAY)
+    simulation = Simulation(2 * DAY)
     for second in range(1_000, DAY, every):
-        story.say(
+        simulation.say(
             "alpha",
             second,
             "kernel",
             f"mce: CPU1: Package temperature above threshold, cpu clock throttled (total events = 1{second:05})",
         )
     for second in range(0, 2 * DAY, 200):
-        story.say("alpha", second, "CRON[9]", "(root) CMD (true)")
-    assert spans_of(analyzed(story, tmp_path, pack), "processor-throttled") == told
+        simulation.say("alpha", second, "CRON[9]", "(root) CMD (true)")
+    assert spans_of(analyzed(simulation, tmp_path, pack), "processor-throttled") == told
 
 
 def test_routine_lines_continue_through_the_repeated_dst_hour(tmp_path, pack):
@@ -349,23 +349,23 @@ def test_routine_lines_continue_through_the_repeated_dst_hour(tmp_path, pack):
 
 
 def test_guests_with_long_ids_are_not_merged_as_routine_lines(tmp_path, pack):
-    story = Story(DAY)
+    simulation = Simulation(DAY)
     for number in range(1_500):
-        story.say(
+        simulation.say(
             "alpha", 100 + 20 * number, "qmeventd[870]", f"Starting cleanup for {20_002 if number == 700 else 10_001}"
         )
     guests = Counter(
-        event.fields["vmid"] for event in analyzed(story, tmp_path, pack).events if event.kind == "guest.cleanup"
+        event.fields["vmid"] for event in analyzed(simulation, tmp_path, pack).events if event.kind == "guest.cleanup"
     )
     assert guests["20002"] == 1
 
 
 def test_of_thousands_of_updates_each_guest_keeps_its_latest_without_a_gap(tmp_path, pack):
-    story = Story(DAY)
-    story.say("alpha", 3000, "pvedaemon[900]", "<ada@pve> update VM 101: -cores 8")
+    simulation = Simulation(DAY)
+    simulation.say("alpha", 3000, "pvedaemon[900]", "<ada@pve> update VM 101: -cores 8")
     for number in range(2000):
-        story.say("alpha", 40 * number + 1, "qm[70]", f"<root@pam> update VM 100: -memory {number}")
-    story.save(tmp_path)
+        simulation.say("alpha", 40 * number + 1, "qm[70]", f"<root@pam> update VM 100: -memory {number}")
+    simulation.save(tmp_path)
     events = analyze([str(tmp_path)], pack).events
     options = [event.fields["options"] for event in events if event.kind == "guest.updated"]
     assert options == ["-cores 8", *(f"-memory {number}" for number in range(1501, 2000))]

@@ -1,9 +1,9 @@
 """A split-brain by forced quorum leads the report, and guests are followed to the node on which they end up."""
 
 import pytest
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from invariants import find_contradictions
-from stories_split import CUT, FORCED, fenced_twice, force_quorum, forced_split, start_with_guests, take_guests
+from simulations_split import CUT, FORCED, fenced_twice, force_quorum, forced_split, start_with_guests, take_guests
 
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
@@ -15,13 +15,13 @@ FIVE = (("oak", "elm", "fir"), ("ash", "yew"))
 
 @pytest.fixture
 def report(tmp_path):
-    def analyze_story(story, *without):
-        write_tree(story.tree(without=without), tmp_path)
+    def analyze_simulation(simulation, *without):
+        write_tree(simulation.tree(without=without), tmp_path)
         case = analyze([str(tmp_path)], PACK)
         assert find_contradictions(case) == []
         return case
 
-    return analyze_story
+    return analyze_simulation
 
 
 def places(case):
@@ -75,26 +75,26 @@ def test_no_missing_log_blames_the_watchdog_or_a_node_that_kept_running(report, 
 
 
 def test_two_nodes_that_are_both_forced_run_both_guests_twice(report):
-    story = start_with_guests("oak", "ash")
-    story.lose((("oak",), ("ash",)), CUT)
+    simulation = start_with_guests("oak", "ash")
+    simulation.lose((("oak",), ("ash",)), CUT)
     for node, other, delay in (("oak", "ash", 0), ("ash", "oak", 10)):
-        force_quorum(story, (node,), FORCED + delay)
-        take_guests(story, node, (other,), delay)
-    story.quiet(100, 1200, every=60)
-    case = report(story)
+        force_quorum(simulation, (node,), FORCED + delay)
+        take_guests(simulation, node, (other,), delay)
+    simulation.quiet(100, 1200, every=60)
+    case = report(simulation)
     assert "split-brain" in case.summary.headline
     assert [row.restart for row in case.impact] == ["doubled", "doubled"]
     assert not ("on oak first" in steps(case) and "on ash first" in steps(case))
 
 
 def test_quorum_forced_after_the_other_node_was_reset_is_not_split_brain(report):
-    story = start_with_guests("oak", "ash")
-    formed = story.lose((("oak",), ("ash",)), CUT)
-    story.expire("ash", formed, CUT)
-    story.boot("ash", CUT + 400, dirty=True)
-    force_quorum(story, ("oak",), FORCED)
-    take_guests(story, "oak", ("ash",))
-    case = report(story)
+    simulation = start_with_guests("oak", "ash")
+    formed = simulation.lose((("oak",), ("ash",)), CUT)
+    simulation.expire("ash", formed, CUT)
+    simulation.boot("ash", CUT + 400, dirty=True)
+    force_quorum(simulation, ("oak",), FORCED)
+    take_guests(simulation, "oak", ("ash",))
+    case = report(simulation)
     assert [(row.guest, row.effect, row.restart) for row in case.impact] == [("vm:202", "down", "")]
 
 
@@ -105,9 +105,9 @@ def test_a_guest_is_followed_through_two_fences_and_failbacks(report):
 
 
 def test_a_guest_runs_until_the_log_of_its_isolated_node_ends(report):
-    story = fenced_twice()
-    first = report(story).impact[0]
-    assert first.start.us == (story.begin.timestamp() + CUT + 70) * 1_000_000
+    simulation = fenced_twice()
+    first = report(simulation).impact[0]
+    assert first.start.us == (simulation.begin.timestamp() + CUT + 70) * 1_000_000
 
 
 def test_without_the_log_of_the_manager_a_restart_is_unknown(report):
@@ -124,18 +124,18 @@ def assert_only_second_instances(case):
 
 
 def test_quorum_that_was_forced_before_the_logs_begin_is_recognized(report):
-    story = forced_split(*THREE, reset=("ash",))
-    for node in story.names:
-        story.lines[node] = [line for line in story.lines[node] if line[0] > FORCED + 10]
+    simulation = forced_split(*THREE, reset=("ash",))
+    for node in simulation.names:
+        simulation.lines[node] = [line for line in simulation.lines[node] if line[0] > FORCED + 10]
         for program in ("systemd", "sshd", "rsyslogd", "kernel"):
-            story.say(node, FORCED + 10, program, "routine message")
-    assert_only_second_instances(report(story))
+            simulation.say(node, FORCED + 10, program, "routine message")
+    assert_only_second_instances(report(simulation))
 
 
 def test_forced_quorum_is_recognized_without_a_configuration(tmp_path):
-    story = forced_split(*THREE, reset=("ash",))
-    story.corosync("ash", 20, "KNET", "host: host: 3 has no active links")
-    write_tree({path: data for path, data in story.tree().items() if "corosync.conf" not in path}, tmp_path)
+    simulation = forced_split(*THREE, reset=("ash",))
+    simulation.corosync("ash", 20, "KNET", "host: host: 3 has no active links")
+    write_tree({path: data for path, data in simulation.tree().items() if "corosync.conf" not in path}, tmp_path)
     case = analyze([str(tmp_path)], PACK)
     assert sorted(node.name for node in case.nodes) == ["ash", "elm", "oak"]
     assert_only_second_instances(case)

@@ -11,7 +11,7 @@ import zipfile
 
 import msgspec
 import pytest
-from cluster_story import tarball
+from cluster_simulation import tarball
 from fleet_bundles import Fault, Visit, bundle_files
 from uploads import BROWSER, start_hanging_case
 

@@ -80,7 +80,7 @@ def test_the_time_to_expiry_shrinks_as_the_cluster_grows(nodes, expected):
     assert measure.measured_s is None
 
 
-def story(acknowledged=125, expired=56, last=58, master="", fence=70):
+def fence_history(acknowledged=125, expired=56, last=58, master="", fence=70):
     claim = {"acknowledged": "yes", "to_unknown": at(18).iso(), "to_fence": at(fence).iso(), "master": "pve2"}
     intervals = [
         Interval("node:pve1", "inquorate", at(8), at(last), {"opened_by": "lost"}),
@@ -101,7 +101,7 @@ def story(acknowledged=125, expired=56, last=58, master="", fence=70):
 
 
 def test_a_fence_by_the_book_is_measured_step_by_step_without_remarks():
-    told = steps(fencing(), story())
+    told = steps(fencing(), fence_history())
     assert told["NIC link down to new membership"].measured_s == 8.0
     assert told["Quorum loss to watchdog expiry"].measured_s == 48.0
     assert told["Watchdog warning to expiry"].measured_s == 10.0
@@ -112,17 +112,20 @@ def test_a_fence_by_the_book_is_measured_step_by_step_without_remarks():
 
 
 def test_a_fenced_masters_own_lock_runs_out_first():
-    assert steps(fencing(), story(acknowledged=185, master="pve1"))[
+    assert steps(fencing(), fence_history(acknowledged=185, master="pve1"))[
         "NIC link down to fence acknowledged"
     ].expected_s == (
         180,
         190,
     )
-    assert steps(fencing(), story(master="pve2"))["NIC link down to fence acknowledged"].expected_s == (110, 130)
+    assert steps(fencing(), fence_history(master="pve2"))["NIC link down to fence acknowledged"].expected_s == (
+        110,
+        130,
+    )
 
 
 def test_a_deviation_is_measured_without_speculation():
-    step = steps(fencing(), story(acknowledged=75))["NIC link down to fence acknowledged"]
+    step = steps(fencing(), fence_history(acknowledged=75))["NIC link down to fence acknowledged"]
     assert (step.measured_s, step.note) == (75.0, "")
 
 
@@ -137,7 +140,7 @@ def test_the_rejoin_of_another_node_is_not_taken_for_the_loss_of_the_fenced_one(
 
 
 def test_other_findings_and_findings_without_a_time_keep_their_peace():
-    known = story()
+    known = fence_history()
     other = fencing(class_="unclean_boot")
     undated = Finding("self-fence", "fencing", Criticality.HIGH, 0.5, "", "", ("pve1",))
     assert add_fence_timing((other,), known) == (other,)

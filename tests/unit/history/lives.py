@@ -100,7 +100,7 @@ def made(node, seq, when, word, fields=None, path=None):
     return Event(kind, node, moment, {**more, **(fields or {})} or NO_FIELDS, (proof,), seq=seq, program=program)
 
 
-def story(logs, *, whole=True, holes=(), snapshots=(), names=NAMES):
+def view_of_logs(logs, *, whole=True, holes=(), snapshots=(), names=NAMES):
     """A view of logs; the coverage of each file runs from its first to its last line, cut at separators and at holes (start, end)."""
     events, spans = [], []
     for node, log in logs.items():

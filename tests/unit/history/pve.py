@@ -6,7 +6,7 @@ import functools
 import os
 from unittest import mock
 
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from invariants import find_contradictions
 
 from pveforensics.authoring.run_examples import MemoryBundle

@@ -1,6 +1,6 @@
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from lives import WORDS, at, spans, story, with_boots
+from lives import WORDS, at, spans, view_of_logs, with_boots
 from pve import case
 
 from pveforensics.history.trackers.cluster import crm, ha_daemons
@@ -10,7 +10,7 @@ ACTIVE = [(30, "lrm:startup>wait_for_agent_lock"), (31, "armed"), (31, "lrm:wait
 
 
 def tracked(logs, **more):
-    view = with_boots(story(logs, **more))
+    view = with_boots(view_of_logs(logs, **more))
     return (*ha_daemons.track(view), *crm.track(view), *guests.track(view))
 
 
@@ -86,7 +86,7 @@ def test_a_planned_restart_of_the_lrm_is_not_a_lost_lock():
 
 
 def test_armed_at_a_given_time():
-    view = story({"alpha": [*ACTIVE, (120, "closed"), (200, "line")]})
+    view = view_of_logs({"alpha": [*ACTIVE, (120, "closed"), (200, "line")]})
     assert [ha_daemons.watchdog_armed_at(view, "alpha", at(when)) for when in (0, 60, 150)] == [None, True, False]
 
 
@@ -172,7 +172,7 @@ def test_a_guest_is_down_from_fence_to_started():
         (229, "service:vm:100:fence>recovery"),
         (230, "service:vm:100:recovery>started", {"params": "node = beta"}),
     ]
-    found = guests.track(story({"beta": log}))
+    found = guests.track(view_of_logs({"beta": log}))
     assert spans(found, "guest:vm:100", "down") == [
         (
             168,
@@ -200,11 +200,11 @@ def test_a_frozen_or_intentionally_stopped_guest_is_not_down():
         (60, "service:vm:100:freeze>started"),
         (90, "service:vm:100:started>request_stop"),
     ]
-    assert not guests.track(story({"beta": log}))
+    assert not guests.track(view_of_logs({"beta": log}))
 
 
 def test_a_guest_in_error_stays_down():
-    found = guests.track(story({"beta": [(10, "service:vm:100:started>error")]}))
+    found = guests.track(view_of_logs({"beta": [(10, "service:vm:100:started>error")]}))
     assert spans(found, "guest:vm:100", "down")[0][:2] == (10, None)
 
 

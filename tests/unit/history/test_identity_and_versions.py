@@ -4,7 +4,7 @@ import json
 
 import msgspec
 import pytest
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from fleet_bundles import Fault, Visit, bundle_files, machine_id
 
 import pveforensics

@@ -3,7 +3,7 @@ import itertools
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from lives import WORDS, at, boots, ended, made, seconds, spans, story, with_boots, wtmp
+from lives import WORDS, at, boots, ended, made, seconds, spans, view_of_logs, with_boots, wtmp
 from msgspec.structs import replace
 from pve import case
 
@@ -19,7 +19,7 @@ OLD = [(0, "kernel"), (100, "line"), (850, "line")]
 
 def one(*log, **more):
     """The last end before the boot at 1000 s."""
-    found = ended(story({"alpha": [*OLD, *log, *BOOT]}, **more))
+    found = ended(view_of_logs({"alpha": [*OLD, *log, *BOOT]}, **more))
     assert len(found) == 2
     return found[0]
 
@@ -47,7 +47,7 @@ def test_every_shutdown_marker_makes_the_end_clean(log, by):
 
 @pytest.mark.parametrize("mark", ["unclean_journal", "recovery"])
 def test_evidence_from_the_next_boot_marks_the_shutdown_as_unclean(mark):
-    _, _, fields = ended(story({"alpha": [*OLD, *BOOT[:3], (1003, mark), *BOOT[3:]]}))[0]
+    _, _, fields = ended(view_of_logs({"alpha": [*OLD, *BOOT[:3], (1003, mark), *BOOT[3:]]}))[0]
     assert fields["manner"] == "unclean"
     assert WORDS[mark][0] in fields["unclean_markers"]
 
@@ -69,24 +69,24 @@ def test_a_filtered_log_proves_nothing():
 
 
 def test_a_filtered_log_with_a_positive_marker_is_unclean():
-    found = ended(story({"alpha": [*OLD, *BOOT[:3], (1003, "recovery"), *BOOT[3:]]}, whole=False))
+    found = ended(view_of_logs({"alpha": [*OLD, *BOOT[:3], (1003, "recovery"), *BOOT[3:]]}, whole=False))
     assert found[0][2]["manner"] == "unclean"
 
 
 def test_a_separator_in_a_filtered_journal_says_that_a_boot_began_not_how_the_last_one_ended():
     log = [(10, "line"), (100, "line"), (None, "separator"), (202, "line"), (300, "line")]
-    view = story({"alpha": log}, whole=False)
+    view = view_of_logs({"alpha": log}, whole=False)
     assert boots(view) == [(None, 100, "unknown"), (202, 300, "open")]
 
 
 def test_a_separator_as_the_last_line_indicates_a_boot_at_an_unknown_time():
-    view = story({"alpha": [(10, "line"), (100, "line"), (None, "separator")]})
+    view = view_of_logs({"alpha": [(10, "line"), (100, "line"), (None, "separator")]})
     assert boots(view) == [(None, 100, "unclean")]
     assert ended(view)[0][:2] == (100, None)
 
 
 def test_separator_and_first_line_are_in_two_files():
-    view = story(
+    view = view_of_logs(
         {"alpha/b1": [(10, "line"), (100, "line"), (None, "separator")], "alpha/b0": [(205, "line"), (300, "line")]}
     )
     assert boots(view) == [(None, 100, "unclean"), (205, 300, "open")]
@@ -94,7 +94,7 @@ def test_separator_and_first_line_are_in_two_files():
 
 def test_clean_markers_outweigh_a_journal_found_open():
     found = ended(
-        story(
+        view_of_logs(
             {
                 "alpha": [
                     *OLD,
@@ -111,12 +111,12 @@ def test_clean_markers_outweigh_a_journal_found_open():
 
 
 def test_a_user_journal_found_open_proves_nothing():
-    view = story({"alpha": [*OLD, *BOOT[:3], (1003, "unclean_user"), *BOOT[3:]]}, whole=False)
+    view = view_of_logs({"alpha": [*OLD, *BOOT[:3], (1003, "unclean_user"), *BOOT[3:]]}, whole=False)
     assert ended(view)[0][2]["manner"] == "unknown"
 
 
 def test_a_file_system_that_recovers_long_after_the_boot_is_a_guests():
-    view = story({"alpha": [*OLD, *BOOT, (1500, "recovery"), (1600, "line")]}, whole=False)
+    view = view_of_logs({"alpha": [*OLD, *BOOT, (1500, "recovery"), (1600, "line")]}, whole=False)
     assert ended(view)[0][2]["manner"] == "unknown"
 
 
@@ -135,12 +135,12 @@ def test_restarted_log_daemons_are_neither_a_boot_nor_a_shutdown():
         (904, "systemd"),
         (960, "line"),
     ]
-    assert boots(story({"alpha": log})) == [(0, 960, "open")]
-    assert ended(story({"alpha": [*log, *BOOT]}))[0][2]["manner"] == "unclean"
+    assert boots(view_of_logs({"alpha": log})) == [(0, 960, "open")]
+    assert ended(view_of_logs({"alpha": [*log, *BOOT]}))[0][2]["manner"] == "unclean"
 
 
 def test_a_lone_start_of_rsyslogd_is_not_a_boot():
-    assert len(boots(story({"alpha": [(0, "line"), (500, "line"), (520, "rsyslog"), (600, "line")]}))) == 1
+    assert len(boots(view_of_logs({"alpha": [(0, "line"), (500, "line"), (520, "rsyslog"), (600, "line")]}))) == 1
 
 
 def test_cluster_daemons_that_come_up_unstopped_after_silence_are_an_unclean_boot():
@@ -154,7 +154,7 @@ def test_cluster_daemons_that_come_up_unstopped_after_silence_are_an_unclean_boo
         (702, "corosync"),
         (800, "line"),
     ]
-    assert boots(story({"alpha": log})) == [(0, 600, "unclean"), (700, 800, "open")]
+    assert boots(view_of_logs({"alpha": log})) == [(0, 600, "unclean"), (700, 800, "open")]
 
 
 def test_restarted_cluster_daemons_are_not_a_boot():
@@ -168,7 +168,7 @@ def test_restarted_cluster_daemons_are_not_a_boot():
         (627, "corosync"),
         (800, "line"),
     ]
-    assert boots(story({"alpha": log})) == [(0, 800, "open")]
+    assert boots(view_of_logs({"alpha": log})) == [(0, 800, "open")]
 
 
 @pytest.mark.parametrize(
@@ -178,12 +178,12 @@ def test_restarted_cluster_daemons_are_not_a_boot():
 def test_stopped_cluster_daemons_that_start_with_an_unstopped_rsyslogd_are_a_boot(rsyslog_stop, expected):
     before = [(0, "rsyslog"), (1, "pmxcfs"), (2, "corosync"), (600, "corosync_stop"), (601, "pmxcfs_stop")]
     after = [(650, "rsyslog"), (650, "pmxcfs"), (652, "corosync"), (800, "line")]
-    assert boots(story({"alpha": [*before, *rsyslog_stop, *after]})) == expected
+    assert boots(view_of_logs({"alpha": [*before, *rsyslog_stop, *after]})) == expected
 
 
 def test_a_crash_of_corosync_alone_is_not_a_boot():
     log = [(0, "rsyslog"), (1, "pmxcfs"), (2, "corosync"), (600, "line"), (625, "corosync"), (800, "line")]
-    assert boots(story({"alpha": log})) == [(0, 800, "open")]
+    assert boots(view_of_logs({"alpha": log})) == [(0, 800, "open")]
 
 
 @pytest.mark.parametrize("expiry", ["expired", "died"])
@@ -249,7 +249,7 @@ def test_the_exit_of_rsyslog_ends_a_shutdown_only_where_no_line_follows(last, ma
         (1003, "unclean_journal"),
         (1003, "recovery"),
     ]
-    assert ended(story({"alpha": log}))[0][2]["manner"] == manner
+    assert ended(view_of_logs({"alpha": log}))[0][2]["manner"] == manner
 
 
 def test_an_expiry_that_the_node_outlived_is_not_its_end():
@@ -257,18 +257,18 @@ def test_an_expiry_that_the_node_outlived_is_not_its_end():
 
 
 def test_the_last_boot_is_open_unless_it_ends_with_a_shutdown():
-    assert ended(story({"alpha": OLD}))[-1][2]["manner"] == "open"
-    assert ended(story({"alpha": [*OLD, (870, "rebooting"), (875, "sync")]}))[-1][1:2] == (None,)
-    assert ended(story({"alpha": [*OLD, (870, "rebooting"), (875, "sync")]}))[-1][2]["manner"] == "clean"
+    assert ended(view_of_logs({"alpha": OLD}))[-1][2]["manner"] == "open"
+    assert ended(view_of_logs({"alpha": [*OLD, (870, "rebooting"), (875, "sync")]}))[-1][1:2] == (None,)
+    assert ended(view_of_logs({"alpha": [*OLD, (870, "rebooting"), (875, "sync")]}))[-1][2]["manner"] == "clean"
 
 
 def test_a_stop_of_the_clusters_daemons_does_not_close_the_last_boot():
     stack = [(870, "lrm_stop"), (871, "crm_stop"), (872, "corosync_stop"), (873, "pmxcfs_stop")]
-    assert ended(story({"alpha": [*OLD, *stack]}))[-1][2]["manner"] == "open"
+    assert ended(view_of_logs({"alpha": [*OLD, *stack]}))[-1][2]["manner"] == "open"
 
 
 def test_the_log_ends_at_the_expiry():
-    fields = ended(story({"alpha": [*OLD, (870, "expired"), (872, "not_stopped")]}))[-1][2]
+    fields = ended(view_of_logs({"alpha": [*OLD, (870, "expired"), (872, "not_stopped")]}))[-1][2]
     assert (fields["manner"], fields["expired"]) == ("open", "yes")
 
 
@@ -282,7 +282,7 @@ def test_files_of_one_node_agree_on_one_boot():
         (1002, "journal"),
         (1100, "line"),
     ]
-    view = story(
+    view = view_of_logs(
         {"alpha/syslog": syslog, "alpha/journal.txt": journal}, snapshots=[wtmp("alpha", ("reboot", 990, "still"))]
     )
     assert boots(view) == [(None, 905, "unclean"), (990, 1100, "open")]
@@ -292,7 +292,7 @@ def test_files_of_one_node_agree_on_one_boot():
 def test_quick_boots_in_a_row_stay_apart():
     syslog = [(0, "kernel"), (80, "line"), (130, "kernel"), (190, "line"), (260, "kernel"), (330, "line")]
     journal = [(-60, "kernel"), (82, "line"), (90, "kernel"), (195, "line"), (205, "kernel"), (330, "line")]
-    view = story({"alpha/syslog": syslog, "alpha/journal.txt": journal})
+    view = view_of_logs({"alpha/syslog": syslog, "alpha/journal.txt": journal})
     assert [b[2] for b in boots(view)] == ["unclean", "unclean", "open"]
 
 
@@ -311,16 +311,16 @@ def test_the_time_of_a_login_list_gives_the_year_of_its_rows():
     evidence = (Evidence("alpha/last", 1, "alpha", "last -x"),)
     saved = Instant(parse_local("2026-12-01 10:00:00"))
     dump = Snapshot("last", "alpha", None, rows=tuple(rows), evidence=evidence, saved=saved)
-    records = wtmp_records(story({}, snapshots=[dump]), "alpha")
+    records = wtmp_records(view_of_logs({}, snapshots=[dump]), "alpha")
     assert [(each.at.iso()[:16], each.what) for each in records][:2] == [
         ("2026-03-13T12:34", "reboot"),
         ("2026-03-13T12:34", "crash"),
     ]
-    assert not wtmp_records(story({}, snapshots=[replace(dump, saved=None)]), "alpha")
+    assert not wtmp_records(view_of_logs({}, snapshots=[replace(dump, saved=None)]), "alpha")
 
 
 def test_a_wtmp_row_inside_a_log_that_shows_no_boot_is_ignored():
-    view = story(
+    view = view_of_logs(
         {"alpha": [(0, "line"), (1000, "line"), (2000, "line")]}, snapshots=[wtmp("alpha", ("reboot", 900, ""))]
     )
     assert len(boots(view)) == 1
@@ -329,7 +329,7 @@ def test_a_wtmp_row_inside_a_log_that_shows_no_boot_is_ignored():
 def test_login_records_reveal_a_boot_minutes_after_the_last_logged_one():
     log = [(0, "line"), (1000, "kernel"), (1002, "systemd"), (1003, "journal"), (1100, "line")]
     records = wtmp("alpha", ("reboot", 1005, ""), ("reboot", 1250, "still"))
-    assert [start for start, _, _ in boots(story({"alpha": log}, snapshots=[records]))] == [None, 1000, 1250]
+    assert [start for start, _, _ in boots(view_of_logs({"alpha": log}, snapshots=[records]))] == [None, 1000, 1250]
 
 
 def boot_list(*spans, newest_first=False):
@@ -345,36 +345,38 @@ def boot_list(*spans, newest_first=False):
 @pytest.mark.parametrize("newest_first", [False, True])
 def test_a_boot_list_adds_what_no_log_shows(newest_first):
     listed = boot_list((-9000, -5100), (-5000, -3000), (0, 850), newest_first=newest_first)
-    view = story({"alpha": [*OLD]}, snapshots=[listed])
+    view = view_of_logs({"alpha": [*OLD]}, snapshots=[listed])
     assert boots(view) == [(None, -5100, "unknown"), (-5000, -3000, "unknown"), (0, 850, "open")]
 
 
 @pytest.mark.parametrize("first_line", ["line", "journal"])
 def test_the_oldest_row_of_a_boot_list_is_not_a_boot(first_line):
     log = [(5000, first_line), (5400, "line")]
-    assert boots(story({"alpha": log}, snapshots=[boot_list((5000, 5400))])) == [(None, 5400, "open")]
+    assert boots(view_of_logs({"alpha": log}, snapshots=[boot_list((5000, 5400))])) == [(None, 5400, "open")]
     records = [boot_list((5000, 5400)), wtmp("alpha", ("reboot", 0, "still"))]
-    assert boots(story({"alpha": log}, snapshots=records)) == [(0, 5400, "open")]
+    assert boots(view_of_logs({"alpha": log}, snapshots=records)) == [(0, 5400, "open")]
 
 
 def test_a_journal_that_begins_after_an_older_log_ends_shows_no_boot():
-    view = story({"alpha/syslog.1": OLD}, snapshots=[boot_list((5000, 5400))])
+    view = view_of_logs({"alpha/syslog.1": OLD}, snapshots=[boot_list((5000, 5400))])
     assert boots(view) == [(0, 5400, "open")]
 
 
 def test_a_journal_that_begins_after_a_logged_shutdown_shows_a_boot():
-    view = story({"alpha/syslog.1": [*OLD, (870, "rebooting")]}, snapshots=[boot_list((1000, 5400))])
+    view = view_of_logs({"alpha/syslog.1": [*OLD, (870, "rebooting")]}, snapshots=[boot_list((1000, 5400))])
     assert boots(view) == [(0, 870, "clean"), (1000, 5400, "open")]
 
 
 def test_login_records_date_a_later_boot_whose_first_entries_are_gone():
     logins = wtmp("alpha", ("reboot", 0, ""), ("shutdown", 905, ""), ("reboot", 1000, "still"))
-    view = story({"alpha": [(5000, "line"), (5400, "line")]}, snapshots=[boot_list((50, 60), (5000, 5400)), logins])
+    view = view_of_logs(
+        {"alpha": [(5000, "line"), (5400, "line")]}, snapshots=[boot_list((50, 60), (5000, 5400)), logins]
+    )
     assert boots(view) == [(0, 905, "clean"), (1000, 5400, "open")]
 
 
 def test_lost_bytes_between_two_boots_are_an_unclean_mark():
-    view = story({"alpha": [*OLD, *BOOT]}, whole=False)
+    view = view_of_logs({"alpha": [*OLD, *BOOT]}, whole=False)
     nul = made("alpha", 3, 1000, "line", {"length": "692", "before": at(850).iso(), "after": at(1000).iso()})
     events = tuple(sorted([*view.timeline.events, _as(nul, "syslog_nul_bytes")], key=lambda e: (e.at.us, e.seq)))
     timeline = type(view.timeline)(events, view.timeline.coverage, clocks=view.timeline.clocks)
@@ -403,7 +405,7 @@ def test_ha_daemons_restarting_after_a_lost_lock_indicate_a_reset():
         (301, "crm:startup>wait_for_quorum"),
         (400, "crm:wait_for_quorum>slave"),
     ]
-    found = ended(story({"alpha": log}, whole=False))
+    found = ended(view_of_logs({"alpha": log}, whole=False))
     assert found[0][:2] == (123, 300)
     assert (found[0][2]["manner"], found[0][2]["restarted_by"]) == ("unclean", "ha_daemons")
 
@@ -416,7 +418,7 @@ def test_ha_daemons_restarting_do_not_show_how_the_node_went_down():
         (300, "lrm:startup>wait_for_agent_lock"),
         (301, "crm:startup>wait_for_quorum"),
     ]
-    assert ended(story({"alpha": log}, whole=False))[0][2]["manner"] == "unknown"
+    assert ended(view_of_logs({"alpha": log}, whole=False))[0][2]["manner"] == "unknown"
 
 
 def test_restarted_ha_daemons_are_not_a_boot():
@@ -429,7 +431,7 @@ def test_restarted_ha_daemons_are_not_a_boot():
         (200, "crm:startup>wait_for_quorum"),
         (201, "lrm:startup>wait_for_agent_lock"),
     ]
-    assert len(boots(story({"alpha": log}, whole=False))) == 1
+    assert len(boots(view_of_logs({"alpha": log}, whole=False))) == 1
 
 
 def test_a_node_shutdown_logged_by_the_lrm_is_clean():
@@ -441,24 +443,26 @@ def test_a_node_shutdown_logged_by_the_lrm_is_clean():
         (300, "lrm:startup>wait_for_agent_lock"),
         (301, "crm:startup>wait_for_quorum"),
     ]
-    assert ended(story({"alpha": log}, whole=False))[0][2]["manner"] == "clean"
+    assert ended(view_of_logs({"alpha": log}, whole=False))[0][2]["manner"] == "clean"
 
 
 def test_log_gaps_are_reported_but_downtime_is_not_a_gap():
     log = [(0, "line"), (600, "line"), (9000, "line"), (9100, "line")]
-    view = story({"alpha": log}, holes=[(600, 9000)])
+    view = view_of_logs({"alpha": log}, holes=[(600, 9000)])
     found = spans(node_life.track(view), "node:alpha", "no_log")
     assert [(start, end) for start, end, _ in found] == [(600, 9000)]
-    off = story({"alpha": [(0, "line"), (600, "line"), (9000, "kernel"), (9100, "line")]}, holes=[(600, 9000)])
+    off = view_of_logs({"alpha": [(0, "line"), (600, "line"), (9000, "kernel"), (9100, "line")]}, holes=[(600, 9000)])
     assert not spans(node_life.track(off), "node:alpha", "no_log")
 
 
 def test_a_node_without_a_log_is_reported():
-    assert spans(node_life.track(story({"alpha": OLD})), "node:beta", "no_log") == [(None, None, {"logs": "none"})]
+    assert spans(node_life.track(view_of_logs({"alpha": OLD})), "node:beta", "no_log") == [
+        (None, None, {"logs": "none"})
+    ]
 
 
 def test_running_spans_cover_the_time_between_boot_ends():
-    view = story({"alpha": [*OLD, *BOOT]})
+    view = view_of_logs({"alpha": [*OLD, *BOOT]})
     assert [(s, e) for s, e, _ in spans(node_life.track(view), "node:alpha", "running")] == [(0, 850), (1000, None)]
     assert spans(node_life.track(view), "node:alpha", "running")[1][2]["kernel"] == "6.8.12-4-pve"
 
@@ -469,7 +473,7 @@ def test_running_spans_cover_the_time_between_boot_ends():
     st.booleans(),
 )
 def test_any_log_gives_boots_in_order(log, whole):
-    view = with_boots(story({"alpha": log}, whole=whole))
+    view = with_boots(view_of_logs({"alpha": log}, whole=whole))
     for boot in view.boots:
         assert boot.start is None or boot.end is None or boot.start.us <= boot.end.us
     for one_boot, other in itertools.pairwise(view.boots):
@@ -479,7 +483,7 @@ def test_any_log_gives_boots_in_order(log, whole):
 
 
 def stopping(*log):
-    found = node_life.track(story({"alpha": [*OLD, *log, *BOOT]}))
+    found = node_life.track(view_of_logs({"alpha": [*OLD, *log, *BOOT]}))
     return [(seconds(i.start), seconds(i.end), i.fields["by"]) for i in found if i.state == "stopping"]
 
 
@@ -493,14 +497,14 @@ def test_a_shutdown_begins_with_its_order_not_with_the_last_line():
 def test_the_order_of_the_boot_before_begins_no_later_shutdown():
     log = [(0, "kernel"), (50, "rebooting"), (60, "reboot_target"), (100, "kernel"), (101, "systemd"), (300, "line")]
     found = node_life.track(
-        story({"alpha": [*log, (310, "reboot_target"), (400, "kernel"), (401, "systemd"), (500, "line")]})
+        view_of_logs({"alpha": [*log, (310, "reboot_target"), (400, "kernel"), (401, "systemd"), (500, "line")]})
     )
     assert [(seconds(i.start), seconds(i.end)) for i in found if i.state == "stopping"] == [(50, 60)]
 
 
 def with_panic(text, *log, **more):
-    """A story whose alpha also has the kernel's last words, without a time."""
-    view = story({"alpha": [*log, *OLD, *BOOT]}, **more)
+    """A view whose alpha also has the kernel's last words, without a time."""
+    view = view_of_logs({"alpha": [*log, *OLD, *BOOT]}, **more)
     line = Evidence("alpha/console.txt", 3, "alpha", text)
     panic = Event("kernel_panic", "alpha", None, {"reason": "Fatal exception"}, (line,), program="kernel")
     return ended(index_timeline(replace(view.timeline, events=(*view.timeline.events, panic)), view.naming))[0][2][

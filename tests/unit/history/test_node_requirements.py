@@ -4,7 +4,7 @@ import os
 from datetime import datetime
 
 import pytest
-from cluster_story import write_tree
+from cluster_simulation import write_tree
 from collected_state import DAY, PACK, log, manifest, output
 from invariants import find_contradictions
 from query_outputs import query_output

@@ -2,7 +2,7 @@
 
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from lives import at, story
+from lives import at, view_of_logs
 from msgspec.structs import replace
 
 from pveforensics.history import reconstruct
@@ -49,7 +49,7 @@ def view_from(rows):
         )
         for place, (kind, program, second) in enumerate(sorted(rows, key=lambda row: (row[2] is None, row[2] or 0)))
     ]
-    empty = story({})
+    empty = view_of_logs({})
     return index_timeline(replace(empty.timeline, events=tuple(events)), empty.naming)
 
 
@@ -131,7 +131,7 @@ def test_a_view_with_boots_is_the_one_made_with_them():
         (3300, "kernel"),
         (3400, "line"),
     ]
-    first = story({"alpha": log, "beta": log[:5]})
+    first = view_of_logs({"alpha": log, "beta": log[:5]})
     boots = node_life.find_boots(first)
     assert len(boots) == 4
     anew = index_timeline(first.timeline, first.naming, first.cluster, boots)

@@ -1,11 +1,11 @@
 import pytest
-from lives import spans, story, with_boots
+from lives import spans, view_of_logs, with_boots
 
 from pveforensics.history.trackers.cluster import ha_daemons
 
 
 def closes(*log):
-    found = ha_daemons.track(with_boots(story({"alpha": [(0, "line"), *log]})))
+    found = ha_daemons.track(with_boots(view_of_logs({"alpha": [(0, "line"), *log]})))
     return [(start, end, fields["outcome"]) for start, end, fields in spans(found, "node:alpha", "watchdog_expiring")]
 
 

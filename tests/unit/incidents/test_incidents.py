@@ -445,17 +445,17 @@ def test_the_whole_cluster_is_one_place():
         st.tuples(st.sampled_from(["fencing", "storage_failure"]), st.sampled_from(["alpha", "beta"])), max_size=14
     )
 )
-def test_grouping_counts_every_incident_once(stories):
+def test_grouping_counts_every_incident_once(failures):
     incidents = order_incidents(
         [
             finding(class_, 5000 * place, 5000 * place + 10, nodes=(node,))
-            for place, (class_, node) in enumerate(stories)
+            for place, (class_, node) in enumerate(failures)
         ],
         NOTHING_HAPPENED,
     )
-    assert len(incidents) == len(stories)
-    for story in set(stories):
-        alike = [incident for incident, each in zip(incidents, stories, strict=True) if each == story]
+    assert len(incidents) == len(failures)
+    for failure in set(failures):
+        alike = [incident for incident, each in zip(incidents, failures, strict=True) if each == failure]
         if len(alike) == 1:
             assert alike[0].recurrence == ""
             continue

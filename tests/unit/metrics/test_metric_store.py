@@ -1,7 +1,7 @@
 """Tests how the metrics files are read, merged and dated."""
 
 import pytest
-from cluster_story import tarball
+from cluster_simulation import tarball
 from command_line import run
 from metric_files import DB, JOURNAL, journal_line, rrd_file, sources_from, store_from
 

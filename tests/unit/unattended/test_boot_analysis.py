@@ -5,7 +5,7 @@ from datetime import datetime
 from pathlib import Path
 
 import pytest
-from stories_reset import begun, ended, expired
+from simulations_reset import begun, ended, expired
 
 from pveforensics.model import NodeEndQuery
 from pveforensics.timebase import SECOND
@@ -17,11 +17,11 @@ BEGIN = "2026-03-14T02:00:00+01:00"
 @pytest.fixture
 def result(tmp_path):
     """Return a result in whose logs gamma is fenced at 02:16, and alpha at 04:01."""
-    story = begun(begin=BEGIN)
+    simulation = begun(begin=BEGIN)
     for node, cut in (("gamma", 960), ("alpha", 7260)):
-        expired(story, node, cut - 3)
-        ended(story, node, cut, cut + 200)
-    for name, content in story.tree().items():
+        expired(simulation, node, cut - 3)
+        ended(simulation, node, cut, cut + 200)
+    for name, content in simulation.tree().items():
         path = tmp_path / "bundle" / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(content if isinstance(content, bytes) else content.encode())

@@ -88,7 +88,7 @@ def test_a_subject_adds_no_header(send, subject):
 
 @pytest.mark.parametrize(("steps", "shown"), [(100, 100), (400, 0)])
 def test_a_long_text_has_all_steps_or_names_the_repair(send, steps, shown):
-    parts = (MailPart("Story. " * 220, is_optional=True), MailPart("Repair\n" + "Step\n" * steps, ("Repair",)))
+    parts = (MailPart("Simulation. " * 220, is_optional=True), MailPart("Repair\n" + "Step\n" * steps, ("Repair",)))
     message = send(Mail("Subject", parts[0].text + parts[1].text, parts), problems=("KEEP_DAY is unknown.",) * 200)
     text = message.get_body().get_content()
     assert len(text) <= LONGEST_TEXT

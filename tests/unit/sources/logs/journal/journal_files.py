@@ -84,7 +84,7 @@ def entry(
     return fields | more
 
 
-def story(count, seed=1, *, odd=0.05):
+def random_entries(count, seed=1, *, odd=0.05):
     """Entries of a node: mostly noise, some that signatures know, some long enough to be packed."""
     draw = random.Random(seed)
     known = [

@@ -5,7 +5,7 @@ import random
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from journal_files import BOOT, INDEX, NEXT_BOOT, START, entry, export, needs_remote, real, story, written
+from journal_files import BOOT, INDEX, NEXT_BOOT, START, entry, export, needs_remote, random_entries, real, written
 
 from pveforensics.sources.logs.journal import scan_journal
 from pveforensics.sources.logs.journal.buffer import JournalBuffer
@@ -41,7 +41,7 @@ def told(scans):
 @pytest.mark.parametrize("compact", [False, True])
 @pytest.mark.parametrize("keyed", [False, True])
 def test_a_real_journal_says_what_the_stream_says_that_it_was_made_of(tmp_path, compact, keyed):
-    entries = story(3000)
+    entries = random_entries(3000)
     scans = [scan(data) for data in real(tmp_path, entries, compact=compact, keyed=keyed)]
     stream = scan_export(entries)
     assert ("compact" in scans[0].format, "keyed" in scans[0].format) == (compact, keyed)
@@ -58,7 +58,7 @@ def test_a_real_journal_says_what_the_stream_says_that_it_was_made_of(tmp_path, 
 @pytest.mark.parametrize("compact", [False, True])
 @pytest.mark.parametrize("packing", [0, 1, 2, 4])
 def test_packed_fields_are_searched(compact, packing):
-    entries = story(400)
+    entries = random_entries(400)
     made = scan(written(entries, compact=compact, packing=packing))
     assert told([made]) == told([scan_export(entries)])
     assert any(len(r.text) > 700 for r in made.records if r.kind == "crit")
@@ -66,7 +66,7 @@ def test_packed_fields_are_searched(compact, packing):
 
 
 def test_every_engine_finds_the_same():
-    data = written(story(600, odd=0.3), packing=4)
+    data = written(random_entries(600, odd=0.3), packing=4)
     plain = PlainMatcher([*(text.encode() for text in INDEX.texts), b"UPID:", b" begin"])
     assert told([scan_journal("x", [data], INDEX, matcher=plain)]) == told([scan(data)])
 
@@ -182,7 +182,7 @@ def test_a_damaged_time_neither_steps_nor_stretches_coverage(word, place):
 @needs_remote
 @pytest.mark.parametrize("compact", [False, True])
 def test_a_damaged_journal_loses_only_the_damaged_entries(tmp_path, compact):
-    entries = story(8000)
+    entries = random_entries(8000)
     data = bytearray(real(tmp_path, entries, compact=compact)[0])
     whole = scan(bytes(data))
     draw = random.Random(7)
@@ -198,7 +198,7 @@ def test_a_damaged_journal_loses_only_the_damaged_entries(tmp_path, compact):
 @needs_remote
 @pytest.mark.parametrize("compact", [False, True])
 def test_half_a_journal_gives_all_entries_before_the_cut(tmp_path, compact):
-    entries = story(6000)
+    entries = random_entries(6000)
     data = real(tmp_path, entries, compact=compact)[0]
     cut = data.index(int(entries[3000]["__REALTIME_TIMESTAMP"]).to_bytes(8, "little"))
     whole, half = scan(data), scan(data[:cut])
@@ -210,7 +210,7 @@ def test_half_a_journal_gives_all_entries_before_the_cut(tmp_path, compact):
 @pytest.mark.parametrize("compact", [False, True])
 @pytest.mark.parametrize("lost", [8, 208, 272])
 def test_a_journal_without_its_head_is_known_by_its_entries(compact, lost):
-    entries = story(300)
+    entries = random_entries(300)
     data = written(entries, compact=compact)
     made = scan(bytes(lost) + data[lost:])
     assert told([made]) == told([scan(data)])
@@ -230,7 +230,7 @@ def test_a_storm_is_counted_by_the_minute():
 
 
 def test_only_the_newest_entries_of_an_endless_journal_are_read(monkeypatch):
-    data = written(story(100))
+    data = written(random_entries(100))
     whole = scan(data)
     monkeypatch.setattr("pveforensics.sources.logs.journal.MOST", 7500)
     made = scan(data)
@@ -252,7 +252,7 @@ def test_the_file_state_is_reported_but_proves_nothing():
 
 
 def test_a_user_journal_is_not_a_complete_log():
-    data = written(story(300, odd=1.0))
+    data = written(random_entries(300, odd=1.0))
     assert scan(data).whole
     assert not scan(data, "var/log/journal/m/user-1000.journal").whole
 
@@ -277,7 +277,7 @@ def test_impossible_sizes_cost_their_field_only(packing, body, monkeypatch):
 @given(st.integers(0, 1 << 30), st.integers(0, 400), st.sampled_from([0, 1, 2, 4]), st.booleans(), st.booleans())
 def test_no_damage_raises(seed, flips, packing, compact, shuffle):
     draw = random.Random(seed)
-    data = bytearray(written(story(40, seed % 5, odd=0.5), packing=packing, compact=compact))
+    data = bytearray(written(random_entries(40, seed % 5, odd=0.5), packing=packing, compact=compact))
     for _ in range(flips):
         data[draw.randrange(len(data))] = draw.choice((0, 1, 3, 255, draw.randrange(256)))
     if shuffle:
