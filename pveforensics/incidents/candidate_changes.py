@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
+from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.incidents.change_reach import (
     PARTS,
     Footing,
@@ -57,6 +58,7 @@ class ChangeIndex:
         self._boots_us = group_by_key(sorted((boot.node, boot.start.us) for boot in history.boots if boot.start))
         reloads = ((change.node, at.us) for at, change in dated if change.subject.startswith(_NETWORK_RELOAD))
         self._reloads_us = group_by_key(reloads)
+        self._partitions = TimeSequence([each for each in history.partitions if each.start], lambda each: each.start)
         self._end_us = max((boot.end.us for boot in history.boots if boot.end), default=FOREVER_US)
         newest_first = sorted((finding for finding in findings if finding.start), key=start_us, reverse=True)
         self._first_seen_us = {(finding.rule, finding.subject): start_us(finding) for finding in newest_first}
@@ -153,9 +155,23 @@ class ChangeIndex:
         # What was in effect in an earlier boot worked in that boot.
         nodes = [change.node] if change.node else candidate.failure.nodes
         booted_us = min((self._last_boot_us(node, failed_us) for node in nodes), default=0)
+        if failed_us - booted_us <= _SETTLING_US and self._has_joined(candidate.failure, booted_us, failed_us):
+            booted_us += SECOND
         if start and start.meaning is not Meaning.OUTPUT:
             return max(booted_us, failed_us - _SETTLING_US)
         return max(booted_us, failed_us - (_LATENT_US if is_cause else DAY))
+
+    def _has_joined(self, fault: Finding, booted_us: int, failed_us: int) -> bool:
+        """Return whether the nodes of a cluster fault worked together after a boot, which then did not cause it."""
+        nodes = set(fault.nodes)
+        is_about_nodes = fault.subject.startswith(("node:", "cluster:", "link:"))
+        if not is_about_nodes or fault.class_ not in PARTS["cluster"].classes:
+            return False
+        for period in self._partitions.between(booted_us, failed_us - MINUTE):
+            has_lasted = period.start and period.end and period.end.us - period.start.us >= MINUTE
+            if has_lasted and any(len(group.nodes) > 1 and nodes.issubset(group.nodes) for group in period.groups):
+                return True
+        return False
 
     def _last_boot_us(self, node: str, before_us: int) -> int:
         boots_us = self._boots_us.get(node, [])

@@ -17,7 +17,15 @@ from pveforensics.incidents.lost_uplinks import LostUplink
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutageLength
 from pveforensics.incidents.root_cause import RootCause, find_ancestors, has_disrupted_cluster
-from pveforensics.model import Finding, FindingRole, GuestOutage, ImpactRow, IncidentCategory, Status
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    Finding,
+    FindingRole,
+    GuestOutage,
+    ImpactRow,
+    IncidentCategory,
+    Status,
+)
 from pveforensics.timebase import Instant
 
 
@@ -161,4 +169,5 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def repeat_key(self) -> tuple[object, ...]:
         """A key that is equal for incidents of the same kind on the same nodes and about the same thing."""
         head = self.view.head
-        return self.view.kind, head.headline.subject, aspects_of(head)
+        ended = frozenset(end.nodes[:1] for end in self.view.group if end.class_ in NODE_ENDING_CLASSES)
+        return self.view.kind, ended, head.headline.subject, aspects_of(head)

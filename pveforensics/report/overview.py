@@ -112,7 +112,18 @@ def overview_lines(report: ReportContent, most: int) -> list[str]:
     """Return the items of the overview for a text: the other outages, and a count of what only the page lists."""
     shown, rest = other_outages(report, most)
     omitted = [count_words(sum(len(outage.incidents) for outage in rest), "more incident")] if rest else []
-    if warnings := report.summary.overview.warnings:
-        omitted.append(f"{count_words(len(warnings), 'warning')} without logged downtime")
+    later = _describe_later_warning(report)
+    if count := len(report.summary.overview.warnings) - len(later):
+        omitted.append(f"{count_words(count, 'warning')} without logged downtime")
     pointer = [f"The full report lists {' and '.join(omitted)}."] if omitted else []
-    return [*(describe_other_outage(report, outage) for outage in shown), *pointer]
+    return [*later, *(describe_other_outage(report, outage) for outage in shown), *pointer]
+
+
+def _describe_later_warning(report: ReportContent) -> list[str]:
+    """Return the newest failure if it followed the leading outage. The reader may have just repaired it."""
+    lead = report.lead
+    warnings = _look_up(report, report.summary.overview.warnings)
+    newest = max(warnings, key=lambda warning: warning.start or "", default=None)
+    if newest is None or lead is None or not lead.start or (newest.start or "") <= lead.start:
+        return []
+    return [f"Later, and resolved: {newest.headline}"] if newest.status == "recovered" else []

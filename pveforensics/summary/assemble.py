@@ -179,7 +179,14 @@ def choose_opening(index: CaseIndex, times: TimePhrases, incidents: Sequence[Ass
 
 def _repeats_of(lead: AssessedIncident, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
     key = lead.repeat_key
-    return [incident for incident in incidents if incident.has_failed and incident.repeat_key == key]
+    alike = (incident for incident in incidents if incident.has_failed and incident.repeat_key == key)
+    return [incident for incident in alike if not _have_different_causes(lead, incident)]
+
+
+def _have_different_causes(*incidents: AssessedIncident) -> bool:
+    """Return whether earlier findings of different classes led to these failures. The headline names only one."""
+    causes = (each.cause.finding for each in incidents if each.cause.finding not in each.view.group)
+    return len({cause.class_ for cause in causes if cause.class_ != "quorum_loss"}) > 1
 
 
 def _merge_timelines(index: CaseIndex, opening: Opening, incidents: Sequence[AssessedIncident]) -> tuple[StoryRow, ...]:

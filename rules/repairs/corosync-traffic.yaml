@@ -9,9 +9,13 @@ goal_many: Let corosync traffic reach {subjects} again.
 table: {Node: node}
 cautions:
   - Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
-  - {text: "Check first that {every_node} was not isolated intentionally.", when: path.fields.problem=disabled|filter}
 forbids: [pvecm expected]
 steps:
+  - role: check
+    when: path.fields.problem=disabled|filter|firewall
+    text: Confirm that nobody isolated {every_node} intentionally.
+    expect: the block is a mistake.
+    otherwise: Stop, and leave it in place.
   - {include: before-power-on}
   - role: change
     when: path.fields.problem=disabled

@@ -16,12 +16,14 @@ merge: 2m
 find:
   - {as: block, event: lrm_status_write_failed, on: same}
   - {as: alive, absence: {any: [{state: node.ended, where: {manner: [unclean, clean]}, on: same, between: [block.at - 30s, block.at + 3m]}, {event: [watchdog_expired, watchdog_client_died], on: same, between: [block.at - 1m, block.at + 3m]}, {event: [ha_daemon_stopping, node_shutdown_requested, clean_reboot_requested, clean_poweroff_requested, pmxcfs_stopping], on: same, between: [block.at - 2m, block.at + 30s]}]}, coverage: best_effort}
+  - {as: inquorate, state: node.inquorate, on: same, between: [block.at - 5s, block.at + 5s], optional: true}
 causes:
   - {name: network, cause: network, prior: 0.0, for: [{weight: 2.3, because: "the node had corosync or NIC errors around that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [block.at - 2m, block.at + 30s]}], asks_for: node_log, decided_by: "the corosync log for the preceding minutes"}
   - {name: storage-stall, cause: storage_stall, prior: 0.0, for: [{weight: 2.5, because: "the kernel reported hung tasks or storage errors at about that time", event: [hung_task, disk_io_error, zfs_pool_suspended], on: same, between: [block.at - 5m, block.at + 30s]}], asks_for: node_log, decided_by: "the kernel log for the preceding minutes"}
   - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the journal of pve-cluster and corosync for the preceding five minutes"}
 diagnose:
-  - text: "Review the pmxcfs, corosync and LRM messages from the time of the failed write"
+  - text: "Review the pmxcfs, corosync and LRM messages from the time when the LRM could not write its status"
+    where: {inquorate.fields.closed_by: ""}
     on: "{node}"
     command: "journalctl -u pve-cluster -u corosync -u pve-ha-lrm --since {block.at} --no-pager | head -n 200"
 avoid: []

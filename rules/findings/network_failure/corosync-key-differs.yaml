@@ -26,6 +26,7 @@ course: outage
 per: node
 find:
   - {as: key, state: node.key_refused, on: same}
+  - {as: unexplained, absence: {state: node.unfit_to_join, where: {problem: key}, on: same, between: [key.start, key.start + 15s]}, coverage: best_effort}
 causes:
   - name: configuration
     cause: configuration

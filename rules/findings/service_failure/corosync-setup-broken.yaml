@@ -28,6 +28,7 @@ confidence: 0.97
 per: node
 find:
   - {as: setup, state: node.unfit_to_join, on: same}
+  - {as: refused, state: node.key_refused, where: {closed_by: ["", last_message]}, on: same, between: [setup.start - 15s, setup.start + 1m], optional: true}
 diagnose:
   - text: "Check the status and the last messages of corosync"
     on: "{node}"
