@@ -157,6 +157,19 @@
       Expected votes:   3
       Total votes:      3
       Quorum:           2
+- name: move-to-maintenance-node
+  base: three-nodes
+  files:
+    alpha/var/log/syslog: |
+      Mar 14 02:10:00 alpha pve-ha-crm[2061]: node 'beta': state changed from 'online' => 'maintenance'
+      Mar 14 02:13:07 alpha pve-ha-crm[2061]: crm command error - node not online: migrate vm:105 beta
+    alpha/ha-status.txt: |
+      quorum OK
+      master alpha (active, Sat Mar 14 02:20:00 2026)
+      lrm alpha (active, Sat Mar 14 02:20:00 2026)
+      lrm beta (maintenance mode, Sat Mar 14 02:20:00 2026)
+      lrm gamma (idle, Sat Mar 14 02:20:00 2026)
+      service vm:105 (alpha, started)
 - name: masked-corosync
   base: three-nodes
   files:

@@ -1277,6 +1277,15 @@
   logged_late: 1m
   because: migration and replication reach their target through SSH, in the network that is set for them
 
+# The obstacle cites the newest transfers whose target and error fit it.
+- causes: misconfiguration
+  effects: [task_failure, replication_failure]
+  cause_rules: node-closed-to-transfers
+  effect_rules: [migration-failed, job-failed, target-key-unknown]
+  shared: line
+  within: 30d
+  because: migration and replication reach their target through SSH, in the network that is set for them
+
 - causes: service_failure
   effects: service_failure
   cause_rules: perl-modules

@@ -138,7 +138,7 @@ states:
       program table number client filter_chain base_chain owner, shown_by: forwarding}
     without_time: {fields: user needs purpose chain defect expected actual problem, shown_by: chrony_sources}
     without_link_address: {fields: user needs purpose chain defect expected actual problem address redundant iface file number peer peer_address new_version lacks port successor, shown_by: ip_addresses}
-    closed_to_transfers: {fields: problem option subnet lacking source peer peer_address has_failed vmids, seen_by: any, shown_by: ip_addresses}
+    closed_to_transfers: {fields: problem option subnet lacking source peer peer_address has_failed jobs has_unknown_jobs announced file name number clients, seen_by: any, shown_by: ip_addresses}
     unfit_to_join: {fields: user needs purpose chain defect expected actual problem file option peer peer_address, shown_by: unit_status}
     corosync_blocked: {fields: user needs purpose chain defect expected actual problem iface file name number subnet program table client filter_chain base_chain owner, shown_by: ip_addresses}
     address_conflict: {fields: user needs purpose defect actual basis address family bridge users newest owner key nic type vmid disconnected sids, shown_by: qm_list pct_list}
@@ -192,6 +192,7 @@ states:
     silent: {fields: age_s source startup closed_by, seen_by: any}
     disarmed: {seen_by: any}
     left_disarmed: {seen_by: any}
+    refusing_moves: {fields: sids, seen_by: any, shown_by: ha_status}
     left_in_maintenance: {shown_by: ha_status}
     flagged: {fields: role status quorate, seen_by: any}
     restart_stalled: {fields: stage guests task closed_by, seen_by: any}

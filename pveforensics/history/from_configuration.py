@@ -79,6 +79,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     unused_replicas.track,
     failback.track,
     refused_moves.track,
+    refused_moves.track_maintenance,
     full_backup_storages.track,
     aborted_runs.track,
     missed_runs.track,

@@ -199,7 +199,7 @@ class _OutageFinder:
     def _find_blocker(self, stop: GuestOutage, ends: Sequence[Finding], naming: SpanIndex[Finding]) -> Finding | None:
         """Return the failure that turned a planned stop into an outage by keeping the guest from starting again."""
         if not _is_with_shutdown(ends):
-            return _failed_restart(stop, naming)
+            return _failed_restart(stop, naming) or _failed_move(stop, naming)
         back = ends[0].end or stop.down_to
         # A loss that began long after the node was back is not why the guest stayed down.
         for loss in self._quorum_losses.touching(*open_span(stop.down_from, back.plus(_SAME_END_S) if back else None)):
@@ -323,6 +323,14 @@ def _failed_restart(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | 
     first_us = stop.down_from.us
     last_us = min(first_us + _RESTART_US, stop.down_to.us if stop.down_to else FOREVER_US)
     return next(filter(has_failed_to_start, naming.touching(first_us, last_us)), None)
+
+
+def _failed_move(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the failed migration for which a guest was stopped in vain."""
+    if not stop.planned or stop.down_from is None or stop.node_after not in ("", stop.node_before):
+        return None
+    near = naming.around(stop.down_from, round(_EARLY_S * SECOND))
+    return next((failure for failure in near if failure.rule == "migration-failed"), None)
 
 
 def _failed_start_after_boot(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

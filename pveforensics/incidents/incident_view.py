@@ -1,7 +1,7 @@
 """An incident with its main failure, and how much each incident and finding deserves the headline."""
 
 from collections.abc import Collection, Hashable, Iterable, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
@@ -9,7 +9,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_problem
 from pveforensics.incidents.linking.links import reach
 from pveforensics.model import NODE_ENDING_CLASSES, Criticality, Finding, Incident
-from pveforensics.timebase import MINUTE
+from pveforensics.timebase import DAY, MINUTE
 
 _SIDE_EFFECTS = frozenset(
     {"task_failure", "replication_failure", "service_failure", "storage_failure", "network_failure", "ha_failure"}
@@ -61,10 +61,11 @@ class IncidentView:
         self.effects_of = group_by_key((link.cause, link.effect) for link in incident.links)
         self.causes_of = group_by_key((link.effect, link.cause) for link in incident.links)
         self.weights = {finding.id: self._weigh(finding) for finding in self.problems}
-        self.head = max(self.problems, key=lambda each: (self.weights[each.id], each.confidence, -start_us(each)))
+        heaviest = max(self.problems, key=lambda each: (self.weights[each.id], each.confidence, -start_us(each)))
+        self.head = self._explained_run(heaviest) or heaviest
         self.group = [each for each in self.problems if is_same_failure(self.head, each)]
         is_guest_missing = any(guest.down_to is None for guest in self.guests)
-        self.weight = self.weights[self.head.id] + _WITHOUT_END * is_guest_missing
+        self.weight = self.weights[heaviest.id] + _WITHOUT_END * is_guest_missing
         self.start = min(filter(None, (each.start for each in self.problems)), default=None)
         edges = (edge for each in self.problems for edge in (each.start, each.end))
         self.end = max(filter(None, edges), default=None)
@@ -81,6 +82,18 @@ class IncidentView:
     def look_up(self, ids: Iterable[str]) -> list[Finding]:
         """Return those findings with these ids that the view includes."""
         return [self._by_id[key] for key in ids if key in self._by_id]
+
+    def _explained_run(self, status: Finding) -> Finding | None:
+        """Return the logged failure behind the status of a job if it has a cause. The status often has only an exit code."""
+        if status.rule != "job-failing-by-state":
+            return None
+        runs = (run for run in self.problems if run.rule == "job-failed" and run.end is None)
+        for run in filter(partial(is_same_job, status), runs):
+            is_explained = bool(run.headline.because or self.causes_of.get(run.id))
+            began_before_logs = start_us(run) - start_us(status) > DAY
+            if is_explained and not (began_before_logs and status.headline.because):
+                return run
+        return None
 
     def _weigh(self, finding: Finding) -> int:
         """Return how much a finding deserves the headline, given the guests and the node outages of this incident."""

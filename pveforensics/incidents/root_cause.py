@@ -72,7 +72,7 @@ class RootCause(Struct, frozen=True):
 def decide_cause(index: CaseIndex, view: IncidentView) -> RootCause:
     """Return the cause of an incident's main failure, with how it is known and how certain it is."""
     head = view.head
-    if required := _find_required_cause(index, view):
+    if required := _find_required_cause(index, view) or _find_closed_target(view):
         confidence = min(head.confidence, required.confidence)
         return RootCause(
             required, CauseBasis.LINKED, confidence, Explanation(required.headline.reason, confidence, required)
@@ -105,6 +105,13 @@ def _find_required_cause(index: CaseIndex, view: IncidentView) -> Finding | None
     cause = firsts[0]
     is_needed = any((cause.id, guest) in index.requirement_users for guest in view.head.guests)
     return cause if is_needed or cause.rule == REQUIREMENT_RULE else None
+
+
+def _find_closed_target(view: IncidentView) -> Finding | None:
+    """Return the obstacle on the target of a failed transfer, which says more than the error of the SSH client."""
+    causes = view.look_up(view.causes_of.get(view.head.id, ()))
+    obstacles = (cause for cause in causes if cause.rule == "node-closed-to-transfers")
+    return next((cause for cause in obstacles if not set(cause.evidence).isdisjoint(view.head.evidence)), None)
 
 
 def _certainty_of_reason(head: Finding, reason: Explanation) -> float:

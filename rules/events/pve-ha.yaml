@@ -858,7 +858,7 @@
   kind: crm_command_error
   says: The HA master rejected a command.
   program: [pve-ha-crm]
-  match: 'crm command error - (?P<reason>node not online|no such service): (?P<command>.+)'
+  match: 'crm command error - (?P<reason>node not online|no such service): (?P<command>(?:migrate|relocate) (?P<sid>\S+) (?P<target>\S+)|.+)'
   versions: PVE 4-9
   source: 'proxmox/pve-ha-manager:src/PVE/HA/Manager.pm (update_crm_commands)'
   severity: err

@@ -21,6 +21,7 @@ steps:
     expect: each disk without the prefix `old-` has a `WRITTEN` of 0, and the source also has its newest snapshot. Only then continue, and run the job again.
     otherwise: Disable the job until you have saved the data of the replica.
   - {include: replication-cause}
+  - {include: run-replication, when: [corrections, enabled_jobs]}
   - {include: verify-replication, when: [source, vmid]}
 examples:
   - name: no list shows the replica

@@ -1,61 +1,108 @@
 id: open-to-transfers
-rules: [node-closed-to-transfers]
-answers: [migration-failed, migration-fails]
-when: access.fields.has_failed
-subject: "{node} {access.fields.problem}[[ {access.fields.option}]]"
 stage: services
 goal: Let {node} receive guests again.
-afterward:
-  - text: Replication jobs are retried within 30 minutes, or at once with `pvesr schedule-now` on their source.
-    when: access.fields.vmids
 steps:
   - role: check
-    each: access.words.vmids
-    text: Check that the replica of guest {item} holds no data of its own, because replication will resume and overwrite it.
-    on: its replication target
-    command: zfs list -o name,written | grep -e -{item}-disk-
-    expect: the last column is 0 for each disk.
-    otherwise: Disable the job until you have saved the data of the replica.
+    each: replicas
+    text: Check that the replica of {every_guest} holds no data of its own, because replication will resume and overwrite it.
+    on: "{target}"
+    command: zfs list -o name,written | grep -e -{vmid}-disk-
+    expect: the last column is 0 for each disk without the prefix `old-`.
+    otherwise: Keep the job disabled with `pvesr disable` until you have saved the data of the replica.
+  - role: check
+    when: has_unknown_jobs
+    text: Check that no replica holds data of its own, because replication will resume and overwrite it.
+    on: "{node}"
+    command: zfs list -o name,written
+    expect: the last column is 0 for each disk of a guest on another node.
+    otherwise: Keep the job disabled with `pvesr disable` until you have saved the data of the replica.
   - role: change
-    when: access.fields.problem=host_key
+    when: problem=host_key
     text: If {node} was reinstalled or its SSH keys were changed intentionally, publish its keys to the cluster.
     on: "{node}"
     command: pvecm updatecerts
     acts: [reconnect nodes]
   - role: change
-    when: access.fields.problem=login
+    when: problem=login
     text: Publish the key of root, and restore the link from /root/.ssh/authorized_keys to the cluster's list.
     on: every node
     command: pvecm updatecerts
     acts: [reconnect nodes]
   - role: check
-    when: access.fields.problem=login
+    when: problem=login
     text: On the console, check that sshd admits root with a key.
     on: "{node}"
     command: sshd -T | grep -E '^(permitrootlogin|pubkeyauthentication|(allow|deny)(users|groups)) '
     expect: no value is `no`, and no list excludes root.
     otherwise: Correct that option in /etc/ssh/sshd_config or sshd_config.d, as in `PermitRootLogin prohibit-password`, and run `systemctl reload ssh`.
   - role: change
-    when: access.fields.problem=login_output
+    when: problem=login_output
     text: Skip /root/.bashrc in sessions that are not interactive.
     on: "{node}"
     command: sed -i.bak '1i [ -z "$PS1" ] && return' /root/.bashrc
     acts: [reconnect nodes]
-  - role: verify
-    unless: access.fields.problem=network
-    text: Verify the login.
-    on: "{access.fields.source}"
-    command: ssh -o BatchMode=yes -o HostKeyAlias={node} -o UserKnownHostsFile=/etc/pve/nodes/{node}/ssh_known_hosts {access.fields.peer_address} true
-    expect: no output.
+  - role: check
+    when: problem=refused
+    text: On the console, check that sshd is set to listen on {peer_address}, port 22.
+    on: "{node}"
+    command: grep -riE '^ *(Port|ListenAddress) ' /etc/ssh/sshd_config /etc/ssh/sshd_config.d
+    expect: no output, or lines that include that address and port.
+    otherwise: Add `Port 22` or `ListenAddress {peer_address}` next to the listed line. Both options can be repeated.
   - role: change
-    when: access.fields.problem=network
-    text: Use the default network until every node has an address in {access.fields.subnet}. Limit the bandwidth if corosync uses it too.
+    when: problem=refused
+    text: Enable and restart sshd. Open sessions are kept.
+    on: "{node}"
+    command: systemctl unmask ssh && systemctl enable ssh && systemctl restart ssh
+    acts: [reconnect nodes]
+  - role: change
+    when: problem=firewall
+    text: Admit SSH from the other nodes ahead of line {number} of {file}. The rule applies within 10 seconds.
     on: "{any_node}"
-    command: pvesh set /cluster/options --delete {access.fields.option}
+    command: pvesh create /nodes/{node}/firewall/rules --type in --action ACCEPT --proto tcp --dport 22 --source {clients} --enable 1
+    acts: [reconnect nodes]
+  - role: change
+    when: problem=no_reply
+    text: On the console, check the link and the address {peer_address}, and remove any firewall rule or fail2ban entry that blocks the other nodes from port 22.
+    on: "{node}"
+    acts: [reconnect nodes]
+  - role: change
+    when: [problem=address, number]
+    text: Correct the address of {node} in line {number} of /etc/hosts.
+    on: "{node}"
+    command: sed -i.bak {number}s/{announced}/{peer_address}/ /etc/hosts
+  - role: check
+    when: problem=address
+    text: Check the address of the node's name. If pve-cluster fails to restart, active HA fences the node.
+    on: "{node}"
+    command: hostname --ip-address
+    expect: "{peer_address}."
+    otherwise: Stop, and correct /etc/hosts first.
+  - role: change
+    when: problem=address
+    text: Restart pve-cluster, which announces the address only when it starts. The guests keep running.
+    on: "{node}"
+    command: systemctl restart pve-cluster
     acts: [reconnect nodes]
   - role: verify
-    text: Repeat the migration or replication that failed.
-    expect: the task ends without an error.
+    unless: problem=network
+    text: Verify the login.
+    on: "{source}"
+    command: ssh -o BatchMode=yes -o HostKeyAlias={node} -o UserKnownHostsFile=/etc/pve/nodes/{node}/ssh_known_hosts {peer_address} true
+    expect: no output.
+  - role: change
+    when: problem=network
+    text: Use the default network until every node has an address in {subnet}. Limit the bandwidth if corosync uses it too.
+    on: "{any_node}"
+    command: pvesh set /cluster/options --delete {option}
+    acts: [reconnect nodes]
+  - role: verify
+    when: problem=network
+    text: Verify the setting.
+    on: "{any_node}"
+    command: pvesh get /cluster/options
+    expect: "{subnet} is no longer listed for {option}."
+  - {include: run-replication, each: replicas}
+  - {include: verify-replication, each: replicas}
 examples:
   - name: no transfer has failed
     base: missing-migration-network

@@ -12,6 +12,7 @@ steps:
   - role: change
     text: "{fix}.[[ The related command is `{look}`.]][[ {warning}]]"
     each: fixes
+  - {include: correct-transfer, each: corrections}
   - role: check
     when: [cause=ssh_key, target]
     text: Check that pve-cluster is running, because the SSH keys are stored in /etc/pve.

@@ -1,16 +1,22 @@
 """A failed migration gets the repair of whatever still keeps guests from reaching its target."""
 
 import json
+import re
 
 import pytest
 from edited_cluster import FAULT, EditedCluster
 
 SSH_ERROR = "root@192.0.2.13: Permission denied (publickey,password)."
+REFUSAL = "ssh: connect to host 192.0.2.13 port 22: Connection refused"
+TIMEOUT = "ssh: connect to host 192.0.2.13 port 22: Connection timed out"
+EXIT_CODE = "command '/usr/bin/ssh -o 'HostKeyAlias=gamma' root@192.0.2.13 -- pvesr' failed: exit code 255"
 
 
 def cluster_with(outcome, remark, *, is_online=True):
     cluster = EditedCluster()
     nodes = {node: {"id": cluster.id(node), "online": int(is_online or node != "gamma")} for node in cluster.names}
+    for node in nodes.values():
+        node["ip"] = f"192.0.2.{10 + node['id']}"
     members = {"nodename": "alpha", "version": 5, "cluster": {"name": "demo", "quorate": 1}, "nodelist": nodes}
     heading = "# pveforensics collect 0.4.0 --cluster\noutcome\twhat\twhy\n"
     cluster.files["alpha/etc/pve/.members"] = json.dumps(members)
@@ -30,6 +36,7 @@ def commands_after(cluster, error):
     [
         ("missing", "root@gamma: Permission denied (publickey).", SSH_ERROR, "sshd -T"),
         ("collected", "9 bytes, after the output of a login script", "got strange reply from tunnel", "/root/.bashrc"),
+        ("missing", REFUSAL, REFUSAL, "systemctl restart ssh"),
     ],
 )
 def test_the_login_of_the_collection_selects_the_repair(outcome, remark, error, command):
@@ -40,3 +47,65 @@ def test_the_keys_of_an_offline_node_are_not_blamed():
     cluster = cluster_with("missing", "root@gamma: Permission denied (publickey).", is_online=False)
 
     assert "updatecerts" not in commands_after(cluster, SSH_ERROR)
+
+
+def replicate_with_error(cluster, error):
+    """Return the headline and the commands for a job whose status and journal line have only an exit code."""
+    failed = cluster.time(FAULT)
+    state = {"last_sync": int(failed.timestamp()) - 300, "last_try": int(failed.timestamp()), "fail_count": 1}
+    steps = (
+        "start replication job",
+        f"(remote_prepare_local_job) {error}",
+        f"end replication job with error: {EXIT_CODE}",
+    )
+    cluster.say("alpha", FAULT, "pvescheduler", f"100-0: got unexpected replication job error - {EXIT_CODE}")
+    cluster.files |= {
+        "alpha/etc/pve/replication.cfg": "local: 100-0\n\ttarget gamma\n\tsource alpha\n",
+        "alpha/etc/pve/nodes/alpha/qemu-server/100.conf": "cores: 1\nmemory: 512\nscsi0: tank:vm-100-disk-0\n",
+        "alpha/var/log/pve/replicate/100-0": "".join(f"{failed:%F %T} 100-0: {step}\n" for step in steps),
+        "alpha/var/lib/pve-manager/pve-replication-state.json": json.dumps(
+            {"100": {"local/gamma": {**state, "error": EXIT_CODE}}}
+        ),
+    }
+    case = cluster.analyze()
+    return case.summary.headline, " ".join(step.command or "" for repair in case.repairs for step in repair.steps)
+
+
+def test_a_job_is_explained_by_its_log_and_not_by_its_exit_code():
+    cluster = cluster_with("collected", "9 bytes")
+    cluster.files["alpha/etc/pve/storage.cfg"] = "zfspool: tank\n\tpool tank\n\tcontent images\n\tnodes alpha\n"
+
+    headline, commands = replicate_with_error(cluster, "storage 'tank' is not available on node 'gamma'")
+
+    assert "because storage tank was not available on gamma" in headline
+    assert re.search("written.*pvesm set tank --nodes alpha,gamma.*schedule-now 100-0", commands)
+
+
+def test_the_firewall_of_a_node_that_was_not_collected_is_read_on_its_peer():
+    cluster = cluster_with("missing", TIMEOUT)
+    cluster.files["alpha/etc/pve/firewall/cluster.fw"] = "[OPTIONS]\nenable: 1\n"
+    cluster.files["alpha/etc/pve/nodes/gamma/host.fw"] = "[RULES]\nIN SSH(DROP)\n"
+
+    headline, commands = replicate_with_error(cluster, TIMEOUT)
+
+    assert "because the firewall (host.fw, line 2) blocks SSH to gamma" in headline
+    assert re.search("written.*--dport 22 --source 192.0.2.11,192.0.2.12 .*schedule-now 100-0", commands)
+
+
+def test_an_outdated_address_is_announced_again_after_a_check():
+    cluster = cluster_with("collected", "9 bytes")
+    cluster.files["alpha/etc/pve/.members"] = cluster.files["alpha/etc/pve/.members"].replace(".13", ".33")
+    cluster.files["gamma/etc/network/interfaces"] = (
+        "auto nic1\niface nic1 inet static\n\taddress 192.0.2.13/24\n\tgateway 192.0.2.1\n"
+    )
+
+    headline, commands = replicate_with_error(cluster, TIMEOUT.replace(".13", ".33"))
+
+    assert "gamma announces 192.0.2.33 instead of its address 192.0.2.13" in headline
+    assert "hostname --ip-address systemctl restart pve-cluster" in commands
+
+
+def test_a_refused_collection_alone_is_no_obstacle():
+    findings = cluster_with("missing", REFUSAL).analyze().findings
+
+    assert "node-closed-to-transfers" not in {finding.rule for finding in findings}

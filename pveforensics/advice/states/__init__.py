@@ -14,6 +14,7 @@ from pveforensics.advice.states.nodes import find_lost_quorum, find_missing_node
 from pveforensics.advice.states.replicas import find_replica_needs
 from pveforensics.advice.states.services import find_failed_services, find_suspended_daemons
 from pveforensics.advice.states.shares import find_unavailable_shares
+from pveforensics.advice.states.transfers import find_closed_nodes, find_failed_migrations
 
 FINDERS: tuple[Callable[[StateContext], Iterable[Need]], ...] = (
     # Within one stage and incident, repairs are carried out in this order.
@@ -26,10 +27,12 @@ FINDERS: tuple[Callable[[StateContext], Iterable[Need]], ...] = (
     find_lost_quorum,
     find_failed_services,
     find_suspended_daemons,
+    find_closed_nodes,
     find_replica_needs,
     find_double_runs,
     find_stale_locks,
     find_failed_ha_guests,
     find_failed_starts,
+    find_failed_migrations,
 )
 """The guests that are down are found afterward, because their start depends on these repairs."""

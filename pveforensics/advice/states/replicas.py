@@ -13,7 +13,10 @@ from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.failed_starts import fix_records
 from pveforensics.advice.states.ha_guests import find_failed_ha_guests
 from pveforensics.advice.states.rejoining import rejoin_facts
+from pveforensics.advice.states.transfer_errors import correction_facts
+from pveforensics.advice.states.transfers import jobs_of_closed_nodes
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.configuration.diverged_replicas import DATA_ONLY_ON_TARGET
 from pveforensics.history.configuration.replica_names import name_aside, replaceable_datasets
 from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestState, Interval, NodeState
@@ -94,6 +97,7 @@ class _ReplicaStates:
         self._guest_states = {guest.guest: guest.state for guest in context.case.at_end.guests}
         self._in_maintenance = {period.node for period in self._states("ha", "maintenance") if period.end is None}
         self._power_on = {node: rejoin_facts(context, node) for node in context.nodes}
+        self._jobs_of_closed_nodes = jobs_of_closed_nodes(context)
         job_states = self._states("job", "stale", "failing", "failed", "replica")
         self._by_job = group_by_key((state.fields["jobid"], state) for state in job_states)
         at_risk = context.open_findings(*_OWN_DATA_RULES)
@@ -208,7 +212,7 @@ class _ReplicaStates:
         cause = self._last_field(job, "cause")
         if any(finding.rule in _DIVERGED_RULES for finding in findings):
             procedure = "diverged-replica" if facts["disks"] else "diverged-replica-undecided"
-        elif self._waits_for_node(route, cause):
+        elif self._waits_for_node(route, cause) or job in self._jobs_of_closed_nodes:
             return
         else:
             is_same_replica = self._last_field(job, "target") == route.target
@@ -216,9 +220,17 @@ class _ReplicaStates:
                 is_same_replica and self._last_field(job, "unchanged") == "yes" and route.guest not in self._doubled
             )
             procedure = "failing-replication" if is_unchanged else "failing-replication-undecided"
-            facts |= _facts_of_cause(job, cause, findings)
+            facts |= self._correction(route, findings) or _facts_of_cause(job, cause, findings)
         guests = (route.guest,) if route.guest else ()
         yield Need(procedure, subject=job or route.guest, facts=facts, findings=tuple(findings), guests=guests)
+
+    def _correction(self, route: ReplicaRoute, findings: Sequence[Finding]) -> RepairFacts:
+        """Return the setting that an error of the job objects to. The job's status may show only an exit code."""
+        guest = self._configuration.guests.get(route.guest)
+        if guest is None:
+            return {}
+        errors = (job.fields.get("error", "") for job in matches_of(findings, "job"))
+        return next(filter(None, (correction_facts(self._context, guest, error, route.target) for error in errors)), {})
 
     def _waits_for_node(self, route: ReplicaRoute, cause: str) -> bool:
         """Return whether a job cannot run yet. Once its target is back, its next retry can be 30 minutes away."""

@@ -1,21 +1,31 @@
-"""What keeps migrations and replication from reaching a node: its SSH login, or the network that is set for them.
+"""What keeps migrations and replication from reaching a node: its SSH server, its address, or the network that is set for them.
 
 `collect --cluster` logs in to each node as Proxmox VE does, so its manifest is a test of that login.
 """
 
 from collections.abc import Iterator, Sequence
+from itertools import chain
 
 from pveforensics.history.cluster_config import Configuration
-from pveforensics.history.cluster_config.interfaces import Subnet, network_of, parse_subnets
+from pveforensics.history.cluster_config.interfaces import Subnet, network_of, parse_ip, parse_subnets
 from pveforensics.history.dependencies.corosync_members import peer_facts, quorate_member
+from pveforensics.history.dependencies.firewall import firewall_of
 from pveforensics.history.dependencies.node_defects import newest_rows
-from pveforensics.history.evidence import lines_of_rows
+from pveforensics.history.dependencies.node_name import check_hosts_entry, management_address, subnet_of_name
+from pveforensics.history.evidence import distinct_lines, lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Member, join_names
 from pveforensics.timebase import MINUTE, Instant
 
 _SERIES_US = 5 * MINUTE  # An earlier failure may have had another cause.
+_MOST_CITED = 4
+_SSH_PORT = 22
+_CONNECTION_ERRORS = ("port 22:", "using public key", "exit code 255")
 _ERRORS_OF_PROBLEM = {
+    "refused": _CONNECTION_ERRORS,
+    "no_reply": _CONNECTION_ERRORS,
+    "firewall": _CONNECTION_ERRORS,
+    "address": (*_CONNECTION_ERRORS, "Host key"),
     "host_key": ("Host key", "using public key", "exit code 255"),
     "login": ("Permission denied (", "using public key", "exit code 255"),
     "login_output": ("tunnel", "JSON"),
@@ -23,51 +33,153 @@ _ERRORS_OF_PROBLEM = {
 }
 """Parts of the errors with which each problem makes a transfer fail."""
 
+_NEEDS_FAILURE = ("refused", "no_reply", "firewall", "address")
+"""These can also come from a boot, another SSH port on all nodes, or NAT. They count only with a failed transfer."""
+
 _Obstacle = tuple[Member, dict[str, str], tuple[Evidence, ...]]
 
 
-def track(view: TimelineIndex, _configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `node:<n>` closed_to_transfers. It is dated by the last transfers that failed in a fitting way, if any."""
     source = quorate_member(view)
     if source is None:
         return
-    for target, facts, lines in (*_failed_logins(view, source), *_unusable_networks(view, source)):
-        failures = list(_failed_transfers(intervals, _ERRORS_OF_PROBLEM[facts["problem"]]))
+    transfers = list(filter(_is_failed_transfer, intervals))
+    for target, facts, lines in (*_unreachable_members(view, source), *_unusable_networks(view, source)):
+        failures = [failure for failure in transfers if _can_explain(facts["problem"], target.name, failure)]
+        failures = [failure for failure in failures if not _has_succeeded_since(configuration, failure)]
+        if not failures and facts["problem"] in _NEEDS_FAILURE:
+            continue
         others = (member.name for member in (source, *view.cluster.members) if member is not target)
-        jobs = sorted({failure.fields["jobid"] for failure in failures if "jobid" in failure.fields})
         fields = {
-            **facts,
             **peer_facts(view, target),
+            **facts,
+            **_job_facts(configuration, failures),
             "source": next(others, ""),
             "has_failed": "yes" if failures else "",
-            "vmids": " ".join(job.partition("-")[0] for job in jobs),
         }
         since = _start_of_last_series(failures)
-        yield Interval(f"node:{target.name}", "closed_to_transfers", since, None, fields, lines)
+        cited = distinct_lines(*lines, *_lines_of_newest(failures))
+        yield Interval(f"node:{target.name}", "closed_to_transfers", since, None, fields, cited)
 
 
-def _failed_transfers(intervals: Sequence[Interval], errors: Sequence[str]) -> Iterator[Interval]:
-    """Yield the migrations that failed with one of these errors, and the jobs that still do."""
-    for failure in (interval for interval in intervals if interval.state == "failed"):
-        is_failing_job = failure.subject.startswith("job:") and failure.fields.get("recovered") != "yes"
-        text = " ".join(failure.fields.get(key, "") for key in ("error", "reason"))
-        if (is_failing_job or failure.fields.get("how") == "migration") and any(error in text for error in errors):
-            yield failure
+def _is_failed_transfer(interval: Interval) -> bool:
+    is_failing_job = interval.subject.startswith("job:") and interval.end is None
+    return interval.state == "failed" and (is_failing_job or interval.fields.get("how") == "migration")
+
+
+def _target_of(failure: Interval) -> str:
+    return failure.fields.get("peer") or failure.fields.get("target", "")
+
+
+def _can_explain(problem: str, node: str, failure: Interval) -> bool:
+    """Return whether a problem of a node fits the target and the error of a transfer. A network concerns all nodes."""
+    text = " ".join(failure.fields.get(key, "") for key in ("error", "reason"))
+    is_on_path = problem == "network" or _target_of(failure) in ("", node)
+    return is_on_path and any(error in text for error in _ERRORS_OF_PROBLEM[problem])
+
+
+def _has_succeeded_since(configuration: Configuration, failure: Interval) -> bool:
+    """Return whether the last replication run from the same source reached the same target after a failure."""
+    failed = max(filter(None, (failure.start, *(line.at for line in failure.evidence))), default=None)
+    route = (failure.node, _target_of(failure))
+    runs = (sync.last for sync in configuration.syncs if (sync.source, sync.target) == route and not sync.failures)
+    return failed is not None and any(run and run.us > failed.us for run in runs)
+
+
+def _job_facts(configuration: Configuration, failures: Sequence[Interval]) -> dict[str, str]:
+    """Return the enabled `jobs` among the failures, and whether the configuration of any other is missing."""
+    failed = sorted({failure.fields["jobid"] for failure in failures if "jobid" in failure.fields})
+    known = [job for job in map(configuration.jobs_by_id.get, failed) if job and configuration.guest_of(job.vmid)]
+    return {
+        "jobs": " ".join(job.id for job in known if not job.disabled),
+        "has_unknown_jobs": "yes" if len(known) < len(failed) else "",
+    }
+
+
+def _lines_of_newest(failures: Sequence[Interval]) -> Iterator[Evidence]:
+    newest_first = sorted(failures, key=lambda failure: failure.start.us if failure.start else 0, reverse=True)
+    return (line for failure in newest_first[:_MOST_CITED] for line in failure.evidence[:1])
 
 
 def _start_of_last_series(failures: Sequence[Interval]) -> Instant | None:
-    starts = sorted(failure.start for failure in failures if failure.start)
-    return next((start for start in starts if starts[-1].us - start.us <= _SERIES_US), None)
+    """Return when the last migrations began to fail, or a job that has been failing ever since."""
+    dated = [(failure.start, failure.subject) for failure in failures if failure.start]
+    last_us = max((start.us for start, _ in dated), default=0)
+    return min(
+        (start for start, subject in dated if subject.startswith("job:") or last_us - start.us <= _SERIES_US),
+        default=None,
+    )
 
 
-def _failed_logins(view: TimelineIndex, source: Member) -> Iterator[_Obstacle]:
-    """Yield the online members with a faulty login. One without pmxcfs refuses all keys, as they are in /etc/pve."""
-    online = {row["name"] for row, _ in newest_rows(view, source.name, "members") if row.get("online") == "yes"}
-    members = {member.name: member for member in view.cluster.members if member.name in online}
+def _unreachable_members(view: TimelineIndex, source: Member) -> Iterator[_Obstacle]:
+    """Yield the first obstacle to a login on each online member. One without pmxcfs refuses all keys anyway."""
+    online = [(row, lines) for row, lines in newest_rows(view, source.name, "members") if row.get("online") == "yes"]
+    members = {member.name: member for member in view.cluster.members}
+    for row, lines in online:
+        target = members.get(row["name"])
+        if target is None:
+            continue
+        clients = parse_subnets(other.get("ip", "") for other, _ in online if other is not row)
+        obstacle = (
+            _wrong_address(view, target, row.get("ip", ""), lines)
+            or _firewall_block(view, source, target, clients)
+            or _failed_login(view, target)
+            or _unpublished_host_key(view, target)
+        )
+        if obstacle:
+            yield obstacle
+
+
+def _wrong_address(
+    view: TimelineIndex, target: Member, announced: str, lines: tuple[Evidence, ...]
+) -> _Obstacle | None:
+    """Return an address that pmxcfs announced at its start and the node lacks. `number` is its line in /etc/hosts."""
+    live = network_of(view, target.name).live_ips
+    _, address = management_address(view, target.name)
+    if not announced or parse_ip(announced) in live or parse_ip(address) not in live:
+        return None
+    facts = {"problem": "address", "announced": announced, "peer_address": address}
+    entry = check_hosts_entry(view, target.name)
+    if entry and entry.actual == announced:
+        return target, {**facts, "number": entry.facts["number"]}, lines + entry.evidence
+    return target, facts, lines
+
+
+def _firewall_block(view: TimelineIndex, source: Member, target: Member, clients: Sequence[Subnet]) -> _Obstacle | None:
+    """Return the line that blocks SSH from a peer. It also keeps the target out of the collection."""
+    firewall = firewall_of(view, target.name, subnet_of_name(view, target.name), copy_on=source.name)
+    blocks = (firewall.find_block(client, _SSH_PORT) for client in clients) if firewall else ()
+    block = next(filter(None, blocks), None)
+    if block is None:
+        return None
+    facts = {
+        "problem": "firewall",
+        "file": block.file,
+        "name": block.file.rpartition("/")[2],
+        "number": block.row["line"],
+        "clients": ",".join(str(client.network_address) for client in clients),
+    }
+    return target, facts, block.evidence
+
+
+def _failed_login(view: TimelineIndex, target: Member) -> _Obstacle | None:
     for manifest in view.dumps("collect_manifest"):
         for row in manifest.rows:
-            if row["what"] in members and row.get("ssh_problem"):
-                yield members[row["what"]], {"problem": row["ssh_problem"]}, lines_of_rows(manifest, row)
+            if row["what"] == target.name and row.get("ssh_problem"):
+                return target, {"problem": row["ssh_problem"]}, lines_of_rows(manifest, row)
+    return None
+
+
+def _unpublished_host_key(view: TimelineIndex, target: Member) -> _Obstacle | None:
+    """Return stored host keys of which a node has none. The collection does not log in to the node where it runs."""
+    keys = list(newest_rows(view, target.name, "ssh_host_keys"))
+    own = {row["fingerprint"]: lines for row, lines in keys if row["origin"] == "own"}
+    stored = {row["fingerprint"]: lines for row, lines in keys if row["node"] == target.name}
+    if not own or not stored or not own.keys().isdisjoint(stored):
+        return None
+    lines = distinct_lines(*chain(*stored.values(), *own.values()))
+    return target, {"problem": "host_key"}, lines
 
 
 def _unusable_networks(view: TimelineIndex, source: Member) -> Iterator[_Obstacle]:

@@ -16,7 +16,7 @@ from pveforensics.model import Evidence, Snapshot
 
 _MOST_RULES = 2_000
 _PROTOCOL_NUMBERS = {"tcp": "6", "udp": "17"}
-_MACROS_OF_PORT = {443: ("HTTPS", "Web"), 8006: ("PMG",)}
+_MACROS_OF_PORT = {22: ("SSH",), 443: ("HTTPS", "Web"), 8006: ("PMG",)}
 """The macros that include a port for which connections are evaluated."""
 
 
@@ -123,11 +123,13 @@ def _concerns_port(rule: Mapping[str, str], port: int, protocol: str, direction:
     return not rule["dport"] or any(whole_number(low) <= port <= whole_number(high or low) for low, _, high in ranges)
 
 
-def firewall_of(view: TimelineIndex, node: str, local_network: Subnet | None) -> HostFirewall | None:
-    """Return the firewall of a node, or None if it is off or its configuration was not collected in full."""
-    dumps = {
-        dump.fields["scope"]: dump for dump in view.snapshots_of(node, "firewall_config") if _applies_to(dump, node)
-    }
+def firewall_of(view: TimelineIndex, node: str, local_network: Subnet | None, copy_on: str = "") -> HostFirewall | None:
+    """Return the firewall of a node, or None if it is off or its configuration was not collected in full.
+
+    `copy_on` names another node from whose /etc/pve the configuration is read.
+    """
+    files = view.snapshots_of(copy_on or node, "firewall_config")
+    dumps = {dump.fields["scope"]: dump for dump in files if _applies_to(dump, node)}
     cluster = dumps.get("cluster")
     host = dumps.get("host")
     if cluster is None or _enable_option(cluster) in ("", "0") or (host and _enable_option(host) == "0"):

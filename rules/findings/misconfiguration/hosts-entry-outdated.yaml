@@ -26,6 +26,7 @@ find:
         - {state: node.shut_off, where: {problem: new_address}, on: same}
         - {state: node.without_route, where: {problem: wrong_address}, on: same}
     coverage: best_effort
+  - {as: unreported, absence: {state: node.closed_to_transfers, where: {problem: address, number: {not: ""}}, on: same}, coverage: best_effort}
 diagnose:
   - text: "Compare the address of the name with those of the interfaces"
     on: "{node}"

@@ -5,9 +5,13 @@ title: "Guests cannot be transferred to {node}"
 summary: "Guests cannot be transferred to {node} because {access.fields.problem}."
 phrases:
   access.fields.problem:
-    host_key: "the SSH host key of {node} is not the one that the cluster has stored"
-    login: "{node} rejects the SSH key of root on another node"
+    host_key: "the SSH host key of {node} differs from the stored one"
+    login: "{node} rejects the SSH login of root"
     login_output: "a login script of root on {node} prints text in SSH sessions"
+    refused: "{node} refuses SSH connections to port 22"
+    no_reply: "SSH connections to {node} time out"
+    firewall: "the firewall ({access.fields.name}, line {access.fields.number}) blocks SSH to {node}"
+    address: "{node} announces {access.fields.announced}[[ (/etc/hosts, line {access.fields.number})]] instead of its address {access.fields.peer_address}"
     network: "the {access.fields.option} network {access.fields.subnet} in datacenter.cfg has no address on {access.fields.lacking}"
 check: "SSH logins and the migration network between the nodes"
 course: fault

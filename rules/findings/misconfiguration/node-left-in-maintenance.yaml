@@ -20,6 +20,7 @@ confidence: 0.95
 per: node
 find:
   - {as: mode, state: ha.left_in_maintenance, on: same}
+  - {as: harmless, absence: {state: ha.refusing_moves, on: same}, coverage: best_effort}
 diagnose: []
 avoid: []
 fix:

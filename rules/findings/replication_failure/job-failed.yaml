@@ -55,6 +55,7 @@ causes:
     prior: -0.5
     for:
       - {weight: 3.0, stated: true, because: "an error of this job names something that is missing, disabled or unsupported", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [configuration, diverged]}, on: same}
+      - {weight: 5.0, stated: true, because: "the target cannot receive guests with its current settings", state: node.closed_to_transfers, where: {jobs: {has: "{job.fields.jobid}"}}, on: any, between: [job.start, job.start]}
     decided_by: "the guest's disks, the storages of both nodes and the snapshots on both sides"
   - name: clock
     cause: clock_step

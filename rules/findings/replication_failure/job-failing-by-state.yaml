@@ -23,7 +23,7 @@ confidence: 0.95
 per: node
 find:
   - {as: job, state: job.failing, on: same}
-  - {as: unexplained, absence: {state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [target_full, ssh_key]}, on: same}, coverage: best_effort}
+  - {as: unexplained, absence: {state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [target_full, ssh_key], recovered: ""}, on: same}, coverage: best_effort}
 guests: "{job.fields.guest}"
 jobs: "{job.fields.jobid}"
 why: |

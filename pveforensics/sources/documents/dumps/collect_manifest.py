@@ -36,6 +36,8 @@ _SSH_PROBLEMS = {
     "Host key verification failed": "host_key",
     "Permission denied (": "login",
     "output of a login script": "login_output",
+    "port 22: Connection refused": "refused",
+    "port 22: Connection timed out": "no_reply",
 }
 _MOST_NAMED_LOGS = 2
 _COLUMNS = "outcome\twhat\twhy"

@@ -1,0 +1,27 @@
+id: end-maintenance
+rules: move-refused-in-maintenance
+subject: "{node}"
+stage: services
+goal: End the HA maintenance mode of {node} if the work on it is complete.
+steps:
+  - role: check
+    when: may_be_overwritten
+    text: Check that no replica on {node} holds data of its own, because a returning guest overwrites it.
+    on: "{node}"
+    command: zfs list -o name,written | grep -e -disk-
+    expect: the last column is 0 for each disk of a guest on another node.
+    otherwise: Stop until you have saved the data of that replica.
+  - role: change
+    text: End the maintenance mode. HA then moves the former guests of {node} back, which restarts containers.
+    on: "{node}"
+    command: ha-manager crm-command node-maintenance disable {node}
+    acts: [reconnect nodes]
+  - role: verify
+    text: Verify the mode, and then repeat the migration of {guests} if it is still needed.
+    on: "{node}"
+    command: ha-manager status
+    expect: the LRM of {node} is `active` or `idle` within 30 seconds.
+examples:
+  - name: a request during the maintenance
+    base: move-to-maintenance-node
+    expect: {commands: [ha-manager crm-command node-maintenance disable beta]}

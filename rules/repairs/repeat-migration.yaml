@@ -1,0 +1,41 @@
+id: repeat-migration
+stage: guests
+goal: Repeat the migration of {label} if it is still needed.
+goal_many: Repeat the migrations of {subjects} if they are still needed.
+table: {Guest: guest, Source: source, Target: target}
+steps:
+  # HA can retry by itself, and a migration runs even a disabled replication job.
+  - {include: check-replica, when: has_replica}
+  - {include: correct-transfer, each: corrections}
+  - role: change
+    when: [target, is_vm]
+    text: Migrate {every_guest}.
+    on: "{source}"
+    command: qm migrate {vmid} {target} --online[[ --with-local-disks {with_local_disks}]]
+  - role: change
+    when: target
+    unless: is_vm
+    text: Migrate {every_guest}. This restarts a running container.
+    on: "{source}"
+    command: pct migrate {vmid} {target} --restart
+  - role: change
+    unless: target
+    text: Start the migration of {every_guest} again.
+  - role: verify
+    text: Verify the migration.
+    on: "{source}"
+    command: pvenode task list --limit 10
+    expect: each new migration task ends with `OK`.
+    otherwise: Collect again, because the task log then has the next obstacle.
+examples:
+  - name: a local ISO image is attached
+    base: missing-migration-network
+    files:
+      alpha/etc/pve/datacenter.cfg: "keyboard: en-us\n"
+      alpha/etc/pve/storage.cfg: "dir: local\n\tpath /var/lib/vz\n\tcontent iso\n"
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: "cores: 1\nide2: local:iso/a.iso,media=cdrom\nmemory: 512\n"
+      "alpha/var/log/pve/tasks/0/UPID:alpha:00001234:00015F90:69B4B694:qmigrate:100:root@pam:": |
+        2026-03-14 01:15:00 starting migration of VM 100 to node 'beta' (192.0.2.12)
+        2026-03-14 01:15:00 can't migrate local disk 'local:iso/a.iso': local cdrom image
+        TASK ERROR: migration aborted
+    expect: {commands: ["qm set 100 --ide2 none,media=cdrom", qm migrate 100 beta --online]}
