@@ -10,6 +10,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.summary.clauses import in_mid_sentence
+from pveforensics.timebase import HOUR
 
 MOST_DATES = 4
 
@@ -112,18 +113,21 @@ def overview_lines(report: ReportContent, most: int) -> list[str]:
     """Return the items of the overview for a text: the other outages, and a count of what only the page lists."""
     shown, rest = other_outages(report, most)
     omitted = [count_words(sum(len(outage.incidents) for outage in rest), "more incident")] if rest else []
-    later = _describe_later_warning(report)
+    later = describe_later_warning(report)
     if count := len(report.summary.overview.warnings) - len(later):
         omitted.append(f"{count_words(count, 'warning')} without logged downtime")
     pointer = [f"The full report lists {' and '.join(omitted)}."] if omitted else []
     return [*later, *(describe_other_outage(report, outage) for outage in shown), *pointer]
 
 
-def _describe_later_warning(report: ReportContent) -> list[str]:
-    """Return the newest failure if it followed the leading outage. The reader may have just repaired it."""
+def describe_later_warning(report: ReportContent) -> list[str]:
+    """Return a failure of the last hour that followed the leading outage. The reader may have just repaired it."""
     lead = report.lead
     warnings = _look_up(report, report.summary.overview.warnings)
     newest = max(warnings, key=lambda warning: warning.start or "", default=None)
     if newest is None or lead is None or not lead.start or (newest.start or "") <= lead.start:
         return []
-    return [f"Later, and resolved: {newest.headline}"] if newest.status == "recovered" else []
+    last_us = time_us(newest.end or newest.start)
+    end_us = time_us(report.doc.at_end.at) if report.doc.at_end else None
+    is_recent = last_us is not None and end_us is not None and end_us - last_us <= HOUR
+    return [f"Later, and resolved: {newest.headline}"] if is_recent and newest.status == "recovered" else []

@@ -9,7 +9,7 @@ from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.impact_table import impact_sentence, worst_first
 from pveforensics.report.labels import LONG_STANDING, OTHER_PROBLEMS, TOPICS, label_of
-from pveforensics.report.overview import overview_lines
+from pveforensics.report.overview import describe_later_warning, overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repair_text import PlainRepairs, whole_command
@@ -139,11 +139,12 @@ class _Screen:
         # Without a recognized failure, the unrecognized errors are the best lead that there is.
         shows_errors = report.lead is None or report.lead.status == Status.NO_FAILURE
         story = self.story(has_background=extent.has_background, has_notes=extent.has_notes)
+        later = () if report.first_repairs.whole else map(self.wrap, describe_later_warning(report))
         return _join_blocks(
             *self.opening(has_status_label=False),
             "\n".join(story) if extent.has_story else "",
             "\n".join(self.guest_groups(most_named=3)),
-            "\n".join(self.other_incidents()) if extent.has_other_incidents else "",
+            "\n".join(self.other_incidents() if extent.has_other_incidents else later),
             _section("WHAT TO DO", self.urgent_actions(extent)),
             _section("UNRECOGNIZED ERRORS", self.unrecognized_errors()) if shows_errors else "",
             self._pointer(extent, shows_errors=shows_errors),

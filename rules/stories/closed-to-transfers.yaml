@@ -19,4 +19,7 @@ examples:
     files:
       alpha/var/log/pve/tasks/index: |
         UPID:alpha:00001234:00015F90:69B4B694:qmigrate:100:root@pam: 69B4B696 failed to get ip for node 'beta' in network '10.9.0.0/24'
+    lines:
+      alpha: |
+        Mar 14 01:15:30 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - failed to get ip for node 'beta' in network '10.9.0.0/24'
     expect: {says: [10.9.0.0/24, "At 01:15:02, the migration of VM 100 failed"]}

@@ -13,6 +13,8 @@ FACTS = {
 def find_facts(context: StoryContext) -> StoryFacts:
     """Return the facts of the failed migrations in the incident whose end is logged."""
     failures = context.findings_of("migration-failed")
+    if context.incident.view.head in failures:
+        return {}  # The main failure always gets a sentence of its own.
     tasks = ((task.end, task) for task in matches_of(failures, "task") if task.end and task.fields["guest"])
     migrations = [
         StoryFact(context.name_guests([task.fields["guest"]]).value, task.evidence, at, failures)
