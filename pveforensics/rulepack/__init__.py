@@ -182,8 +182,9 @@ def _find_unknown_names(entries: Sequence[Rule | Question | BenignRule], pack: R
 def _read_without_examples(folders: tuple[Path, ...], sha256: str) -> RulePack:
     pack = read_rule_files(folders, sha256)
     return pack._replace(
-        signatures=tuple(replace(signature, samples=()) for signature in pack.signatures),
+        signatures=tuple(replace(signature, samples=(), not_samples=()) for signature in pack.signatures),
         rules=tuple(replace(rule, examples=()) for rule in pack.rules),
+        benign=tuple(replace(rule, examples=()) for rule in pack.benign),
         procedures=tuple(replace(procedure, examples=()) for procedure in pack.procedures),
         stories=tuple(replace(story, examples=()) for story in pack.stories),
     )

@@ -28,7 +28,7 @@ def stray_braces(template: str) -> bool:
     return bool(re.search(r"[{}]", PLACEHOLDER.sub("", template)))
 
 
-class FieldTest(Struct, frozen=True):
+class FieldTest(Struct, frozen=True, omit_defaults=True):
     """A test of one field against `values`, which may contain placeholders.
 
     `op` is `in`, `not`, `below`, `above`, `has` (a word in a list separated by spaces or commas), `contains` (a
@@ -46,7 +46,7 @@ Where = tuple[tuple[str, FieldTest], ...]
 """Field names with their tests. An empty tuple means that there is no condition."""
 
 
-class WindowEdge(Struct, frozen=True):
+class WindowEdge(Struct, frozen=True, omit_defaults=True):
     """One end of a window: the `start`, `end` or `at` of an earlier step's match, plus an offset in seconds."""
 
     name: str
@@ -61,7 +61,7 @@ class ClauseWindow(Struct, frozen=True):
     end: WindowEdge
 
 
-class EventClause(Struct, frozen=True, tag=True):
+class EventClause(Struct, frozen=True, tag=True, omit_defaults=True):
     """Requires at least `count` events of these kinds that pass `where`, in the window and on the nodes of `on`."""
 
     kinds: tuple[str, ...]
@@ -74,7 +74,7 @@ class EventClause(Struct, frozen=True, tag=True):
     """Whether to skip a NIC, disk or storage that is known to be independent of what the first step matched."""
 
 
-class StateClause(Struct, frozen=True, tag=True):
+class StateClause(Struct, frozen=True, tag=True, omit_defaults=True):
     """Requires an interval of one of these states that overlaps the window and has the given duration.
 
     `shown_by` maps the files that show such a state to their display names. It is empty if logs show the state: each
@@ -170,7 +170,7 @@ Clause = (
 )
 
 
-class RuleStep(Struct, frozen=True):
+class RuleStep(Struct, frozen=True, omit_defaults=True):
     """A clause and the name by which later steps refer to its match. An optional step may fail."""
 
     name: str
@@ -178,7 +178,7 @@ class RuleStep(Struct, frozen=True):
     optional: bool = False
 
 
-class ReasonedClause(Struct, frozen=True):
+class ReasonedClause(Struct, frozen=True, omit_defaults=True):
     """A clause, the reason why it matters, and its effect on the log-odds, confidence or severity if it holds."""
 
     because: str
@@ -253,7 +253,7 @@ class Example(Struct, frozen=True):
     line: int = 0
 
 
-class RemedyTemplate(Remedy, frozen=True):
+class RemedyTemplate(Remedy, frozen=True, omit_defaults=True):
     """A remedy as it is written in its rule, with placeholders.
 
     It is given only if the fields of the rule's first step pass `where`. `allow` names the lint checks that do not
@@ -325,7 +325,7 @@ class KnownFault(Struct, frozen=True):
     """Tests of `function` and `module`, which one frame of the kernel's call trace must pass."""
 
 
-class CausalPath(Struct, frozen=True):
+class CausalPath(Struct, frozen=True, omit_defaults=True):
     """One way in which findings of some classes lead to findings of others.
 
     `shared` says what cause and effect must have in common: `same` (a node), `guest`, `storage`, a replication `job`,
@@ -401,7 +401,7 @@ class CheckConditions(Struct, frozen=True):
         return is_named and error.id not in self.except_errors
 
 
-class Rule(Struct, frozen=True):
+class Rule(Struct, frozen=True, omit_defaults=True):
     """One finding rule as read from its file; `find[0]` is the primary step."""
 
     id: str

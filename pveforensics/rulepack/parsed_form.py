@@ -1,4 +1,7 @@
-"""Avoids parsing the rule files, by loading the result from the wheel or from the user's cache."""
+"""Avoids parsing the rule files, by loading the result from the wheel or from the user's cache.
+
+The most numerous structs of a pack set `omit_defaults`, which makes the stored form about a quarter smaller.
+"""
 
 import contextlib
 import functools

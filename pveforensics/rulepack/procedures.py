@@ -29,7 +29,7 @@ class GuestStarts(enum.StrEnum):
     INCLUDED = "included"
 
 
-class Conditional(Struct, frozen=True, kw_only=True):
+class Conditional(Struct, frozen=True, kw_only=True, omit_defaults=True):
     """A part of a story or repair that applies if all of `when` and none of `unless` hold."""
 
     when: tuple[str, ...] = ()

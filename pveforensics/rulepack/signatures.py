@@ -36,7 +36,7 @@ class ShortForm(NamedTuple):
     tagged: bool
 
 
-class Signature(Struct, frozen=True):
+class Signature(Struct, frozen=True, omit_defaults=True):
     """One message of one program.
 
     `match` is searched for in the text after `program[pid]: `, and its named groups become the fields. `programs` has

@@ -57,10 +57,11 @@ def test_a_pack_without_examples_differs_in_nothing_else(folder, monkeypatch):
     assert load_pack() == whole
     assert any(each.samples for each in whole.signatures)
     assert any(each.examples for each in whole.rules)
-    assert first.signatures == tuple(replace(each, samples=()) for each in whole.signatures)
+    assert first.signatures == tuple(replace(each, samples=(), not_samples=()) for each in whole.signatures)
     assert first.rules == tuple(replace(each, examples=()) for each in whole.rules)
     assert first.procedures == tuple(replace(each, examples=()) for each in whole.procedures)
-    assert first._replace(procedures=whole.procedures, stories=whole.stories)[2:] == whole[2:]
+    assert first.benign == tuple(replace(each, examples=()) for each in whole.benign)
+    assert first._replace(benign=whole.benign, procedures=whole.procedures, stories=whole.stories)[2:] == whole[2:]
     assert len(list(folder.iterdir())) == 2
 
 
