@@ -799,6 +799,7 @@
   effect_rules: ceph-
   shared: line
   within: 30d
+  logged_late: 1m
   because: a Ceph monitor that has stopped is missing from the monitor quorum
 
 - causes: resource_exhaustion

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
+from pveforensics.findings.time_order import start_us
 from pveforensics.history.last_period import CURRENT_US, node_at_end
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_current_failed_start, is_failure
@@ -22,7 +23,7 @@ from pveforensics.model import (
     NodeState,
 )
 from pveforensics.model.wording import sort_names
-from pveforensics.timebase import Instant, Meaning
+from pveforensics.timebase import DAY, Instant, Meaning
 
 _NEED_A_RUNNING_NODE = frozenset({"replication_failure", "task_failure", "service_failure", "clock_jump"})
 
@@ -128,7 +129,7 @@ def _would_log_end(index: CaseIndex, finding: Finding, node: str) -> bool:
 
 
 def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> list[Finding]:
-    """Return the last failure that took down each node and guest that is still down."""
+    """Return the last failure that took down each node and guest that is still down, and blocked migrations."""
     failures = [finding for finding in index.case.findings if is_failure(finding) and finding.start is not None]
     lasting = []
     for node in at_end.nodes:
@@ -140,7 +141,16 @@ def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> list[Finding
         if guest.state is GuestState.DOWN:
             lasting += _last_end_of_guest(index, guest.guest, open_incidents)
             lasting += _last_failed_start(index, guest.guest)
-    return lasting
+    return [*lasting, *_blocked_migrations(index)]
+
+
+def _blocked_migrations(index: CaseIndex) -> list[Finding]:
+    """Return the migrations of the last day that would fail again, because their target still cannot receive guests."""
+    cited = {line for obstacle in index.findings_of_rules(("node-closed-to-transfers",)) for line in obstacle.evidence}
+    if not cited or index.end is None:
+        return []
+    recent = (task for task in index.findings_of_rules(("migration-failed",)) if index.end.us - start_us(task) <= DAY)
+    return [task for task in recent if task.recovered_by is None and not cited.isdisjoint(task.evidence)]
 
 
 def _last_end_of_guest(index: CaseIndex, guest: str, open_incidents: set[str]) -> list[Finding]:

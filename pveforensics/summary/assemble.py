@@ -184,7 +184,9 @@ def _repeats_of(lead: AssessedIncident, incidents: Sequence[AssessedIncident]) -
 
 
 def _have_different_causes(*incidents: AssessedIncident) -> bool:
-    """Return whether earlier findings of different classes led to these failures. The headline names only one."""
+    """Return whether failures state different reasons or have causes of different classes. A headline names only one."""
+    if len({incident.view.head.headline.because for incident in incidents}) > 1:
+        return True
     causes = (each.cause.finding for each in incidents if each.cause.finding not in each.view.group)
     return len({cause.class_ for cause in causes if cause.class_ != "quorum_loss"}) > 1
 

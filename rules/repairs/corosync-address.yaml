@@ -27,9 +27,13 @@ steps:
     text: Replace {link.fields.port} with the unused NIC {link.fields.successor}. If several NICs are unused, choose the one that has the corosync cable.
     on: "{node}"
     command: sed -i s/\\b{link.fields.port}\\b/{link.fields.successor}/g {link.fields.file}
+  - role: change
+    when: link.fields.master
+    text: In {link.fields.file}, move the `address` line of {link.fields.iface} to {link.fields.master}, or remove that port from {link.fields.master}.
+    on: "{node}"
   - role: check
     when: link.fields.problem=not_applied
-    unless: link.fields.successor
+    unless: [link.fields.successor, link.fields.master]
     text: Check that {link.fields.iface} starts at boot and that its NIC exists.
     on: "{node}"
     command: ifquery --list; ip -br link

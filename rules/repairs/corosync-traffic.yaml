@@ -31,6 +31,22 @@ steps:
     acts: [reconnect nodes]
     changes: [quorum]
   - role: change
+    when: path.fields.problem=port
+    text: In /etc/network/interfaces, move the `address` line of {path.fields.iface} to {path.fields.master}, or remove that port from {path.fields.master}.
+    on: "{node}"
+  - role: change
+    when: path.fields.problem=prefix
+    text: Give {path.fields.iface} the prefix length that the other nodes use.
+    on: "{node}"
+    command: sed -i {path.fields.number}s,{path.fields.actual},{path.fields.expected}, {path.fields.file}
+  - role: change
+    when: path.fields.problem=port|prefix
+    text: Apply the network configuration from the console.
+    on: "{node}"
+    command: ifreload -a
+    acts: [reconnect nodes]
+    changes: [quorum]
+  - role: change
     when: path.fields.problem=firewall
     text: Stop the firewall, because its rules cannot be changed without quorum. The node and its guests are unfiltered until you start it again.
     on: "{node}"

@@ -1,6 +1,6 @@
 id: open-to-transfers
 stage: services
-goal: Let {node} receive guests again.
+goal: Restore migration and replication to {node}.
 steps:
   - role: check
     each: replicas
@@ -91,7 +91,7 @@ steps:
     expect: no output.
   - role: change
     when: problem=network
-    text: Use the default network until every node has an address in {subnet}. Limit the bandwidth if corosync uses it too.
+    text: Use the default network until every node has exactly one address in {subnet}. Limit the bandwidth if corosync uses it too.
     on: "{any_node}"
     command: pvesh set /cluster/options --delete {option}
     acts: [reconnect nodes]

@@ -7,6 +7,7 @@ from invariants import find_contradictions
 from pveforensics.case.document import make_document
 
 LOCAL_CONF = "gamma/etc/corosync/corosync.conf"
+ADDRESSES = "gamma/commands/ip-address.txt"
 FIREWALL = "gamma/etc/pve/firewall/cluster.fw"
 
 
@@ -64,6 +65,24 @@ def iptables_rule(cluster):
     cluster.cut_off()
 
 
+def mistyped_prefix(cluster):
+    cluster.files["gamma/etc/network/interfaces"] = "auto nic1\niface nic1 inet static\n\taddress 192.0.2.13/32\n"
+    cluster.cut_off()
+
+
+def bridged_nic(cluster):
+    cluster.files["gamma/etc/network/interfaces"] = (
+        "iface nic1 inet static\n\taddress 192.0.2.13/24\niface vmbr1 inet manual\n\tbridge-ports nic1\n"
+    )
+    cluster.files[ADDRESSES] = cluster.files[ADDRESSES].replace("qdisc mq", "qdisc mq master vmbr1")
+    cluster.cut_off()
+
+
+def bridged_nic_without_address(cluster):
+    bridged_nic(cluster)
+    cluster.files[ADDRESSES] = cluster.files[ADDRESSES].replace("192.0.2.13/24", "169.254.0.13/16")
+
+
 def pulled_cable(cluster):
     cluster.list_nic("gamma", "UP,NO-CARRIER")
     cluster.cut_off()
@@ -83,6 +102,9 @@ def pulled_cable(cluster):
         (disabled_unit, False, "corosync service is disabled", "systemctl enable corosync"),
         (firewall_rule, True, "(cluster.fw, line 5)", "pve-firewall stop"),
         (iptables_rule, False, "iptables drops corosync packets", "iptables -I INPUT -s 192.0.2.8/29"),
+        (mistyped_prefix, False, "/32 instead of /24", "sed -i 3s,/32,/24, /etc/network/interfaces"),
+        (bridged_nic, False, "nic1 is a port of vmbr1", "line of nic1 to vmbr1"),
+        (bridged_nic_without_address, False, "nic1 is a port of vmbr1", "line of nic1 to vmbr1"),
         (pulled_cable, False, "nic1 has no link", "Restore the link of nic1"),
     ],
 )

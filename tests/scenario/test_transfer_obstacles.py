@@ -109,3 +109,15 @@ def test_a_refused_collection_alone_is_no_obstacle():
     findings = cluster_with("missing", REFUSAL).analyze().findings
 
     assert "node-closed-to-transfers" not in {finding.rule for finding in findings}
+
+
+def test_a_network_with_two_addresses_of_a_node_is_unusable():
+    cluster = cluster_with("collected", "9 bytes")
+    cluster.files["alpha/etc/pve/datacenter.cfg"] = "migration: secure,network=192.0.0.0/16\n"
+    addresses = "gamma/commands/ip-address.txt"
+    cluster.files[addresses] = cluster.files[addresses].replace("127.0.0.1/8", "192.0.9.13/32")
+
+    headline, commands = replicate_with_error(cluster, "could not get migration ip: multiple, different, IP address")
+
+    assert "has several addresses on gamma" in headline
+    assert "--delete migration" in commands

@@ -45,7 +45,8 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     if source is None:
         return
     transfers = list(filter(_is_failed_transfer, intervals))
-    for target, facts, lines in (*_unreachable_members(view, source), *_unusable_networks(view, source)):
+    targets = set(map(_target_of, transfers))
+    for target, facts, lines in (*_unreachable_members(view, source), *_unusable_networks(view, source, targets)):
         failures = [failure for failure in transfers if _can_explain(facts["problem"], target.name, failure)]
         failures = [failure for failure in failures if not _has_succeeded_since(configuration, failure)]
         if not failures and facts["problem"] in _NEEDS_FAILURE:
@@ -104,7 +105,7 @@ def _lines_of_newest(failures: Sequence[Interval]) -> Iterator[Evidence]:
 
 def _start_of_last_series(failures: Sequence[Interval]) -> Instant | None:
     """Return when the last migrations began to fail, or a job that has been failing ever since."""
-    dated = [(failure.start, failure.subject) for failure in failures if failure.start]
+    dated = [(failure.end or failure.start, failure.subject) for failure in failures if failure.start]
     last_us = max((start.us for start, _ in dated), default=0)
     return min(
         (start for start, subject in dated if subject.startswith("job:") or last_us - start.us <= _SERIES_US),
@@ -182,22 +183,28 @@ def _unpublished_host_key(view: TimelineIndex, target: Member) -> _Obstacle | No
     return target, {"problem": "host_key"}, lines
 
 
-def _unusable_networks(view: TimelineIndex, source: Member) -> Iterator[_Obstacle]:
-    """Yield the first node without an address in each network. `lacking` names all such nodes."""
+def _unusable_networks(view: TimelineIndex, source: Member, targets: set[str]) -> Iterator[_Obstacle]:
+    """Yield a node without exactly one address in each network, preferably one of the `targets` of failed transfers."""
     for option in ("migration", "replication"):
         subject = f"setting:{source.name}/datacenter.{option}.network"
         setting = next((setting for setting in view.timeline.settings if setting.subject == subject), None)
         subnets = parse_subnets([setting.state]) if setting else []
         if setting is None or not subnets:
             continue
-        lacking = [member for member in view.cluster.members if _lacks_address(view, member.name, subnets[0])]
+        how, lacking = _without_single_address(view, subnets[0])
         if lacking:
             names = join_names([member.name for member in lacking])
-            facts = {"problem": "network", "option": option, "subnet": setting.state, "lacking": names}
-            yield lacking[0], facts, setting.evidence
+            facts = {"problem": "network", "option": option, "subnet": setting.state, how: names}
+            yield max(lacking, key=lambda member: member.name in targets), facts, setting.evidence
 
 
-def _lacks_address(view: TimelineIndex, node: str, subnet: Subnet) -> bool:
-    network = network_of(view, node)
-    is_listed = network.listing is not None and bool(network.live_ips)
-    return is_listed and not any(ip in subnet for ip in network.live_ips)
+def _without_single_address(view: TimelineIndex, subnet: Subnet) -> tuple[str, list[Member]]:
+    """Return the nodes that are `lacking` an address in a subnet, or else those for which it is `ambiguous`."""
+    counts = {}
+    for member in view.cluster.members:
+        network = network_of(view, member.name)
+        if network.listing is not None and network.live_ips:
+            counts[member] = sum(ip in subnet for ip in network.live_ips)
+    if lacking := [member for member, count in counts.items() if not count]:
+        return "lacking", lacking
+    return "ambiguous", [member for member, count in counts.items() if count > 1]

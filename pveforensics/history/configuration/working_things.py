@@ -186,7 +186,7 @@ def _members(view: TimelineIndex) -> Iterator[_OutputReading]:
 
 
 def _replication_jobs(configuration: Configuration) -> Iterator[_OutputReading]:
-    """Yield `job:<id>`, which worked during its last run if its replication state shows no failure since."""
+    """Yield `job:<id>` and its node's `replication`, which worked during the last run if no failure has followed."""
     ids = {(job.vmid, job.target): job.id for job in configuration.jobs or ()}
     for sync in configuration.syncs:
         job_id = sync.jobid or ids.get((sync.vmid, sync.target))
@@ -195,6 +195,8 @@ def _replication_jobs(configuration: Configuration) -> Iterator[_OutputReading]:
             duration_s = math.ceil(sync.duration_s or 0)
             finished = sync.last.plus(duration_s) if is_working and sync.last else None
             yield _OutputReading(f"job:{job_id}", is_working, finished, (sync.evidence,), duration_s)
+            if finished:
+                yield _OutputReading(f"replication@{sync.source}", is_working, finished, (sync.evidence,), duration_s)
 
 
 def _started_guests(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:

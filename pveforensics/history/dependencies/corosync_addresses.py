@@ -55,7 +55,7 @@ def _describe_loss(view: TimelineIndex, member: Member, link: int, ip: IpAddress
         lines = distinct_lines(stanza.line_of("address"), *lines)
         problem = _blame(stanza, ip, [peer for peer, _ in peers])
     if stanza is not None and problem == "not_applied":
-        facts |= _missing_nic(view, network, stanza.name)
+        facts |= _master_of(network, stanza.name) or _missing_nic(view, network, stanza.name)
     is_only_link_mistyped = problem == "wrong_entry" and not has_other_link and member.addresses[link] == str(ip)
     if is_only_link_mistyped and view.cluster.config_version is not None:
         facts |= peer_facts(view, quorate_member(view))
@@ -69,6 +69,12 @@ def _describe_loss(view: TimelineIndex, member: Member, link: int, ip: IpAddress
         facts=facts,
         since=_time_of_loss(view, member.name),
     )
+
+
+def _master_of(network: NodeNetwork, iface: str) -> dict[str, str]:
+    """Return the bridge or bond that has an interface as its port. ifupdown2 ignores the address of a port."""
+    live = network.find_live(iface)
+    return {"lacks": "own_interface", "master": live.master} if live and live.master in network.stanzas else {}
 
 
 def _missing_nic(view: TimelineIndex, network: NodeNetwork, iface: str) -> dict[str, str]:

@@ -1,16 +1,16 @@
-"""What stops corosync packets on a node that is outside the cluster: an interface that is down, or its firewall."""
+"""What stops corosync packets on a node that is outside the cluster: its interface, its subnet or its firewall."""
 
 from collections.abc import Iterator
 from ipaddress import ip_network
 from typing import NamedTuple
 
-from pveforensics.history.cluster_config.interfaces import Subnet, network_of
+from pveforensics.history.cluster_config.interfaces import Subnet, network_of, parse_subnets
 from pveforensics.history.corosync_runs import corosync_runs
 from pveforensics.history.dependencies.corosync_addresses import link_addresses
 from pveforensics.history.dependencies.corosync_members import first_effect, is_corosync_down, outsiders
 from pveforensics.history.dependencies.firewall import FirewallLine
 from pveforensics.history.dependencies.listings import last_change_of
-from pveforensics.history.dependencies.node_defects import NodeDefect, NodeFunction
+from pveforensics.history.dependencies.node_defects import NodeDefect, NodeFunction, locate_option
 from pveforensics.history.dependencies.packet_filter import FirstPacket, find_drop
 from pveforensics.history.dependencies.remote_access import host_firewall
 from pveforensics.history.evidence import distinct_lines
@@ -45,7 +45,11 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
         if is_corosync_down(view, member.name):
             continue
         found = (
-            _dead_interface(view, link) or _firewall_rule(view, link) or _filter_rule(view, link)
+            _dead_interface(view, link)
+            or _bridge_port(view, link)
+            or _narrow_subnet(view, link)
+            or _firewall_rule(view, link)
+            or _filter_rule(view, link)
             for link in _links_of(view, member)
         )
         user = NodeFunction.COROSYNC_TRAFFIC.on(member.name)
@@ -95,6 +99,53 @@ def _is_carrier_news(view: TimelineIndex, node: str, name: str) -> bool:
     is_nic = network_of(view, node).resource(name).kind is ResourceKind.NIC
     has_running_peer = any(view.snapshots_of(peer, "quorum_status") for peer in view.nodes if peer != node)
     return is_nic and has_running_peer and not view.events_with(node, "ifname", name, "nic_link_down")
+
+
+def _bridge_port(view: TimelineIndex, link: _CorosyncLink) -> _Obstacle | None:
+    """Return an interface that has kept its address as the port of a bridge, which receives its packets instead."""
+    network = network_of(view, link.node)
+    port = network.live[link.iface]
+    if port.master not in network.bridges:
+        return None
+    defect = NodeDefect(
+        DefectKind.MISMATCH,
+        evidence=distinct_lines(port.evidence),
+        problem="port",
+        facts={"iface": port.name, "master": port.master},
+        since=_first_loss(view, link.node),
+    )
+    return network.resource(port.name), defect
+
+
+def _narrow_subnet(view: TimelineIndex, link: _CorosyncLink) -> _Obstacle | None:
+    """Return a prefix length that leaves out all peers, although their own subnet includes this node."""
+    network = network_of(view, link.node)
+    stanza = network.stanzas.get(link.iface)
+    if stanza is None or len(stanza.subnets) != 1 or any(map(stanza.subnets[0].overlaps, link.peers)):
+        return None
+    own = stanza.subnets[0]
+    shared = next(filter(own.overlaps, _subnets_of_peers(view, link)), None)
+    if shared is None or "/" not in stanza.addresses[0]:
+        return None
+    defect = NodeDefect(
+        DefectKind.MISMATCH,
+        expected=f"/{shared.prefixlen}",
+        actual=f"/{own.prefixlen}",
+        evidence=distinct_lines(stanza.line_of("address")),
+        problem="prefix",
+        facts=locate_option(stanza, "address"),
+        since=_first_loss(view, link.node),
+    )
+    return network.resource(link.iface), defect
+
+
+def _subnets_of_peers(view: TimelineIndex, link: _CorosyncLink) -> Iterator[Subnet]:
+    """Yield the subnets in which the other nodes have their addresses of a link."""
+    ips = {peer.network_address for peer in link.peers}
+    for network in (network_of(view, member.name) for member in view.cluster.members):
+        for ip in ips & network.live_ips.keys():
+            subnets = parse_subnets(network.live[network.live_ips[ip]].addresses)
+            yield from (subnet for subnet in subnets if ip in subnet)
 
 
 def _firewall_rule(view: TimelineIndex, link: _CorosyncLink) -> _Obstacle | None:

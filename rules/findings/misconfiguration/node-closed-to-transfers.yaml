@@ -12,7 +12,7 @@ phrases:
     no_reply: "SSH connections to {node} time out"
     firewall: "the firewall ({access.fields.name}, line {access.fields.number}) blocks SSH to {node}"
     address: "{node} announces {access.fields.announced}[[ (/etc/hosts, line {access.fields.number})]] instead of its address {access.fields.peer_address}"
-    network: "the {access.fields.option} network {access.fields.subnet} in datacenter.cfg has no address on {access.fields.lacking}"
+    network: "the {access.fields.option} network {access.fields.subnet} in datacenter.cfg has[[ no address on {access.fields.lacking}]][[ several addresses on {access.fields.ambiguous}]]"
 check: "SSH logins and the migration network between the nodes"
 course: fault
 kind: state
@@ -34,7 +34,7 @@ fix:
     where: {has_failed: "", problem: [host_key, login]}
   - text: "Make /root/.bashrc on {node} print text only in interactive sessions"
     where: {has_failed: "", problem: login_output}
-  - text: "Give each node an address in {access.fields.subnet}, or correct that network under Datacenter > Options"
+  - text: "Give each node exactly one address in {access.fields.subnet}, or correct that network under Datacenter > Options"
     where: {has_failed: "", problem: network}
 why: |
   Migration and replication log in to the target as root, ask for its address in the configured network, and read

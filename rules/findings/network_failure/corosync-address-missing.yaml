@@ -6,6 +6,7 @@ summary: "corosync.conf gives {node} the address {link.fields.address}, but no i
 phrases:
   link.fields.lacks:
     address: "no interface has its corosync address {link.fields.address}"
+    own_interface: "corosync interface {link.fields.iface} is a port of {link.fields.master}"
     nic: "corosync NIC {link.fields.port} is missing[[ (likely renamed to {link.fields.successor})]]"
 check: "Corosync addresses on the interfaces of each node"
 weighed_as: [configuration]

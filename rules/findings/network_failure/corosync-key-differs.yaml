@@ -39,6 +39,7 @@ diagnose:
     on: "{node}"
     command: "openssl dgst -sha256 /etc/corosync/authkey && grep -A9 '^totem' /etc/corosync/corosync.conf"
     expect: "the checksum, `secauth` and `crypto_cipher` are the same on every node."
+    where: {closed_by: {not: joined}}
 avoid:
   - text: "Do not generate a new key or force quorum on {node}"
     while: lasting

@@ -7,6 +7,8 @@ phrases:
   path.fields.problem:
     disabled: "corosync interface {path.fields.iface} is administratively down"
     no_carrier: "corosync NIC {path.fields.iface} has no link"
+    port: "corosync interface {path.fields.iface} is a port of {path.fields.master}"
+    prefix: "corosync interface {path.fields.iface} has the prefix length {path.fields.actual} instead of {path.fields.expected}"
     firewall: "a firewall rule ({path.fields.name}, line {path.fields.number}) blocks corosync"
     filter: "{path.fields.owner} drops corosync packets (chain {path.fields.filter_chain})"
 check: "Interfaces and firewall rules on the corosync links"

@@ -7,7 +7,7 @@ my $ZFS_PROPERTY = qr/mountpoint|canmount|readonly|(?:ref)?quota|(?:ref)?reserva
 sub query_file_times {
     my @patterns = qw(pam.d/* security/*.conf ssh/sshd_config ssh/sshd_config.d/* udev/rules.d/* systemd/network/*.link lvm/lvm.conf
         subuid subgid modules modules-load.d/* sysctl.conf sysctl.d/* kernel/cmdline iscsi/iscsid.conf iscsi/initiatorname.iscsi
-        nftables.conf iptables/rules.v4 ufw/ufw.conf ufw/user.rules);
+        nftables.conf iptables/rules.v4 ufw/ufw.conf ufw/user.rules corosync/authkey);
     row(path => "/$_", modified => modified($_)) for grep { lstat } map { glob "etc/$_" } @patterns;
 }
 
