@@ -39,7 +39,7 @@ def rate_impact(
     if not outages and _is_brief_backup_status_error(index, failures):
         reason = "Backups cannot reach this server while it is unavailable. No failed backup is logged."
         return ImpactRating(ImpactLevel.MINOR, reason)
-    if reason := _lost_writes(rows) or _large_outage(outages) or _lasting_interruption(ongoing):
+    if reason := _lost_writes(rows) or _large_outage(outages) or _lasting_interruption(index, ongoing):
         return ImpactRating(ImpactLevel.MAJOR, reason)
     if outages:
         return _rate_small_outage(outages, status)
@@ -148,14 +148,15 @@ def _describe_outages(outages: Sequence[ImpactRow]) -> str:
     return f"{statement}, one of them for {longest}." if longest else f"{statement}."
 
 
-def _interrupted_service(failures: Sequence[Finding]) -> str:
+def _interrupted_service(index: CaseIndex, failures: Sequence[Finding]) -> str:
     """Return the most important service that these failures interrupt, such as `replication`, or nothing."""
     # An unrecognized error shows that something is wrong with a service, but not that the service is interrupted.
     known = [failure for failure in failures if not failure.rule.startswith(UNRECOGNIZED_RULES)]
     # A small HA failure, such as one refused migration, leaves the guests under its protection.
     known = [failure for failure in known if (failure.class_, failure.criticality) != ("ha_failure", Criticality.LOW)]
     interrupted = (service for service in _SERVICES if any(_interrupts(failure, service) for failure in known))
-    return next((_SERVICES[service]["name"] for service in interrupted), "")
+    key = "standalone_name" if index.case.history.is_standalone else "name"
+    return next((_SERVICES[service].get(key, _SERVICES[service]["name"]) for service in interrupted), "")
 
 
 def _is_brief_backup_status_error(index: CaseIndex, failures: Sequence[Finding]) -> bool:
@@ -175,8 +176,8 @@ def interrupts_backups(finding: Finding) -> bool:
     return _interrupts(finding, "backups")
 
 
-def _lasting_interruption(ongoing: Sequence[Finding]) -> str:
-    service = _interrupted_service(ongoing)
+def _lasting_interruption(index: CaseIndex, ongoing: Sequence[Finding]) -> str:
+    service = _interrupted_service(index, ongoing)
     return f"The failure is still disrupting {service}." if service else ""
 
 
@@ -196,21 +197,21 @@ def _rate_without_downtime(
     harmful = [failure for failure in failures if not _does_harm(failure, FailureHarm.NONE)]
     if failures and not harmful and status is Status.RECOVERED and _are_fully_logged(index, failures):
         return ImpactRating(ImpactLevel.NONE, "The logs cover the failure and show no guest downtime.")
-    if harmful and all(_has_limited_effect(failure, status) for failure in harmful):
+    if harmful and all(_has_limited_effect(index, failure, status) for failure in harmful):
         if not_started := {row.guest for row in rows if row.observed == "not_started"}:
             return ImpactRating(ImpactLevel.MINOR, f"{count_words(len(not_started), 'guest')} could not be started.")
-        service = _interrupted_service(harmful)
+        service = _interrupted_service(index, harmful)
         effect = f"The failure disrupted {service}." if service else "An operation failed."
         return ImpactRating(ImpactLevel.MINOR, f"{effect} No guest downtime is logged for this incident.")
     return ImpactRating(ImpactLevel.UNKNOWN, "The logs do not show the effect on guests.")
 
 
-def _has_limited_effect(failure: Finding, status: Status) -> bool:
+def _has_limited_effect(index: CaseIndex, failure: Finding, status: Status) -> bool:
     """Return whether a failure only stopped an operation or a service. One without an end may yet lead to a fence."""
     if failure.class_ in _OPERATIONS:
         return True
     is_split_brain = _does_harm(failure, FailureHarm.SPLIT_BRAIN)
-    return status is Status.RECOVERED and not is_split_brain and bool(_interrupted_service([failure]))
+    return status is Status.RECOVERED and not is_split_brain and bool(_interrupted_service(index, [failure]))
 
 
 def _are_fully_logged(index: CaseIndex, failures: Sequence[Finding]) -> bool:

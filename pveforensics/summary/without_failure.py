@@ -14,7 +14,7 @@ from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.notable import is_same_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Case, Course, Event, Finding, IncidentCategory, Phrase, Status, StoryRow
+from pveforensics.model import Case, Course, Event, Finding, IncidentCategory, NodeState, Phrase, Status, StoryRow
 from pveforensics.model.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.headline import (
@@ -147,7 +147,7 @@ def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[Assess
     if index.end is None or is_in_doubt or any(incident.has_failed for incident in incidents):
         return Opening(statement, risk.status, risk)
     stops = [stop for stop in _last_planned_round(index) if index.end.us - start_us(stop) <= DAY]
-    work = f" {as_sentence(describe(stops, index.count_nodes()))}" if stops else ""
+    work = f" {_name_planned_work(index, stops)}" if stops else ""
     for preface, named in ((f".{work} ", stops), (". ", [])):
         begin = (_NOTHING_FAILED, Phrase(preface))
         rest = write_headline(index, risk, times, most_words=MOST_WORDS - count_headline_words(begin))
@@ -155,6 +155,36 @@ def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[Assess
         if statement[: len(rest)] == rest and count_headline_words((*begin, *rest)) <= MOST_WORDS:
             return Opening((*begin, *rest), risk.status, risk, named)
     return Opening(statement, risk.status, risk)
+
+
+def _name_planned_work(index: CaseIndex, stops: Sequence[Finding]) -> str:
+    clause = describe(stops, index.count_nodes())
+    return as_sentence(f"{clause} and later booted again" if _powered_on_at(index, stops) else clause)
+
+
+def _state_planned_work(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]) -> Sentence:
+    """Return a sentence on planned stops. After a power-off, it also says that the nodes are running again."""
+    statement = state_failure(index, stops, times)
+    powered_on = _powered_on_at(index, stops)
+    if powered_on is None:
+        return (*statement, Phrase("."))
+    verb = "has" if len({stop.nodes for stop in stops}) == 1 else "have"
+    since, *_ = times.since(powered_on)
+    return (*statement, Phrase(f" and {verb} been up again"), since, Phrase("."))
+
+
+def _powered_on_at(index: CaseIndex, stops: Sequence[Finding]) -> Instant | None:
+    """Return when the last node began its current boot, if these stops were power-offs and all nodes are online."""
+    online = {node.name for node in index.case.at_end.nodes if node.state is NodeState.ONLINE}
+    names = {name for stop in stops for name in stop.nodes}
+    if not names <= online or not all(stop.end and _is_power_off(stop) for stop in stops):
+        return None
+    current_boots = (boot for name in names for boot in index.nodes[name].boots[-1:])
+    return max((boot.start for boot in current_boots if boot.start), default=None)
+
+
+def _is_power_off(stop: Finding) -> bool:
+    return any(match.first.fields.get("outcome") in ("poweroff", "unknown") for match in stop.facts)
 
 
 def _last_planned_round(index: CaseIndex) -> list[Finding]:
@@ -170,7 +200,7 @@ def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
     stops = _last_planned_round(index)
     if not stops:
         return None
-    statement = (*state_failure(index, stops, times), Phrase("."))
+    statement = _state_planned_work(index, times, stops)
     if outdated := sum(incident.has_failed for incident in incidents):
         remark = Phrase(f" The report also lists {count_words(outdated, 'earlier, unrelated failure')}.")
         # The status is that of the planned work, so a node that is back leaves nothing unknown.
