@@ -17,7 +17,7 @@ per: node
 merge: 1d
 find:
   - {as: links, snapshot: link_status, rows: {connected: "no", enabled: {not: "no"}}, on: same}
-  - {as: stopped, absence: {any: [{state: service.down, where: {unit: corosync, ended: clean}, on: other, between: [links.start, links.end]}, {state: node.ended, where: {manner: clean}, on: other, between: [links.start, links.end]}]}, coverage: best_effort}
+  - {as: stopped, absence: {any: [{state: service.down, where: {unit: corosync, ended: clean}, on: other, between: [links.start, links.end]}, {state: [node.ended, node.unreachable], where: {manner: clean}, on: other, between: [links.start, links.end]}]}, coverage: best_effort}
   - {as: logged, absence: {event: knet_link_down, on: any, between: [links.start - 1d, links.end]}, coverage: best_effort}
 diagnose:
   - text: "Check the corosync links on each node"

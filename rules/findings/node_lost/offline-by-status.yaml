@@ -59,6 +59,13 @@ examples:
       beta/cluster-status.json: |
         [{"id":"cluster","name":"lab","nodes":2,"quorate":1,"type":"cluster","version":4},{"id":"node/alpha","ip":"192.0.2.11","local":0,"name":"alpha","nodeid":1,"online":0,"type":"node"},{"id":"node/beta","ip":"192.0.2.12","local":1,"name":"beta","nodeid":2,"online":1,"type":"node"}]
     expect: {fires: false}
+  - name: it was shut down before the logs begin
+    files:
+      beta/etc/pve/nodes/alpha/lrm_status: |
+        {"state":"wait_for_agent_lock","results":{},"timestamp":1770000000,"mode":"shutdown"}
+      beta/cluster-status.json: |
+        [{"id":"cluster","name":"lab","nodes":2,"quorate":1,"type":"cluster","version":4},{"id":"node/alpha","ip":"192.0.2.11","local":0,"name":"alpha","nodeid":1,"online":0,"type":"node"},{"id":"node/beta","ip":"192.0.2.12","local":1,"name":"beta","nodeid":2,"online":1,"type":"node"}]
+    expect: {fires: false}
   - name: no word of the nodes
     lines:
       beta: |

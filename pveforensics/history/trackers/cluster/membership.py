@@ -1,6 +1,6 @@
 """Finds the nodes that their peers lost, by logs and command output, and the times when corosync was running."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import chain, combinations, pairwise
 from typing import NamedTuple
 
@@ -10,6 +10,7 @@ from pveforensics.history.by_node import last_end, remembered, sort_times_by_nam
 from pveforensics.history.corosync_runs import corosync_runs
 from pveforensics.history.evidence import distinct_lines, line_of_field, lines_of_rows, whole_number
 from pveforensics.history.rings import RingMembership, leaves_by_node, losses_by_ring, ring_memberships
+from pveforensics.history.row_times import row_time
 from pveforensics.history.sorted_times import SortedSpans, SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.lrm_modes import is_outdated_mode
@@ -272,7 +273,22 @@ def unreachable_nodes(view: TimelineIndex) -> tuple[Interval, ...]:
         meanwhile, end = _activity_during_loss(view, replace(group[0], end=end))
         fields |= {"meanwhile": meanwhile, "closed_by": _what_ended_loss(view, group[0].node, end)}
         found.append(replace(group[0], end=end, fields=fields, evidence=lines))
-    return tuple(found)
+    return (*found, *_shutdowns_before_logs(view, {loss.node for loss in found}))
+
+
+def _shutdowns_before_logs(view: TimelineIndex, logged: Collection[str]) -> Iterator[Interval]:
+    """Yield the missing nodes whose last LRM status, which stays in /etc/pve, is that of a shutdown."""
+    statuses = sorted(view.dumps("lrm_status"), key=lambda status: whole_number(status.fields.get("timestamp")))
+    newest = {status.node: status for status in statuses}
+    for missed in _missed_in_dumps(view):
+        status = newest.get(missed.node)
+        has_other_signs = missed.state != "missed" or missed.node in logged or view.last_sign(missed.node)
+        if status is None or status.fields.get("mode") != "shutdown" or has_other_signs:
+            continue
+        if since := row_time(view, missed.node, status.fields.get("timestamp", "")) or status.at:
+            fields = dict.fromkeys(("seen_by", "observers", "meanwhile", "closed_by"), "")
+            fields |= {"manner": "clean", "side": "quorate"}
+            yield Interval(missed.subject, "unreachable", since, None, fields, (*status.evidence, *missed.evidence))
 
 
 def _end_of_loss(view: TimelineIndex, reports: Sequence[Interval]) -> Instant | None:
