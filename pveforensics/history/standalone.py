@@ -8,6 +8,9 @@ def reports_no_cluster(view: TimelineIndex, node: str) -> bool:
     """Return whether a node reports that it has no cluster configuration, and nothing gives it a corosync node ID."""
     if any(member.name == node and member.nodeid for member in view.cluster.members):
         return False
+    # This query lists nothing without a corosync.conf, which the status of a masked corosync unit does not show.
+    if any(not dump.rows and "is_cut" not in dump.fields for dump in view.snapshots_of(node, "corosync_files")):
+        return True
     rows = (row for dump in view.snapshots_of(node, "unit_status") for row in dump.rows)
     return any(row.get("result") == STANDALONE for row in rows)
 

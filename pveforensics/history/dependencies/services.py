@@ -2,7 +2,9 @@
 
 from collections.abc import Iterator
 
+from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.dependencies import packages, web_proxy
+from pveforensics.history.dependencies.backup_jobs import backup_jobs
 from pveforensics.history.dependencies.boot_mounts import find_boot_mount
 from pveforensics.history.dependencies.listings import last_change_of
 from pveforensics.history.dependencies.node_defects import (
@@ -52,8 +54,20 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
     """Yield the service that each function of each node needs."""
     for node in view.nodes:
         for function, unit in UNIT_OF_FUNCTION.items():
-            service = Resource(ResourceKind.SERVICE, unit, node)
-            yield Requirement(function.on(node), (service,), RequirementPurpose.RUN)
+            if not is_retired(view, node, unit):
+                service = Resource(ResourceKind.SERVICE, unit, node)
+                yield Requirement(function.on(node), (service,), RequirementPurpose.RUN)
+
+
+def is_retired(view: TimelineIndex, node: str, unit: str) -> bool:
+    """Return whether a unit is the scheduler, was turned off, and has no job to run."""
+    is_scheduler = unit == UNIT_OF_FUNCTION[NodeFunction.SCHEDULED_JOBS]
+    if not is_scheduler or listed_service(view, node, unit).startup not in ("disabled", "masked"):
+        return False
+    configuration = configuration_of_view(view)
+    has_backups = any(job.is_enabled and job.scope.node in ("", node) for job in backup_jobs(view))
+    is_collected = configuration.storages is not None and bool(view.snapshots_of(node, "collect_manifest"))
+    return is_collected and not configuration.jobs and not has_backups
 
 
 def describe_service(view: TimelineIndex, resource: Resource) -> ResourceState:

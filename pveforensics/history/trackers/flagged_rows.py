@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 
 from pveforensics.history.dependencies.service_table import ServiceRole, unit_of, units_with
+from pveforensics.history.dependencies.services import is_retired
 from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.outdated_copies import is_outdated_status
 from pveforensics.history.row_times import row_time
@@ -120,7 +121,7 @@ def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
     dumps = view.snapshots_of(node, "unit_status")
     newest = {row["unit"]: (dump, row) for dump in dumps for row in dump.rows if row["active"]}
     for name, (dump, row) in newest.items():
-        is_stopped = _is_stopped_daemon(row)
+        is_stopped = _is_stopped_daemon(row) and not is_retired(view, node, unit_of(name))
         if is_stopped and unit_of(name) == "pve-cluster" and row.get("since"):
             continue  # This has a state of its own, `stopped`.
         is_other_failure = row["active"] == "failed" and not unit_of(name) and name != "corosync.service"

@@ -100,8 +100,14 @@ def _indicates_node_shutdown(view: TimelineIndex, life: NodeLife, at: Instant, e
         case "service.daemon_stop":
             # An upgrade also restarts daemons, and only those of Proxmox VE reliably log their start.
             is_conclusive = fields.get("what", "").startswith(("closing", "stopped", "shutdown")) or is_at_end
-            return is_conclusive and _stays_stopped(view, life, at, event)
+            return is_conclusive and _stays_stopped(view, life, at, event) and not _was_collected_after(view, life, at)
     return True
+
+
+def _was_collected_after(view: TimelineIndex, life: NodeLife, at: Instant) -> bool:
+    """Return whether the collection script started later in the same boot, so that the node kept running."""
+    manifests = view.snapshots_of(life.node, "collect_manifest")
+    return life.next is None and any(manifest.at and manifest.at.us > at.us for manifest in manifests)
 
 
 def _stays_stopped(view: TimelineIndex, life: NodeLife, at: Instant, event: Event) -> bool:
