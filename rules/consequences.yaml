@@ -737,6 +737,7 @@
   effect_units: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-firewall, proxmox-firewall, pve-guests, pve-ha-crm, pve-ha-lrm]
   shared: same
   within: 1m
+  logged_late: 5s
   because: the Proxmox VE services cannot read their configuration without pmxcfs
 
 - causes: service_failure
@@ -1237,6 +1238,26 @@
   undated: true
   only_related: true
   because: the logs and the collected state show the same fault
+
+- causes: network_failure
+  effects: network_failure
+  cause_rules: no-route-out
+  effect_rules: guests-without-network
+  shared: same
+  within: 10m
+  undated: true
+  only_related: true
+  because: the node and its guests share one network configuration
+
+- causes: network_failure
+  effects: service_failure
+  cause_rules: guest-traffic-not-forwarded
+  effect_rules: web-clients-blocked
+  shared: line
+  within: 10m
+  undated: true
+  only_related: true
+  because: one packet filter blocks both the guests and the node
 
 - causes: service_failure
   effects: task_failure

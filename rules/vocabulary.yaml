@@ -144,7 +144,7 @@ states:
     address_conflict: {fields: user needs purpose defect actual basis address family bridge users newest owner key nic type vmid disconnected sids, shown_by: qm_list pct_list}
     services_blocked: {fields: user needs purpose chain defect expected actual problem function unit units startable sids package old new lacks file name number hook
       culprit other new_line cycle port, shown_by: unit_status}
-    shut_off: {fields: user needs purpose chain defect expected actual problem file iface former users
+    shut_off: {fields: user needs purpose chain defect expected actual problem file iface former users ports port_set also loopback stateless
       program table number client filter_chain base_chain owner, shown_by: web_clients}
     was_locked_out: {fields: account problem closed_by}
     locked_out: {fields: user needs purpose chain defect expected actual problem account login file number}

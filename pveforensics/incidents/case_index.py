@@ -61,6 +61,7 @@ class CaseIndex:
         self.end = max(self.log_ends.values(), default=None)
         self._logs = {source.path for source in case.sources if source.format}
         self.has_logs = bool(self._logs)
+        self._logs -= _outputs_without_messages(case)
         self.source_kinds = {source.kind for source in case.sources}
         self._node_series = {node.name: NodeSeries(node.boots, node.coverage) for node in case.nodes}
         self._interval_series: dict[tuple[str, str], IntervalSeries] = {}
@@ -375,3 +376,9 @@ class CaseIndex:
     def count_nodes(self) -> int:
         """Return the size of the cluster, or 0 if it is unknown. No sentence may then speak of all nodes."""
         return self.size.nodes if self.size.is_exact else 0
+
+
+def _outputs_without_messages(case: Case) -> set[str]:
+    """Return the command output that was searched like a log only because of a word such as `linkdown`."""
+    outputs = {source.path for source in case.sources if not source.format and source.recognized == source.lines}
+    return outputs - {source.path for source in case.sources if source.format and (source.recognized or source.first)}

@@ -28,6 +28,24 @@ class FirewallLimit(Struct, frozen=True):
     evidence: tuple[Evidence, ...]
 
 
+class ClosedSshPort(Struct, frozen=True):
+    """A packet filter that keeps the users of the web interface from SSH."""
+
+    node: str
+    program: str
+    clients: str
+    evidence: tuple[Evidence, ...]
+
+
+class UnloggedLinkLoss(Struct, frozen=True):
+    """A NIC in use whose link has returned `count` times since the boot, although no log shows a loss."""
+
+    node: str
+    nic: str
+    count: int
+    evidence: tuple[Evidence, ...]
+
+
 class CheckedScope(Struct, frozen=True):
     """What was found working, and what the bundle does not show. An area with a fault is in neither list."""
 
@@ -37,3 +55,5 @@ class CheckedScope(Struct, frozen=True):
     """The number of running guests among those that HA or the boot starts."""
     modified_files: tuple[str, ...] = ()
     firewall: FirewallLimit | None = None
+    closed_ssh: ClosedSshPort | None = None
+    link_loss: UnloggedLinkLoss | None = None

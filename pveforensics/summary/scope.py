@@ -29,7 +29,8 @@ def describe_scope(scope: CheckedScope) -> Iterator[KeyFact]:
         yield KeyFact("not_checked", "The current state of guests, storages, network and services.")
     elif scope.working or scope.unchecked:
         unchecked = _as_list([*(_NAMES[area] for area in scope.unchecked), *_OUT_OF_SIGHT])
-        lines = scope.firewall.evidence if scope.firewall else ()
+        obstacles = (scope.firewall, scope.closed_ssh, scope.link_loss)
+        lines = tuple(line for obstacle in obstacles if obstacle for line in obstacle.evidence)
         yield KeyFact("not_checked", unchecked, " ".join(_possible_obstacles(scope)), evidence=lines)
 
 
@@ -42,6 +43,11 @@ def _possible_obstacles(scope: CheckedScope) -> Iterator[str]:
     """Yield what is common on healthy nodes, but can explain a complaint of which the node shows nothing."""
     if limit := scope.firewall:
         yield f"The firewall of {limit.node} admits the web interface only from {join_names(limit.networks, 4)}."
+    if closed := scope.closed_ssh:
+        yield f"On {closed.node}, {closed.program} blocks SSH from {closed.clients}."
+    if loss := scope.link_loss:
+        times = "once" if loss.count == 1 else f"{loss.count} times"
+        yield f"NIC {loss.nic} on {loss.node} has lost and regained its link {times} since the boot. No log shows when."
     if scope.modified_files:
         names = [path.rpartition("/")[2] for path in scope.modified_files]
         yield f"Package files were modified or removed ({join_names(names, 3)}), with no known effect."

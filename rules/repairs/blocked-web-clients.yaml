@@ -4,11 +4,16 @@ subject: "{block.fields.needs}"
 stage: services
 goal: Restore access to the web interface[[ of {node}]]. Use the console.
 steps:
+  - role: check
+    when: block.fields.problem=policy|rule|access_list|listen|filter|replies|loopback|banned
+    text: Confirm that the block[[ of {block.fields.expected}]] is not intended.
+    expect: these connections are meant to work.
+    otherwise: Stop, and leave the block in place.
   - role: change
     when: [block.fields.problem=policy|rule, block.fields.expected]
-    text: Admit the web interface and SSH from {block.fields.expected}. If that is not your own network, use the address of your workstation instead.
+    text: Admit the web interface[[ and {block.fields.also}]] from {block.fields.expected}. If that is not your own network, use the address of your workstation instead.
     on: "{node}"
-    command: pvesh create /nodes/{node}/firewall/rules --type in --action ACCEPT --proto tcp --dport 22,8006 --source {block.fields.expected} --enable 1
+    command: pvesh create /nodes/{node}/firewall/rules --type in --action ACCEPT --proto tcp --dport {block.fields.ports} --source {block.fields.expected} --enable 1
   - role: change
     when: block.fields.problem=rule
     unless: block.fields.expected
@@ -25,23 +30,52 @@ steps:
     command: fail2ban-client unban {block.fields.client}
     allow: {program: the collected rules show that it is installed}
   - role: change
-    when: block.fields.owner=ufw
-    text: Admit the web interface and SSH from {block.fields.expected}.
+    when: [block.fields.problem=filter, block.fields.owner=ufw]
+    text: Admit the web interface[[ and {block.fields.also}]] from {block.fields.expected}.
     on: "{node}"
-    command: ufw prepend allow proto tcp from {block.fields.expected} to any port 22,8006
+    command: ufw prepend allow proto tcp from {block.fields.expected} to any port {block.fields.ports}
     allow: {program: the collected rules show that it is installed}
   - role: change
     when: block.fields.problem=filter
     unless: [block.fields.owner=ufw, block.fields.program=nft]
-    text: Admit the web interface and SSH from {block.fields.expected}.
+    text: Admit the web interface[[ and {block.fields.also}]] from {block.fields.expected}.
     on: "{node}"
-    command: "{block.fields.program} -I {block.fields.base_chain} -s {block.fields.expected} -p tcp -m multiport --dports 22,8006 -j ACCEPT"
+    command: "{block.fields.program} -I {block.fields.base_chain} -s {block.fields.expected} -p tcp -m multiport --dports {block.fields.ports} -j ACCEPT"
   - role: change
     when: [block.fields.problem=filter, block.fields.program=nft]
-    text: Admit the web interface and SSH from {block.fields.expected}.
+    text: Admit the web interface[[ and {block.fields.also}]] from {block.fields.expected}.
     on: "{node}"
-    command: ["nft insert rule {block.words.table} {block.fields.base_chain} ip saddr {block.fields.expected} tcp dport 8006 accept", "nft insert rule {block.words.table} {block.fields.base_chain} ip saddr {block.fields.expected} tcp dport 22 accept"]
+    command: nft insert rule {block.words.table} {block.fields.base_chain} ip saddr {block.fields.expected} tcp dport {block.fields.port_set} accept
     allow: {program: the collected rules show that it is installed}
+  - role: change
+    when: block.fields.stateless
+    unless: block.fields.program=nft
+    text: Accept the replies of established connections.
+    on: "{node}"
+    command: "{block.fields.program} -I {block.fields.base_chain} -m conntrack --ctstate ESTABLISHED,RELATED -j ACCEPT"
+  - role: change
+    when: [block.fields.stateless, block.fields.program=nft]
+    text: Accept the replies of established connections.
+    on: "{node}"
+    command: nft insert rule {block.words.table} {block.fields.base_chain} ct state established,related accept
+    allow: {program: the collected rules show that it is installed}
+  - role: change
+    when: block.fields.loopback
+    unless: block.fields.program=nft
+    text: Accept local traffic, with which pveproxy reaches pvedaemon.
+    on: "{node}"
+    command: "{block.fields.program} -I {block.fields.base_chain} -s 127.0.0.1 -d 127.0.0.1 -j ACCEPT"
+  - role: change
+    when: [block.fields.loopback, block.fields.program=nft]
+    text: Accept local traffic, with which pveproxy reaches pvedaemon.
+    on: "{node}"
+    command: nft insert rule {block.words.table} {block.fields.base_chain} ip saddr 127.0.0.1 ip daddr 127.0.0.1 accept
+    allow: {program: the collected rules show that it is installed}
+  - role: change
+    when: block.fields.problem=front
+    text: Fix any error that `systemctl status {block.fields.actual}` shows, and start the reverse proxy.
+    on: "{node}"
+    command: systemctl restart {block.fields.actual}
   - role: change
     when: block.fields.problem=new_address
     text: Restore the address {block.fields.former}. If {block.fields.actual} is intended, enter it in /etc/hosts and connect to it instead.
@@ -69,6 +103,8 @@ steps:
     text: Open the web interface from your workstation.
     expect: the login page appears within 20 seconds.
 afterward:
+  - text: Also allow the connections that {node} opens itself, such as for DNS, NTP and storages.
+    when: block.fields.problem=replies
   - text: Make the same change in the file or script that loads these rules at boot, such as /etc/nftables.conf or /etc/iptables/rules.v4.
     when: block.fields.owner=iptables|nftables
 examples:

@@ -72,6 +72,13 @@ steps:
     when: route.fields.problem=vlan
     text: Undo the last edit of {route.fields.iface} in {route.fields.file}[[ (line {route.fields.number})]], or allow its VLAN as tagged on the switch port.
     on: "{node}"
+  - role: change
+    when: route.fields.problem=edited_port
+    text: >-
+      Undo the last edit of {route.fields.iface} in {route.fields.file}[[ (line {route.fields.number})]].
+      [[Its port must be the NIC with the cable to your router, which may be {route.fields.spare}.]]
+      If the edit is correct, check the switch port of {route.fields.port} and the router instead.
+    on: "{node}"
   - {include: before-power-on, when: route.fields.extent=all}
   - role: change
     when: route.fields.address
@@ -105,7 +112,7 @@ steps:
     command: ip link set {route.fields.port} up
   - role: change
     when: route.fields.problem=no_link
-    text: Restore the cable and the switch port of {route.fields.port}.
+    text: Restore the cable and the switch port of {route.fields.port}. If the cable is in another NIC, enter that one in /etc/network/interfaces and run `ifreload -a`.
   - role: change
     unless: route.fields.problem=no_link|diverted
     text: Apply the network configuration.
@@ -120,6 +127,13 @@ steps:
     on: "{node}"
     command: ip route show default; ip -6 route show default; ip neigh
     expect: a default route whose gateway is not listed as `FAILED`.
+  - role: verify
+    unless: route.fields.problem=no_link|diverted
+    text: Verify that the running guests are attached to their bridges.
+    on: "{node}"
+    command: bridge link
+    expect: a `tap` or `veth` port with the ID of each running guest.
+    otherwise: Reboot each guest whose port is missing.
   - {include: after-power-on, when: route.fields.extent=all}
 afterward:
   - text: If the subnet is new, also update /etc/resolv.conf, the time servers of chrony, storage servers and static addresses inside guests.

@@ -5,6 +5,10 @@ starts: included
 stage: services
 goal: Let {node} forward the traffic of bridge {cut.fields.bridge}.
 steps:
+  - role: check
+    text: Confirm that the guests on {cut.fields.bridge} were not isolated intentionally.
+    expect: they are meant to reach the network.
+    otherwise: Stop, and leave the block in place.
   - role: change
     when: cut.fields.program
     unless: cut.fields.program=nft

@@ -7,7 +7,7 @@ goal: Reconnect the guests on bridge {cut.fields.bridge}[[ of {node}]].
 steps:
   - role: change
     when: cut.fields.how=no_link
-    text: Reconnect or replace the cable of {cut.fields.port}, and make sure that its switch port is enabled.
+    text: Reconnect or replace the cable of {cut.fields.port}, and make sure that its switch port is enabled. If the cable is in another NIC, enter that one in /etc/network/interfaces and run `ifreload -a`.
     on: "{node}"
   - role: change
     when: cut.fields.how=port_down
@@ -36,7 +36,7 @@ steps:
     when: cut.fields.guest_ports
     text: Attach the ports of the guests to the bridge. The guests keep running.
     on: "{node}"
-    command: echo {cut.fields.guest_ports} | xargs -n1 ip link set master {cut.fields.bridge} dev
+    command: echo {cut.fields.guest_ports} | xargs -n1 ip link set up master {cut.fields.bridge} dev
   - role: change
     when: cut.fields.how=unplugged
     unless: cut.fields.guest_ports

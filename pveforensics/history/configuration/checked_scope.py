@@ -6,15 +6,19 @@ from pveforensics.history.cluster_config import Configuration, Guest
 from pveforensics.history.cluster_config.build import configuration_of_view
 from pveforensics.history.cluster_config.interfaces import network_of
 from pveforensics.history.dependencies.build import dependencies_of_view
-from pveforensics.history.dependencies.node_defects import listed_status
+from pveforensics.history.dependencies.filtered_access import find_ssh_drop
+from pveforensics.history.dependencies.network_users import is_spare_interface
+from pveforensics.history.dependencies.node_defects import listed_status, newest_rows
 from pveforensics.history.dependencies.node_network import is_gateway_responding
 from pveforensics.history.dependencies.remote_access import host_firewall
 from pveforensics.history.dependencies.service_table import WEB_PORT, ServiceRole, units_with
 from pveforensics.history.dependencies.units import listed_service
+from pveforensics.history.dependencies.web_clients import last_web_clients
 from pveforensics.history.dependencies.web_proxy import is_responding
+from pveforensics.history.evidence import distinct_lines, whole_number
 from pveforensics.history.options import is_set
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model.scope import CheckedArea, CheckedScope, FirewallLimit
+from pveforensics.model.scope import CheckedArea, CheckedScope, ClosedSshPort, FirewallLimit, UnloggedLinkLoss
 
 
 def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScope:
@@ -30,6 +34,8 @@ def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScop
         running_guests=statuses.count("running"),
         modified_files=_modified_files(view),
         firewall=next(_firewall_limits(view), None),
+        closed_ssh=next(_closed_ssh_ports(view), None),
+        link_loss=next(_unlogged_link_losses(view), None),
     )
 
 
@@ -104,3 +110,21 @@ def _firewall_limits(view: TimelineIndex) -> Iterator[FirewallLimit]:
         firewall = host_firewall(view, node)
         if firewall is not None and firewall.admits_only_management(WEB_PORT):
             yield FirewallLimit(node, tuple(firewall.management_names), firewall.switch.evidence)
+
+
+def _closed_ssh_ports(view: TimelineIndex) -> Iterator[ClosedSshPort]:
+    for node in view.nodes:
+        clients = last_web_clients(view, node)
+        if clients is not None and (drop := find_ssh_drop(view, node, clients)):
+            source = drop.rule["client"] or str(clients.network)
+            yield ClosedSshPort(node, drop.owner, source, distinct_lines(drop.rule.line))
+
+
+def _unlogged_link_losses(view: TimelineIndex) -> Iterator[UnloggedLinkLoss]:
+    """Yield the losses that only a counter shows. Without a time, they cannot be told from those of a boot or reload."""
+    for node in view.nodes:
+        for row, lines in newest_rows(view, node, "link_returns"):
+            nic = row["iface"]
+            is_logged = bool(view.events_with(node, "ifname", nic, "nic_link_down", "nic_link_up"))
+            if not is_logged and not is_spare_interface(view, node, nic):
+                yield UnloggedLinkLoss(node, nic, whole_number(row["count"]), lines)

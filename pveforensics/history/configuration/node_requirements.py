@@ -97,7 +97,7 @@ def _guests_sharing(view: TimelineIndex, guests: Sequence[Guest], defect: NodeDe
     """Return the `sids` that a defect of the uplink cuts off too, and the guests that it `perhaps` does."""
     running = [guest for guest in guests if listed_status(view, guest) == "running"]
     attached = [guest for guest in running if defect.facts.get("iface") in guest.bridges]
-    if defect.problem in ("no_port", "vlan"):
+    if defect.problem in ("no_port", "vlan", "edited_port"):
         return {"sids": " ".join(guest.sid for guest in attached)}
     if defect.problem != "silent":
         return {}

@@ -14,6 +14,7 @@ from pveforensics.history.dependencies.node_defects import NodeDefect, NodeFunct
 from pveforensics.history.dependencies.node_network import default_routes
 from pveforensics.history.dependencies.packet_filter import FirstPacket, filter_chains, find_drop, has_interface
 from pveforensics.history.dependencies.references import parse_properties
+from pveforensics.history.dependencies.service_table import WEB_PORT
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
@@ -103,11 +104,14 @@ def _find_filter_drop(view: TimelineIndex, settings: ListedRow, packet: FirstPac
     drop = find_drop(view, settings.source.node, packet)
     if drop is None or drop.rule["in"] or drop.rule["source"]:
         return None
+    # The common line joins both effects of one filter in one incident.
+    of_node = find_drop(view, settings.source.node, FirstPacket("input", protocol="tcp", port=WEB_PORT))
+    common_line = of_node.rule.line if of_node and of_node.owner == drop.owner else None
     return NodeDefect(
         DefectKind.RESTRICTED,
         "ACCEPT",
         drop.rule["target"],
-        evidence=distinct_lines(drop.rule.line, settings.line),
+        evidence=distinct_lines(drop.rule.line, settings.line, common_line),
         problem="filter" if packet.inbound == packet.outbound else "routed_filter",
         facts={**drop.facts, "outbound": packet.outbound},
     )

@@ -6,6 +6,7 @@ from pveforensics.history.cluster_config import Guest, bridge_of, split_words
 from pveforensics.history.cluster_config.interfaces import NodeNetwork, network_of
 from pveforensics.history.dependencies.listings import listing_of, sections_of
 from pveforensics.history.dependencies.network import guest_network
+from pveforensics.history.dependencies.node_defects import listed_status
 from pveforensics.history.dependencies.references import GuestReference, parse_properties
 from pveforensics.history.evidence import distinct_lines, whole_number
 from pveforensics.history.options import is_set
@@ -32,7 +33,7 @@ def network_requirements(
             (bridge, RequirementPurpose.START, _small_mtu(network, bridge, whole_number(properties.get("mtu"))))
         )
     if not is_set(properties, "link_down"):
-        checks.append((bridge, RequirementPurpose.REACH, _unplugged_port(network, guest, device)))
+        checks.append((bridge, RequirementPurpose.REACH, _unplugged_port(view, network, guest, device)))
     if tag := whole_number(properties.get("tag")):
         vlan = Resource(ResourceKind.VLAN_TAG, f"{bridge.name}.{tag}", user.node)
         checks.append((vlan, RequirementPurpose.START, _refused_tag(view, network, bridge)))
@@ -49,15 +50,17 @@ def _small_mtu(network: NodeNetwork, bridge: Resource, mtu: int) -> Defect | Non
     return Defect(DefectKind.INSUFFICIENT, f"MTU {mtu}", f"MTU {live.mtu}", evidence=distinct_lines(live.evidence))
 
 
-def _unplugged_port(network: NodeNetwork, guest: Guest, device: GuestReference) -> Defect | None:
+def _unplugged_port(view: TimelineIndex, network: NodeNetwork, guest: Guest, device: GuestReference) -> Defect | None:
     """Return the defect of a running guest whose port is on no bridge, as after a restart of `networking`."""
     if "ovs-netdev" in network.live:  # The ports of the userspace datapath of Open vSwitch have no master.
         return None
     number = device.key.removeprefix("net")
     for name in (f"fwpr{guest.vmid}p{number}", f"tap{guest.vmid}i{number}", f"veth{guest.vmid}i{number}"):
         port = network.live.get(name)
-        # A port that a stopped guest has left behind is down, or lacks the interface of the guest itself.
-        if port is not None and not port.master and "UP" in port.flags and has_live_port(network, guest, device.key):
+        if port is None or port.master or not has_live_port(network, guest, device.key):
+            continue
+        # A stopped guest can leave a port behind, which is down. So is a port that ifupdown2 took off its bridge.
+        if "UP" in port.flags or listed_status(view, guest) == "running":
             return Defect(DefectKind.DETACHED, device.name, name, evidence=distinct_lines(port.evidence))
     return None
 

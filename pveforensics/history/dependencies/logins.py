@@ -20,10 +20,12 @@ from pveforensics.history.evidence import distinct_lines, whole_number
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
-from pveforensics.timebase import HOUR, SECOND, Instant
+from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 _LAST_ATTEMPT_US = HOUR
 """Somebody who is locked out collects the logs within this time of their last attempt."""
+_TICKET_RENEWAL_US = 15 * MINUTE
+"""An open web interface logs in again at this interval."""
 _LOCK_S = 600
 """By default, pam_faillock lifts a lock after this time."""
 _TOTP_STEP_S = 30
@@ -211,5 +213,12 @@ def _persists(view: TimelineIndex, node: str, user: str, defect: NodeDefect, att
     # Accounts are disabled on purpose too. Somebody who can still log in is able to undo that.
     if defect.problem in ("disabled", "password_locked"):
         is_enabled = defect.problem == "disabled" and account.get("enabled") == "yes"
-        return not is_enabled and _last_logins_us(view, node).get("", 0) < defect.since.us
+        return not is_enabled and not _has_other_session(view, node, user, defect.since)
     return True
+
+
+def _has_other_session(view: TimelineIndex, node: str, user: str, refused: Instant) -> bool:
+    """Return whether anybody logged in after a refusal, or another user shortly before it."""
+    logins = _last_logins_us(view, node)
+    others = (at_us for name, at_us in logins.items() if user and name not in (user, ""))
+    return logins.get("", 0) >= refused.us or max(others, default=0) >= refused.us - _TICKET_RENEWAL_US

@@ -15,7 +15,7 @@ from pveforensics.history.dependencies.node_defects import (
     is_recent_edit,
     newest_rows,
 )
-from pveforensics.history.dependencies.node_network import is_isolated
+from pveforensics.history.dependencies.node_network import default_routes, is_isolated
 from pveforensics.history.dependencies.references import parse_properties
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
@@ -46,7 +46,8 @@ def _check_server(view: TimelineIndex, node: str, address: str, *, is_edited: bo
     if ip is None or ip.is_loopback:
         is_unserved = listing_of(view, node, "listening_ports", "port").absence_of("53") is not None
         problem = "not_listening" if address else "none"
-        return NodeDefect(DefectKind.MISSING, address, problem=problem) if is_unserved and is_edited else None
+        is_missed = is_unserved and is_edited and bool(default_routes(view, node))
+        return NodeDefect(DefectKind.MISSING, address, problem=problem) if is_missed else None
     if address in _TAILSCALE_DNS and network.listing and "tailscale0" not in network.live:
         return NodeDefect(DefectKind.MISSING, address, evidence=network.listing.evidence[:1], problem="tailscale")
     neighbor = listing_of(view, node, "ip_neighbors", "address").rows.get(address)

@@ -1,6 +1,7 @@
 """What a node needs to reach other networks: an address, a default route and a gateway, and then a time source."""
 
 from collections.abc import Iterator
+from itertools import chain
 
 from msgspec.structs import replace
 
@@ -25,11 +26,13 @@ from pveforensics.history.dependencies.node_defects import (
     locate_option,
 )
 from pveforensics.history.dependencies.node_name import check_hosts_entry, hosts_entries, management_address
+from pveforensics.history.dependencies.packet_filter import find_own_traffic_drop
 from pveforensics.history.dependencies.uplinks import (
     check_uplink,
     check_without_uplink,
     find_diversion,
     find_missing_port,
+    spare_nics,
 )
 from pveforensics.history.dependencies.web_clients import is_unused_since_edit, last_web_clients
 from pveforensics.history.evidence import distinct_lines
@@ -37,6 +40,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.timebase import duration_words
 
+_PROXMOX_MAC_PREFIX = "bc:24:11:"
 _AGE = LazyPattern(r"([0-9]{1,5})([mhd]?)")
 _SECONDS_OF_UNIT = {"": 1, "m": 60, "h": 3600, "d": 86_400}
 
@@ -47,7 +51,8 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
         network = network_of(view, node)
         user = NodeFunction.NETWORK.on(node)
         route = Resource(ResourceKind.ROUTE, "default", node)
-        if stanza := uplink_of(network):
+        stanza = uplink_of(network)
+        if stanza and not _is_standby(view, network, stanza):
             yield Requirement(user, (network.resource(stanza.name),), RequirementPurpose.REACH, stanza.line_of())
             defect = (
                 check_uplink(view, network, stanza)
@@ -69,8 +74,17 @@ def uplink_of(network: NodeNetwork) -> Stanza | None:
     stanzas = [stanza for stanza in network.stanzas.values() if "vrf" not in stanza.options]
     static = sorted((stanza for stanza in stanzas if stanza.gateway), key=lambda stanza: ":" in stanza.gateway)
     dynamic = [stanza for stanza in stanzas if stanza.options.get("method") == "dhcp"]
-    dynamic.sort(key=lambda stanza: stanza.name not in network.live_ips.values())
-    return next(iter(static + dynamic), None)
+    addressed = (stanza for stanza in static + dynamic if stanza.name in network.live_ips.values())
+    return next(chain(addressed, static, dynamic), None)
+
+
+def _is_standby(view: TimelineIndex, network: NodeNetwork, stanza: Stanza) -> bool:
+    """Return whether other interfaces have both the node's address and its default route, as next to a rescue port."""
+    named = (parse_ip(entry["address"]) for entry in hosts_entries(view, network.node, network.node))
+    holders = {network.live_ips[ip] for ip in named if ip in network.live_ips}
+    routing = {route["dev"] for route in default_routes(view, network.node) if not route["linkdown"]}
+    is_bypassed = bool(holders) and bool(routing) and stanza.name not in holders | routing
+    return is_bypassed and is_gateway_responding(view, network.node) is not False
 
 
 def default_routes(view: TimelineIndex, node: str) -> list[ListedRow]:
@@ -166,17 +180,34 @@ def _explain_silence(view: TimelineIndex, network: NodeNetwork, stanza: Stanza, 
     named = network.interfaces_with(entry["address"] for entry in hosts_entries(view, network.node, network.node))
     if named and stanza.name not in named and "." in network.option(named[0], "gateway"):
         return replace(silence, problem="second_gateway", facts={**silence.facts, "other": named[0]})
-    if not has_neighbors and _is_edited_vlan(view, network, stanza):
+    return find_missing_port(network, stanza) or _blame_edited_path(view, network, stanza, silence) or silence
+
+
+def _blame_edited_path(
+    view: TimelineIndex, network: NodeNetwork, stanza: Stanza, silence: NodeDefect
+) -> NodeDefect | None:
+    """Return the VLAN or the port of an uplink through which nobody has reached the node since the last edit."""
+    node = network.node
+    neighbors = listing_of(view, node, "ip_neighbors", "address", "dev").rows.values()
+    states = [row["state"] for row in neighbors if row["dev"] == stanza.name and not _is_guest_mac(row["lladdr"])]
+    if "REACHABLE" in states or not is_unused_since_edit(view, node, last_change_of(view, node, INTERFACES_FILE)):
+        return None
+    # A stale entry may be older than the edit. If only the gateway is silent, its address may be the mistake.
+    are_others_silent = sum(state in UNANSWERED for state in states) > 1
+    is_path_dead = are_others_silent or parse_ip(stanza.gateway) in _known_peers(view, node)
+    ports = network.configured_ports(stanza.name)
+    is_tagged = any(network.resource(name).kind is ResourceKind.VLAN for name in (stanza.name, *ports))
+    if is_tagged and (is_path_dead or "STALE" not in states):
         return replace(silence, problem="vlan", facts=locate_option(stanza, ""))
-    return find_missing_port(network, stanza) or silence
+    if not is_path_dead or len(ports) != 1:
+        return None
+    facts = {**locate_option(stanza, stanza.ports_key), "port": ports[0], "spare": spare_nics(network)}
+    lines = distinct_lines(stanza.line_of(stanza.ports_key), *silence.evidence)
+    return replace(silence, problem="edited_port", facts=facts, evidence=lines)
 
 
-def _is_edited_vlan(view: TimelineIndex, network: NodeNetwork, stanza: Stanza) -> bool:
-    """Return whether the uplink is in a VLAN, and the web interface has not been used since the last edit."""
-    edited = last_change_of(view, network.node, INTERFACES_FILE)
-    interfaces = map(network.resource, (stanza.name, *network.configured_ports(stanza.name)))
-    is_tagged = any(interface.kind is ResourceKind.VLAN for interface in interfaces)
-    return is_tagged and is_unused_since_edit(view, network.node, edited)
+def _is_guest_mac(address: str) -> bool:
+    return address.startswith(_PROXMOX_MAC_PREFIX)
 
 
 def _find_wrong_address(view: TimelineIndex, network: NodeNetwork, stanza: Stanza) -> NodeDefect | None:
@@ -190,7 +221,8 @@ def _find_wrong_address(view: TimelineIndex, network: NodeNetwork, stanza: Stanz
         return None
     if _has_neighbor_in(view, network.node, stanza.subnets[0]):
         return None  # The network was renumbered, so the gateway is the outdated value.
-    lines = distinct_lines(stanza.line_of("address"), *entry.evidence)
+    live = network.find_live(stanza.name)
+    lines = distinct_lines(stanza.line_of("address"), *entry.evidence, live.evidence if live else None)
     facts = locate_option(stanza, "address")
     return NodeDefect(
         DefectKind.MISMATCH, entry.actual, entry.expected, evidence=lines, problem="wrong_address", facts=facts
@@ -208,6 +240,9 @@ def _find_missing_route(
 ) -> NodeDefect | None:
     for table in view.snapshots_of(node, "ip_routes"):
         destinations = parse_subnets(row["destination"] for row in table.rows)
+        # A VPN replaces the default route with one for each half of the addresses.
+        if any(subnet.prefixlen == 1 for subnet in destinations):
+            return None
         if is_whole_output(view, table) and any(subnet.version == gateway.version for subnet in destinations):
             problem = "outside" if is_outside else "no_route"
             return NodeDefect(
@@ -226,7 +261,7 @@ def _check_gateway(view: TimelineIndex, node: str, facts: dict[str, str], *, is_
         problem = "outside" if is_outside else "silent"
         facts = {**facts, "last_reply": _age_of_reply(view, node, gateway)}
         return NodeDefect(DefectKind.DOWN, "REACHABLE", neighbor["state"], evidence=lines, problem=problem, facts=facts)
-    if silent and not is_gateway_responding(view, node):
+    if silent and not is_gateway_responding(view, node) and not find_own_traffic_drop(view, node):
         return NodeDefect(DefectKind.DOWN, evidence=silent, problem="suspect", facts={**facts, "basis": "suspected"})
     return None
 

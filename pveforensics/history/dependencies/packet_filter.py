@@ -16,6 +16,7 @@ from pveforensics.history.evidence import whole_number
 from pveforensics.history.timeline_index import TimelineIndex
 
 _DEEPEST_JUMP = 16
+_NTP_PORT = 123
 _DROPS = ("DROP", "REJECT")
 _WITHOUT_VERDICT = ("", "LOG", "NFLOG", "MARK", "TCPMSS")
 _OWNERS = {"DOCKER": "Docker", "ufw-": "ufw"}
@@ -25,7 +26,7 @@ _ChainId = tuple[str, str, str]
 
 
 class FirstPacket(NamedTuple):
-    """The first packet of a connection at the hook `input` or `forward`. An empty value is unknown."""
+    """The first packet of a connection at the hook `input`, `forward` or `output`. An empty value is unknown."""
 
     hook: str
     source: Subnet | None = None
@@ -83,6 +84,13 @@ def find_drop(view: TimelineIndex, node: str, packet: FirstPacket) -> FilterDrop
         if not result.may_accept and drop["target"] in _DROPS:
             return FilterDrop(drop, policy["chain"], _owner_of(drop, rules))
     return None
+
+
+def find_own_traffic_drop(view: TimelineIndex, node: str) -> FilterDrop | None:
+    """Return what drops the time requests of a node or their replies. Its other requests then usually fail too."""
+    request = FirstPacket("output", protocol="udp", port=_NTP_PORT)
+    reply = FirstPacket("input", protocol="udp", state="established")
+    return find_drop(view, node, request) or find_drop(view, node, reply)
 
 
 def _owner_of(drop: ListedRow, base_rules: Sequence[ListedRow]) -> str:

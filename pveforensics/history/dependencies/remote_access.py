@@ -5,13 +5,13 @@ from ipaddress import ip_network
 
 from pveforensics.history.by_node import remembered
 from pveforensics.history.cluster_config.interfaces import Subnet, network_of, parse_ip
+from pveforensics.history.dependencies.filtered_access import describe_ports, find_filter_block
 from pveforensics.history.dependencies.firewall import HostFirewall, covers, firewall_of, parse_network
 from pveforensics.history.dependencies.listings import last_change_of
 from pveforensics.history.dependencies.network import INTERFACES_FILE
 from pveforensics.history.dependencies.node_defects import (
     NodeDefect,
     NodeFunction,
-    epoch_time,
     is_recent_edit,
     locate_option,
     newest_rows,
@@ -23,8 +23,8 @@ from pveforensics.history.dependencies.node_name import (
     subnet_of_name,
 )
 from pveforensics.history.dependencies.node_network import uplink_of
-from pveforensics.history.dependencies.packet_filter import FirstPacket, find_drop
-from pveforensics.history.dependencies.service_table import PROXY_DEFAULTS, WEB_PORT
+from pveforensics.history.dependencies.service_table import PROXY, PROXY_DEFAULTS, SSH_PORT, WEB_PORT
+from pveforensics.history.dependencies.units import listed_service
 from pveforensics.history.dependencies.web_clients import WebClients, is_unused_since_edit, last_web_clients
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
@@ -32,7 +32,7 @@ from pveforensics.model import join_names
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.timebase import DAY, MINUTE, Instant
 
-_FILTER_FILES = ("/etc/nftables.conf", "/etc/iptables/", "/etc/ufw/")
+_REVERSE_PROXIES = ("nginx", "caddy", "haproxy", "traefik", "apache2", "cloudflared")
 _HTTPS_PORT = 443
 _EVERYBODY = ip_network("0.0.0.0/0")
 _TAILSCALE = ip_network("100.64.0.0/10")  # It puts its own rules before those of Proxmox VE.
@@ -49,6 +49,8 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
         for defect in filter(None, _find_obstacles(view, node)):
             if "file" in defect.facts:
                 part = Resource(ResourceKind.FILE, defect.facts["file"], node)
+            elif defect.problem == "front":
+                part = Resource(ResourceKind.UNIT, f"{defect.actual}.service", node)
             else:
                 part = Resource(ResourceKind.FIREWALL, defect.facts["owner"], node)
             yield Requirement(user, (part,), RequirementPurpose.REACH, defect=defect)
@@ -60,26 +62,17 @@ def _find_obstacles(view: TimelineIndex, node: str) -> Iterator[NodeDefect | Non
     has_reverse_proxy = any(row["port"] == str(_HTTPS_PORT) for row, _ in newest_rows(view, node, "listening_ports"))
     port = _HTTPS_PORT if has_reverse_proxy else WEB_PORT
     yield _find_firewall_block(view, node, clients, port)
+    yield find_filter_block(view, node, port)
     if clients is None:
-        presumed = _presumed_clients(view, node)
-        yield _find_filter_drop(view, node, presumed, port) if presumed else None
+        return
+    if not has_reverse_proxy and (failed_proxy := _find_failed_reverse_proxy(view, node, clients)):
+        yield failed_proxy
         return
     if clients.is_local or not has_reverse_proxy:
         yield _find_denial(view, node, clients) or _find_loopback_listener(view, node, clients)
     if not clients.is_local:
-        yield _find_filter_drop(view, node, clients, port)
         yield _find_new_address(view, node, clients) or _find_new_lease(view, node, clients)
         yield _find_narrow_subnet(view, node, clients)
-
-
-def _presumed_clients(view: TimelineIndex, node: str) -> WebClients | None:
-    """Return the node's own subnet after a recent edit of a packet filter. The access logs cover only two days."""
-    subnet = subnet_of_name(view, node)
-    for row, lines in newest_rows(view, node, "file_times"):
-        edited = epoch_time(row["modified"])
-        if subnet and edited and row["path"].startswith(_FILTER_FILES) and is_recent_edit(view, node, edited):
-            return WebClients(edited, subnet, lines)
-    return None
 
 
 @remembered
@@ -101,13 +94,14 @@ def _find_firewall_block(view: TimelineIndex, node: str, clients: WebClients | N
     block = firewall.find_block(sources, WEB_PORT)
     if block is None or firewall.find_block(sources, port) is None:
         return None
+    ports = describe_ports(port, has_ssh=firewall.find_block(sources, SSH_PORT) is block)
     return NodeDefect(
         DefectKind.RESTRICTED,
         expected=str(clients.network) if clients else "",
         actual=join_names(firewall.management_names) if block is firewall.switch else block.row["action"],
         evidence=block.evidence + (clients.evidence if clients else ()),
         problem="policy" if block is firewall.switch else "rule",
-        facts={"file": block.file, "number": block.row["line"]},
+        facts={"file": block.file, "number": block.row["line"], **ports},
         since=changed,
     )
 
@@ -146,10 +140,27 @@ def _is_listed(entries: str, clients: Subnet) -> bool | None:
     )
 
 
+def _find_failed_reverse_proxy(view: TimelineIndex, node: str, clients: WebClients) -> NodeDefect | None:
+    """Return a reverse proxy that has failed since the last request, which came from the node itself."""
+    for name in _REVERSE_PROXIES if clients.is_local else ():
+        unit = listed_service(view, node, name)
+        failures = view.events_with(node, "unit", f"{name}.service", "service.failed")
+        since = next((at for at, _ in failures if at.us >= clients.last_request.us), None)
+        if unit.active == "failed" and since is not None:
+            lines = (*unit.evidence, *clients.evidence)
+            return NodeDefect(DefectKind.FAILED, actual=name, evidence=lines, problem="front", since=since)
+    return None
+
+
 def _find_loopback_listener(view: TimelineIndex, node: str, clients: WebClients) -> NodeDefect | None:
     """Return a pveproxy that accepts only local connections, although its users connect directly."""
     listeners = [pair for pair in newest_rows(view, node, "listening_ports") if pair[0]["port"] == str(WEB_PORT)]
     if len(listeners) != 1 or clients.is_local:
+        return None
+    # With PROXY_REAL_IP_HEADER, the requests through a tunnel are logged with the addresses of their clients.
+    started = listed_service(view, node, PROXY).since
+    edited = last_change_of(view, node, PROXY_DEFAULTS[1:])
+    if started and edited and edited.us <= started.us < clients.last_request.us:
         return None
     row, lines = listeners[0]
     address = parse_ip(row["address"])
@@ -162,28 +173,6 @@ def _find_loopback_listener(view: TimelineIndex, node: str, clients: WebClients)
         evidence=(*lines, *clients.evidence),
         problem="listen",
         facts={"file": PROXY_DEFAULTS},
-    )
-
-
-def _find_filter_drop(view: TimelineIndex, node: str, clients: WebClients, port: int) -> NodeDefect | None:
-    """Return the rule of iptables or nftables that drops the last clients."""
-    if clients.network.version != 4:
-        return None
-    packet = FirstPacket("input", clients.network, protocol="tcp", port=WEB_PORT, is_of_web_client=True)
-    # Clients in another subnet may arrive through a VPN, so their interface is unknown.
-    if near := network_of(view, node).stanza_near(clients.network.network_address):
-        stanza, _ = near
-        packet = packet._replace(inbound=stanza.name, destination=parse_network(stanza.addresses[0].partition("/")[0]))
-    drop = find_drop(view, node, packet)
-    if drop is None or find_drop(view, node, packet._replace(port=port)) is None:
-        return None
-    return NodeDefect(
-        DefectKind.RESTRICTED,
-        expected=drop.rule["client"] or str(clients.network),
-        actual=drop.rule["target"],
-        evidence=distinct_lines(drop.rule.line, *clients.evidence),
-        problem="banned" if drop.owner == "fail2ban" and drop.rule["client"] else "filter",
-        facts=drop.facts,
     )
 
 

@@ -61,6 +61,7 @@ def _read_services() -> Iterator[Service]:
 SERVICES = {service.unit: service for service in _read_services()}
 """All services, in the order in which they start."""
 
+SSH_PORT = 22
 WEB_PORT = SERVICES[PROXY].port
 PROXMOX_UNITS: frozenset[str] = frozenset(_TABLE["proxmox"])
 

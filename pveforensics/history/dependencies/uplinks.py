@@ -53,7 +53,7 @@ def check_without_uplink(view: TimelineIndex, network: NodeNetwork) -> NodeDefec
         named,
         evidence=network.listing.evidence[:1],
         problem="unconfigured",
-        facts={"file": f"/{INTERFACES_FILE}", "spare": _spare_nics(network)},
+        facts={"file": f"/{INTERFACES_FILE}", "spare": spare_nics(network)},
         since=_boot_with_current_file(view, network.node),
     )
 
@@ -112,7 +112,7 @@ def _explain_by_stanza(view: TimelineIndex, network: NodeNetwork, stanza: Stanza
     if defect.problem == "no_address" and not stanza.addresses:
         return replace(defect, problem="unconfigured", expected=_named_address(view, network.node))
     if PHYSICAL_NIC.fullmatch(stanza.name) and not network.find_live(stanza.name):
-        return replace(defect, problem="no_nic", facts={**defect.facts, "spare": _spare_nics(network)})
+        return replace(defect, problem="no_nic", facts={**defect.facts, "spare": spare_nics(network)})
     if missing := find_missing_port(network, stanza):
         return missing
     return _with_logged_error(view, network.node, stanza, defect)
@@ -131,7 +131,7 @@ def find_missing_port(network: NodeNetwork, stanza: Stanza) -> NodeDefect | None
     """Return a bridge without a port while a NIC is unused. Otherwise, its router is probably a guest."""
     if not _is_portless_bridge(network, stanza.name) or network.configured_ports(stanza.name):
         return None
-    spare = _spare_nics(network)
+    spare = spare_nics(network)
     if not spare:
         return None
     facts = {**locate_option(stanza, "bridge-ports"), "spare": spare}
@@ -139,7 +139,7 @@ def find_missing_port(network: NodeNetwork, stanza: Stanza) -> NodeDefect | None
     return NodeDefect(DefectKind.DETACHED, evidence=lines, problem="no_port", facts=facts)
 
 
-def _spare_nics(network: NodeNetwork) -> str:
+def spare_nics(network: NodeNetwork) -> str:
     """Return the first NICs that the configuration does not use, as in `eno1 or eno2`."""
     used = {port for name in network.stanzas for port in network.configured_ports(name)}
     used |= {name for name, other in network.stanzas.items() if other.is_addressed}

@@ -57,6 +57,7 @@ network_queries() {
     query run forwarding 10
     query run gateway-routes 10 ip
     query run name-servers 10
+    query run link-returns 10
 }
 
 access_queries() {

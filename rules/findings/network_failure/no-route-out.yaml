@@ -16,6 +16,7 @@ phrases:
     unconfigured: "{route.fields.file} does not configure its address[[ {route.fields.expected}]]"
     no_nic: "its NIC {route.fields.iface} does not exist"
     vlan: "nothing responds in the VLAN of {route.fields.iface}"
+    edited_port: "nothing responds through port {route.fields.port} of {route.fields.iface} after an edit of {route.fields.file}"
     no_port: "bridge {route.fields.iface} has no port in {route.fields.file}"
     overlap: "{route.fields.other} has taken over the route to {route.fields.subnet} from {route.fields.iface}"
     diverted: "routing table {route.fields.table} sends the traffic for {route.fields.subnet} to {route.fields.other}"
@@ -40,7 +41,7 @@ headline:
   lead: "[[ifupdown2 reported “{route.fields.error}”.]][[The gateway last responded to a time request {route.fields.last_reply} before the collection.]][[ {route.fields.perhaps} on the same bridge may be affected too.]]"
   reason: "{route.fields.problem}"
   weight: 20
-impact: {effect: unreachable, text: "Running without its gateway"}
+impact: {effect: unreachable, text: "Running without its gateway", interrupts: cluster}
 criticality: high
 severity_reason: "users, storages and time servers in other networks are out of reach"
 confidence: 0.95

@@ -9,6 +9,9 @@ phrases:
     access_list: "{block.fields.file} denies that network"
     listen: "pveproxy listens only on {block.fields.actual} (LISTEN_IP in {block.fields.file})"
     filter: "{block.fields.owner} drops the connections in[[ rule {block.fields.number} of]] chain {block.fields.filter_chain}"
+    replies: "{block.fields.owner} drops the replies in[[ rule {block.fields.number} of]] chain {block.fields.filter_chain}"
+    loopback: "{block.fields.owner} drops the local connections to pvedaemon in chain {block.fields.filter_chain}"
+    front: "the reverse proxy {block.fields.actual} has failed"
     banned: "fail2ban has banned that address"
     prefix: "the prefix length {block.fields.actual} of {block.fields.iface} excludes its neighbors"
     new_lease: "DHCP gave {block.fields.iface} the new address {block.fields.actual}"
@@ -22,6 +25,7 @@ headline:
   since: "has been unreachable[[ from {block.fields.expected}]][[ at {block.fields.former}]]"
   now: "is unreachable[[ from {block.fields.expected}]][[ at {block.fields.former}]]"
   because: "{block.fields.problem}"
+  consequence: "[[{block.fields.also} is blocked too.]]"
   lead: "[[The last requests to the web interface came from {block.fields.users}.]]"
 impact: {interrupts: cluster, harm: none}
 criticality: medium

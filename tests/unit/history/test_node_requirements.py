@@ -129,6 +129,7 @@ LOOPBACK_PROXY = {"protocol": "tcp", "address": "127.0.0.1", "port": 8006, "proc
 TLS_ERROR = query("web_response", {"page": "/", "status": "000", "exit": 35})
 TIMEOUT = query("web_response", {"page": "/", "status": "000", "exit": 28})
 WRONG_PASSWORD = REFUSAL.format("root@pam", "Authentication failure")
+ACCEPT_LOOPBACK = {"in": "lo", "target": "ACCEPT"}
 FAULTS = {
     "emptied interfaces": (
         NO_BRIDGE | {"etc/network/interfaces": ""},
@@ -146,6 +147,38 @@ FAULTS = {
         | command("ip neigh", "10.0.0.1 dev vmbr0 FAILED\n"),
         "the VLAN of vmbr0",
         ["Undo the last edit"],
+    ),
+    "wrong port": (
+        network(EDITED + STATIC, links=("nic0 master vmbr0", "nic1 ", "vmbr0 "))
+        | LOCAL_CLIENTS
+        | command("ip neigh", "10.0.0.1 dev vmbr0 FAILED\n10.0.0.9 dev vmbr0 FAILED\n"),
+        "through port nic0",
+        ["may be nic1", "ifreload -a"],
+    ),
+    "guest port that a reload took down": (
+        {
+            path: text.replace("veth200i0: <BROADCAST,UP,LOWER_UP>", "veth200i0: <BROADCAST>")
+            for path, text in network(links=("nic0 master vmbr0", "veth200i0 ", "vmbr0 ")).items()
+        },
+        "ports are not attached",
+        ["pct reboot 200"],
+    ),
+    "dropped replies": (
+        packet_filter(hook="output", policy="DROP"),
+        "drops the replies",
+        ["not intended", "-I OUTPUT -m conntrack", "-I OUTPUT -s 127.0.0.1"],
+    ),
+    "filter without a rule for the loopback": (
+        packet_filter({"dport": "22,8006", "target": "ACCEPT"}, policy="DROP"),
+        "local connections to pvedaemon",
+        ["not intended", "-I INPUT -s 127.0.0.1"],
+    ),
+    "failed reverse proxy": (
+        query("web_clients", {"network": "127.0.0.0/24", "last": epoch("09:59:00")})
+        | query("unit_properties", unit("nginx", "failed"))
+        | logged("10:05:00 systemd[1]: nginx.service: Failed with result 'exit-code'."),
+        "reverse proxy nginx has failed",
+        ["restart nginx"],
     ),
     "forgotten password": (
         LOCAL_CLIENTS | logged(*(WRONG_PASSWORD.replace(":25:", f":2{minute}:") for minute in (3, 4, 5))),
@@ -228,7 +261,10 @@ FAULTS = {
         ["3s/10.0.0.111/10.0.0.11/"],
     ),
     "two bridges in one subnet": (
-        network(f"{STATIC}iface vmbr1\naddress 10.0.0.12/24\n", routes=f"10.0.0.0/24 dev vmbr1 scope link\n{ROUTES}"),
+        network(
+            f"{STATIC}iface vmbr1\naddress 10.0.0.12/24\n",
+            routes=f"10.0.0.0/24 dev vmbr1 scope link linkdown\n{ROUTES}",
+        ),
         "vmbr1 has taken over the route",
         ["del 10.0.0.12/24 dev vmbr1"],
     ),
@@ -265,7 +301,7 @@ FAULTS = {
         packet_filter({"out": "docker0", "target": "DOCKER"}, hook="forward", policy="DROP")
         | query("forwarding", {"ip_forward": 1, "bridge_filter": 1}),
         "Docker drops bridged traffic",
-        ["-I FORWARD -i vmbr0 -o vmbr0"],
+        ["not isolated intentionally", "-I FORWARD -i vmbr0 -o vmbr0"],
     ),
     "no forwarding": (nat_bridge("0", "vmbr0"), "IP forwarding", ["ip_forward=1"]),
     "NAT on a former NIC": (nat_bridge("1", "eno1"), "no NAT rule", ["-s 10.5.0.0/24 -o vmbr0"]),
@@ -294,8 +330,9 @@ FAULTS = {
     "TLS error": (TLS_ERROR, "responds with a TLS error", ["restart pveproxy"]),
     "typo for sshd": (
         query("unit_properties", unit("ssh", "failed"))
+        | logged("10:05:00 systemd[1]: ssh.service: Start request repeated too quickly.")
         | query("login_faults", {"part": "sshd_config", "path": "/etc/ssh/sshd_config", "number": 7}),
-        "line 7 of /etc/ssh/sshd_config",
+        "because line 7 of /etc/ssh/sshd_config",
         ["7s/^/#/", "start ssh"],
     ),
     "removed PAM module": (
@@ -452,8 +489,30 @@ UNUSUAL = {
     "NAT": nat_bridge("1", "vmbr+"),
     "reverse proxy": LOCAL_CLIENTS | query("listening_ports", LOOPBACK_PROXY, {"protocol": "tcp", "port": 443}),
     "access list without localhost": TLS_ERROR | {"etc/default/pveproxy": "ALLOW_FROM=10.0.0.0/24\nDENY_FROM=all\n"},
+    "web interface only through a VPN": packet_filter(ACCEPT_LOOPBACK, {"in": "wg0", "target": "ACCEPT"}, policy="DROP")
+    | query("web_clients")
+    | query("file_times", {"path": "/etc/nftables.conf", "modified": epoch("10:00:00")}),
+    "tunnel that passes on client addresses": LOCAL_CLIENTS
+    | query("listening_ports", LOOPBACK_PROXY)
+    | {"etc/default/pveproxy": "LISTEN_IP=127.0.0.1\n"},
+    "route from a script, and a rescue port": network(
+        STATIC.replace("\tgateway 10.0.0.1\n", "") + "iface usb0 inet dhcp\n"
+    ),
+    "two default gateways": network(routes=ROUTES.replace("default", "default\n\tnexthop")),
+    "everything through a VPN": network(routes=ROUTES.replace("default via 10.0.0.1 dev vmbr0", "0.0.0.0/1 dev tun0")),
+    "neither gateway nor DNS": network(STATIC.replace("\tgateway 10.0.0.1\n", ""), routes=ROUTES.partition("\n")[2])
+    | query("listening_ports", {"protocol": "tcp", "port": 22})
+    | query("name_servers", {"path": "/etc/resolv.conf", "modified": epoch("10:00:00")}),
+    "scheduler without jobs is turned off": status(pvescheduler="masked")
+    | {"etc/pve/storage.cfg": "dir: local\n\tpath /var/lib/vz\n"},
+    "an administrator checks that root is disabled": logged(
+        "10:24:00 pvedaemon[9]: <root@pam> successful auth for user 'ada@pve'",
+        REFUSAL.format("root@pam", "user 'root@pam' is disabled"),
+    ),
     "busy proxy": TIMEOUT,
-    "filter admits one workstation": packet_filter({"source": "10.0.0.9/32", "target": "ACCEPT"}, policy="DROP"),
+    "filter admits one workstation": packet_filter(
+        ACCEPT_LOOPBACK, {"source": "10.0.0.9/32", "target": "ACCEPT"}, policy="DROP"
+    ),
     "filter limits the rate": packet_filter({"other": "yes", "target": "DROP"}),
     "SSH is turned off": query("unit_properties", unit("ssh", "inactive", startup="masked")),
     "DHCP": network("iface vmbr0 inet dhcp\n\tbridge-ports nic0\niface usb0 inet dhcp\n"),
@@ -498,6 +557,29 @@ def test_an_all_clear_states_its_scope(tmp_path):
     assert facts["working"].answer == "The guest that should be running, bridges and services."
     assert facts["not_checked"].answer.startswith("Storages, the gateway, the time source, the login page, package")
     assert facts["not_checked"].detail == "The firewall of oak admits the web interface only from 10.0.0.0/24."
+
+
+def test_an_all_clear_names_a_closed_ssh_port_and_a_link_loss_that_no_log_shows(tmp_path):
+    changes = packet_filter({"dport": 22, "target": "DROP"}) | query("link_returns", {"iface": "nic0", "count": 1})
+    (detail,) = (fact.detail for fact in report_on(tmp_path, changes).summary.facts if fact.topic == "not_checked")
+    assert "iptables blocks SSH from 10.0.0.0/24. NIC nic0 on oak has lost and regained its link once" in detail
+
+
+@pytest.mark.parametrize(
+    ("lost", "back"),
+    [
+        (
+            "e1000e 0000:00:1f.6 nic0: NIC Link is Down",
+            "e1000e 0000:00:1f.6 nic0: NIC Link is Up 1000 Mbps Full Duplex",
+        ),
+        ("vmbr0: port 1(nic0) entered disabled state", "vmbr0: port 1(nic0) entered forwarding state"),
+    ],
+    ids=["driver", "only the bridge"],
+)
+def test_the_outage_of_an_uplink_is_still_reported_after_its_repair(tmp_path, lost, back):
+    case = report_on(tmp_path, logged(f"10:00:00 kernel: {lost}", f"10:04:00 kernel: {back}"))
+    assert case.summary.status == "recovered"
+    assert [(row.guest, row.effect, row.duration_s) for row in case.impact] == [("ct:200", "unreachable", 240)]
 
 
 def test_a_hosts_entry_that_was_removed_after_the_boot_is_a_risk(tmp_path):

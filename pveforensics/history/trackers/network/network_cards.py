@@ -42,6 +42,8 @@ _EXCERPT_GAP_US = DAY  # An excerpt may show only the first and the last message
 
 _LEAST_FLAPS = 3  # Moving a cable or reconfiguring the network drops a link once or twice.
 
+_PORT_SETUP_US = MINUTE  # With STP, a new bridge port needs half of this time before it forwards.
+
 _LEAST_OCCASIONS = 3
 _LEAST_PORTS = 2
 _LEAST_SHARE = 0.8
@@ -352,7 +354,7 @@ def _link_failures_without_dated_loss(view: TimelineIndex, node: str) -> list[In
     """Return the link failures of a node whose NIC drivers logged no link loss with a timestamp.
 
     The evidence is then an undated `dmesg` or the messages of a bridge. A bond that lost all of its ports is reported
-    first. Otherwise the result is the NICs whose links flapped. The list is empty if a dated loss exists.
+    first. Otherwise the result is the NICs that lost their links. The list is empty if a dated loss exists.
     """
     if any(view.dated_events(node, LOST)):
         return []
@@ -365,7 +367,26 @@ def _link_failures_without_dated_loss(view: TimelineIndex, node: str) -> list[In
     # A single loss means nothing in a log of months, but it matters in a few lines that somebody selected.
     least = _LEAST_FLAPS if _is_long_kernel_log(view, node) else 1
     # The driver's messages take precedence, because the bridge only reacts to them.
-    return _flaps(view, node, LOST, least) or _flaps(view, node, "bridge_port_down", _LEAST_FLAPS)
+    return _flaps(view, node, LOST, least) or _failures_of_bridge_ports(view, node)
+
+
+def _failures_of_bridge_ports(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return the flapping of bridge ports, or else each long interruption. Some drivers, such as virtio, log none."""
+    if flaps := _flaps(view, node, "bridge_port_down", _LEAST_FLAPS):
+        return flaps
+    outages = []
+    disabled: dict[str, tuple[Instant, Event]] = {}
+    for at, event in view.dated_events(node, "bridge_port_down", "bridge_port_state"):
+        port = _interface_of(event)
+        if event.kind == "bridge_port_down":
+            disabled.setdefault(port, (at, event))
+        elif event.fields["state"] == "forwarding" and port in disabled:
+            start, loss = disabled.pop(port)
+            is_one_boot = not view.starts_of_boots(node).any_between(start.us, at.us)
+            if at.us - start.us > _PORT_SETUP_US and is_one_boot and not explain_lost_link(view, node, loss):
+                details = {"shape": "nic", "nic": port, "drops": "1", "times": "", "closed_by": ClosedBy.UP}
+                outages.append(network_trouble(node, start, at, first_lines([loss, event], 2), **details))
+    return outages
 
 
 def _is_long_kernel_log(view: TimelineIndex, node: str) -> bool:

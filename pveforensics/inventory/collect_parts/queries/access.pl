@@ -160,7 +160,8 @@ sub print_sshd_error {
 sub query_login_faults {
     print_missing_pam_modules();
     print_sshd_error();
-    for my $path ('/root', '/root/.ssh') {
+    my $ignores_modes = grep { $_ eq 'strictmodes no' } try_command(qw(sshd -T));
+    for my $path ($ignores_modes ? () : ('/root', '/root/.ssh')) {
         my ($mode, $owner) = (stat ".$path")[2, 4] or next;
         row(part => 'home', path => $path) if $mode & 02 || $owner != $>;
     }

@@ -110,3 +110,11 @@ sub query_name_servers {
     my @addresses = map { /^nameserver\s+([\da-fA-F.:]+)/ } lines_of('etc/resolv.conf');
     row(path => '/etc/resolv.conf', addresses => "@addresses", modified => modified('etc/resolv.conf'));
 }
+
+# The kernel counts how often a link came up, even if its messages are no longer in the journal.
+sub query_link_returns {
+    for my $nic (grep { /^(?:en|eth|nic)\w+$/ } names_in('sys/class/net')) {
+        my $count = first_line("sys/class/net/$nic/carrier_up_count") || 0;
+        row(iface => $nic, count => $count - 1) if $count > 1;
+    }
+}

@@ -92,6 +92,8 @@ def _append(row: dict[str, str], column: str, word: str, output: CommandOutput) 
 
 
 def _route_row(text: str) -> dict[str, str] | None:
+    if text.split()[:2] in (["default"], ["default", "metric"]):  # The next hops of a multipath route follow.
+        return {"destination": "default", "via": "", "dev": "", "src": "", "linkdown": ""}
     found = _ROUTE.match(text)
     if not found or _NEIGHBOR.match(text):
         return None
