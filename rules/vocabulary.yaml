@@ -130,7 +130,7 @@ states:
     switch_lost: {fields: interface count}
     renamed: {fields: user needs purpose chain defect expected actual problem former guests sids types storages clustered, shown_by: guest_config}
     misaddressed: {fields: user needs purpose chain defect expected actual problem number new_line, shown_by: ip_addresses}
-    without_route: {fields: user needs purpose chain defect expected actual problem basis iface file number gateway subnet port clustered sids
+    without_route: {fields: user needs purpose chain defect expected actual problem basis iface file number gateway subnet port clustered sids detached
       extent perhaps last_reply other table destination address spare error, shown_by: ip_routes}
     isolated: {fields: last_reply iface file number gateway subnet, shown_by: ip_routes}
     without_dns: {fields: user needs purpose chain defect expected actual problem server, shown_by: name_servers}

@@ -32,12 +32,12 @@ steps:
     on: "{node}"
     command: ifquery --list; systemctl is-enabled networking
     expect: no error, a list that has {route.fields.iface}, and `enabled`.
-    otherwise: Correct the reported line, add `auto {route.fields.iface}` to {route.fields.file}, or enable the service. If the commands are missing, install ifupdown2.
+    otherwise: Correct the reported line, add `auto {route.fields.iface}` above its `iface` line in {route.fields.file}, or enable the service. If the commands are missing, install ifupdown2.
   - role: change
     when: route.fields.problem=no_auto
-    text: Add the missing line.
+    text: Add the missing line. It must come before the `iface` line.
     on: "{node}"
-    command: printf '\nauto %s\n' {route.fields.iface} >> {route.fields.file}
+    command: sed -i '1i auto '{route.fields.iface} {route.fields.file}
   - role: change
     when: route.fields.problem=invalid
     text: Correct the address {route.fields.actual} in [[line {route.fields.number} of ]]{route.fields.file}. /etc/hosts has the address of the node.
@@ -66,7 +66,7 @@ steps:
     on: "{node}"
   - role: change
     when: route.fields.problem=no_nic
-    text: Replace {route.fields.iface} in {route.fields.file} with the current name of the NIC[[, which is {route.fields.spare}]].
+    text: Replace {route.fields.port} in {route.fields.file} with the current name of the NIC[[, which is {route.fields.spare}]].
     on: "{node}"
   - role: change
     when: route.fields.problem=vlan
@@ -118,6 +118,12 @@ steps:
     text: Apply the network configuration.
     on: "{node}"
     command: ifreload -a
+  - role: change
+    when: [route.fields.detached, guests]
+    each: guest_records
+    text: Reboot {label}, which attaches it to the new bridge with its VLAN and firewall settings.
+    on: "{node}"
+    command: "{tool} reboot {vmid}"
   - role: change
     when: [route.fields.problem=silent, guests]
     text: Change the gateway of {guests} likewise under Network or Cloud-Init, and the address if the subnet is new. Then reboot each of these guests.

@@ -12,7 +12,7 @@ from pveforensics.history.cluster_config.interfaces import network_of
 from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.dependencies.guest_networks import has_live_port, network_devices
 from pveforensics.history.dependencies.listings import listing_of
-from pveforensics.history.dependencies.network_users import networks_above
+from pveforensics.history.dependencies.network_users import is_inactive_uplink, networks_above
 from pveforensics.history.dependencies.node_defects import NodeFunction
 from pveforensics.history.dependencies.references import parse_properties
 from pveforensics.history.evidence import distinct_lines
@@ -142,7 +142,8 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
                 f"need:{unmet.user.name}@{fault.node}", "unreached", None, None, unmet.state_fields, unmet.evidence
             )
         is_logged = any((fault.node, resource.name) in logged for unmet in chains for resource in unmet.resources[2:])
-        if not is_logged and fault.how != "without_port":
+        is_fault_of_node = is_inactive_uplink(view, chains[0].resources[1])
+        if not is_logged and not is_fault_of_node and fault.how != "without_port":
             yield _cut_off_interval(view, fault.bridge, fault.how, chains)
 
 

@@ -10,6 +10,7 @@ from pveforensics.history.cluster_config import Configuration, Guest, name_guest
 from pveforensics.history.cluster_config.interfaces import network_of
 from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.dependencies.logins import find_ended_lockouts
+from pveforensics.history.dependencies.network_users import is_inactive_uplink
 from pveforensics.history.dependencies.node_defects import NodeDefect, NodeFunction, last_boot_start, listed_status
 from pveforensics.history.dependencies.node_network import is_gateway_responding
 from pveforensics.history.dependencies.references import parse_properties
@@ -76,7 +77,8 @@ def _lost_network(view: TimelineIndex, node: str, guests: Sequence[Guest]) -> It
         if port.defect.actual == "NO-CARRIER" or (port.defect.actual == "DOWN" and _is_attached(view, port)):
             yield from _lost_carrier(view, port, guests)
             return
-        if len(port.chain) > 1 and port.defect.kind is not DefectKind.DOWN:
+        is_port_of_bridge = len(port.chain) > 1 and not is_inactive_uplink(view, port.resources[1])
+        if is_port_of_bridge and port.defect.kind is not DefectKind.DOWN:
             return  # The bridge that lacks this port has a state of its own.
     yield from _lost_route(view, node, guests)
 
@@ -89,16 +91,18 @@ def _lost_route(view: TimelineIndex, node: str, guests: Sequence[Guest]) -> Iter
             yield Interval(f"node:{node}", "isolated", None, None, defect.facts, unmet.evidence)
             continue
         extent = "remote" if "gateway" in defect.facts or defect.problem == "no_gateway" else "all"
-        affected = _guests_sharing(view, guests, defect)
+        affected = _guests_sharing(view, node, guests, defect)
         yield _as_state("without_route", unmet, defect, extent=extent, clustered=clustered, **affected)
 
 
-def _guests_sharing(view: TimelineIndex, guests: Sequence[Guest], defect: NodeDefect) -> dict[str, str]:
+def _guests_sharing(view: TimelineIndex, node: str, guests: Sequence[Guest], defect: NodeDefect) -> dict[str, str]:
     """Return the `sids` that a defect of the uplink cuts off too, and the guests that it `perhaps` does."""
     running = [guest for guest in guests if listed_status(view, guest) == "running"]
     attached = [guest for guest in running if defect.facts.get("iface") in guest.bridges]
-    if defect.problem in ("no_port", "vlan", "edited_port"):
-        return {"sids": " ".join(guest.sid for guest in attached)}
+    network = network_of(view, node)
+    is_removed = network.listing is not None and defect.facts.get("iface") not in network.live
+    if is_removed or defect.problem in ("no_port", "vlan", "edited_port", "down"):
+        return {"sids": " ".join(guest.sid for guest in attached), "detached": "yes" if is_removed else ""}
     if defect.problem != "silent":
         return {}
     behind = (guest.sid for guest in running if defect.facts["gateway"] in _gateways_of(guest))

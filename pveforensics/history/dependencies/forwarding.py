@@ -35,12 +35,14 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
         if stanza is None or "bridge-ports" not in stanza.options:
             continue
         if network_of(view, node).live_ports(bridge):
+            sids = [sid for sid, _ in devices]
             defect = _check_bridging(view, settings[node], bridge)
         else:
+            sids = [sid for sid, device in devices if _is_only_way_out(view, sid, device)]
             is_gateway = any(stanza.has_address(parse_ip(device.get("gw", ""))) for _, device in devices)
             defect = _check_routing(view, settings[node], stanza, is_gateway=is_gateway)
-        if defect is not None:
-            facts = {**defect.facts, "bridge": bridge, "sids": " ".join(dict(devices))}
+        if defect is not None and sids:
+            facts = {**defect.facts, "bridge": bridge, "sids": " ".join(dict.fromkeys(sids))}
             part = Resource(ResourceKind.FIREWALL, bridge, node)
             user = NodeFunction.FORWARDING.on(node)
             yield Requirement(user, (part,), RequirementPurpose.REACH, defect=replace(defect, facts=facts))
@@ -52,6 +54,12 @@ def _untagged_devices(guest: Guest) -> Iterator[Mapping[str, str]]:
         device = parse_properties(value) if key.startswith("net") and bridge_of(value) else {}
         if "bridge" in device and "tag" not in device:
             yield device
+
+
+def _is_only_way_out(view: TimelineIndex, sid: str, device: Mapping[str, str]) -> bool:
+    """Return whether a guest has its gateway on an internal bridge, or no other bridge with an uplink."""
+    guest = configuration_of_view(view).guests[sid]
+    return "gw" in device or not any(map(network_of(view, guest.node).live_ports, guest.bridges))
 
 
 def _check_bridging(view: TimelineIndex, settings: ListedRow, bridge: str) -> NodeDefect | None:

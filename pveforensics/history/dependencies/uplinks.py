@@ -111,8 +111,9 @@ def _explain_by_stanza(view: TimelineIndex, network: NodeNetwork, stanza: Stanza
         )
     if defect.problem == "no_address" and not stanza.addresses:
         return replace(defect, problem="unconfigured", expected=_named_address(view, network.node))
-    if PHYSICAL_NIC.fullmatch(stanza.name) and not network.find_live(stanza.name):
-        return replace(defect, problem="no_nic", facts={**defect.facts, "spare": spare_nics(network)})
+    nics = network.configured_ports(stanza.name) or [stanza.name]
+    if all(PHYSICAL_NIC.fullmatch(nic) and not network.find_live(nic) for nic in nics):
+        return replace(defect, problem="no_nic", facts={**defect.facts, "port": nics[0], "spare": spare_nics(network)})
     if missing := find_missing_port(network, stanza):
         return missing
     return _with_logged_error(view, network.node, stanza, defect)

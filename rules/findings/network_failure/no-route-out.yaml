@@ -14,7 +14,7 @@ phrases:
     invalid: "the address {route.fields.actual} of {route.fields.iface} is invalid"
     wrong_address: "{route.fields.iface} has the address {route.fields.actual} instead of {route.fields.expected}"
     unconfigured: "{route.fields.file} does not configure its address[[ {route.fields.expected}]]"
-    no_nic: "its NIC {route.fields.iface} does not exist"
+    no_nic: "its NIC {route.fields.port} does not exist"
     vlan: "nothing responds in the VLAN of {route.fields.iface}"
     edited_port: "nothing responds through port {route.fields.port} of {route.fields.iface} after an edit of {route.fields.file}"
     no_port: "bridge {route.fields.iface} has no port in {route.fields.file}"

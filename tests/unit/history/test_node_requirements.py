@@ -163,6 +163,11 @@ FAULTS = {
         "ports are not attached",
         ["pct reboot 200"],
     ),
+    "bridge removed under a running guest": (
+        NO_BRIDGE | containers("ip=dhcp"),
+        "CT 200 (web) became unreachable",
+        ["ifreload -a", "pct reboot 200"],
+    ),
     "dropped replies": (
         packet_filter(hook="output", policy="DROP"),
         "drops the replies",
@@ -238,7 +243,7 @@ FAULTS = {
     "no auto line": (
         NO_BRIDGE | {"etc/network/interfaces": f"auto lo\n{STATIC}"},
         "`auto vmbr0`",
-        ["printf", "ifreload -a", "pct start 200"],
+        ["sed -i '1i auto 'vmbr0", "ifreload -a", "pct start 200"],
     ),
     "disabled networking": (
         NO_BRIDGE | query("unit_properties", unit("networking", "inactive", startup="disabled")),
@@ -509,6 +514,7 @@ UNUSUAL = {
         "10:24:00 pvedaemon[9]: <root@pam> successful auth for user 'ada@pve'",
         REFUSAL.format("root@pam", "user 'root@pam' is disabled"),
     ),
+    "internal second network": nat_bridge("0", "vmbr0") | containers("ip=dhcp\nnet1: name=eth1,bridge=vmbr1"),
     "busy proxy": TIMEOUT,
     "filter admits one workstation": packet_filter(
         ACCEPT_LOOPBACK, {"source": "10.0.0.9/32", "target": "ACCEPT"}, policy="DROP"
