@@ -66,8 +66,8 @@ steps:
     on: "{node}"
     command: pvecm updatecerts --force
   - role: change
-    when: part.fields.problem=edit
-    text: Correct {part.fields.file}, or move it aside as shown here, so that the defaults apply.
+    when: [part.fields.problem=edit|workers, part.fields.file]
+    text: Correct {part.fields.file}, or move it aside as shown here, so that the defaults apply. That also lifts any access restrictions in it.
     on: "{node}"
     command: ["mv --backup=numbered {part.fields.file} /root/", "systemctl daemon-reload"]
   - role: change
@@ -91,14 +91,15 @@ steps:
     on: "{node}"
     command: chmod go+rx {part.fields.file}
   - role: check
-    when: part.fields.problem=response
+    when: part.fields.problem=response|workers
+    unless: part.fields.file
     text: Check the errors of pveproxy.
     on: "{node}"
     command: journalctl -u pveproxy -n 30 --no-pager
     expect: no error that names a file or a setting.
     otherwise: Correct that first. The TLS settings are in /etc/default/pveproxy.
   - role: change
-    when: part.fields.problem=certificate|key|listen|no_directory|not_writable|not_searchable|response
+    when: part.fields.problem=certificate|key|listen|no_directory|not_writable|not_searchable|response|workers
     unless: part.fields.startable
     text: Restart pveproxy.
     on: "{node}"
@@ -106,7 +107,7 @@ steps:
 
   - {include: start-unblocked-units}
   - role: verify
-    when: part.fields.problem=certificate|key|listen|no_directory|not_writable|not_searchable|response
+    when: part.fields.problem=certificate|key|listen|no_directory|not_writable|not_searchable|response|workers
     text: Verify that the web interface accepts connections.
     on: "{node}"
     command: curl -sSfk -m 20 -o /dev/null https://localhost:8006/

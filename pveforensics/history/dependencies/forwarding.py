@@ -1,6 +1,6 @@
 """Whether the kernel of a node passes on the traffic of its guests: bridged, routed or with NAT."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -34,18 +34,25 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
         stanza = network_of(view, node).stanzas.get(bridge)
         if stanza is None or "bridge-ports" not in stanza.options:
             continue
-        if network_of(view, node).live_ports(bridge):
-            sids = [sid for sid, _ in devices]
-            defect = _check_bridging(view, settings[node], bridge)
-        else:
-            sids = [sid for sid, device in devices if _is_only_way_out(view, sid, device)]
-            is_gateway = any(stanza.has_address(parse_ip(device.get("gw", ""))) for _, device in devices)
-            defect = _check_routing(view, settings[node], stanza, is_gateway=is_gateway)
-        if defect is not None and sids:
-            facts = {**defect.facts, "bridge": bridge, "sids": " ".join(dict.fromkeys(sids))}
+        if defect := _check_forwarding(view, settings[node], stanza, devices):
             part = Resource(ResourceKind.FIREWALL, bridge, node)
-            user = NodeFunction.FORWARDING.on(node)
-            yield Requirement(user, (part,), RequirementPurpose.REACH, defect=replace(defect, facts=facts))
+            yield Requirement(NodeFunction.FORWARDING.on(node), (part,), RequirementPurpose.REACH, defect=defect)
+
+
+def _check_forwarding(
+    view: TimelineIndex, settings: ListedRow, bridge: Stanza, devices: Sequence[tuple[str, Mapping[str, str]]]
+) -> NodeDefect | None:
+    """Return why the traffic of these network devices is not forwarded, with the guests that depend on them."""
+    if network_of(view, settings.source.node).live_ports(bridge.name):
+        sids = [sid for sid, _ in devices]
+        defect = _check_bridging(view, settings, bridge.name)
+    else:
+        sids = [sid for sid, device in devices if _is_only_way_out(view, sid, device)]
+        is_gateway = any(bridge.has_address(parse_ip(device.get("gw", ""))) for _, device in devices)
+        defect = _check_routing(view, settings, bridge, is_gateway=is_gateway)
+    if defect is None or not sids:
+        return None
+    return replace(defect, facts={**defect.facts, "bridge": bridge.name, "sids": " ".join(dict.fromkeys(sids))})
 
 
 def _untagged_devices(guest: Guest) -> Iterator[Mapping[str, str]]:

@@ -3,17 +3,20 @@
 from collections.abc import Iterator, Mapping
 
 from pveforensics.history.cluster_config.interfaces import network_of, parse_ip
+from pveforensics.history.dependencies.listings import last_change_of
 from pveforensics.history.dependencies.node_defects import NodeDefect, epoch_time, last_boot_start, newest_rows
 from pveforensics.history.dependencies.packages import find_damaged_script
 from pveforensics.history.dependencies.service_table import PROXY, PROXY_DEFAULTS, SERVICES, Service
 from pveforensics.history.dependencies.units import listed_service
-from pveforensics.history.dependencies.web_clients import last_web_clients
+from pveforensics.history.dependencies.web_clients import is_unused_since_edit, last_web_clients
+from pveforensics.history.evidence import whole_number
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Interval
+from pveforensics.model import Evidence, Interval
 from pveforensics.model.dependencies import DefectKind
 from pveforensics.timebase import MINUTE, Instant
 
 _UNUSABLE = ("missing", "empty", "invalid")
+_FEWEST_WORKER_EXITS = 10  # A restart ends only three workers.
 _LOG_DIRECTORY = "/var/log/pveproxy"
 _WRITTEN_PATHS = (_LOG_DIRECTORY, f"{_LOG_DIRECTORY}/access.log", "/run/lock/pveproxy.lck", "/run/pveproxy")
 
@@ -50,7 +53,16 @@ def find_bad_response(view: TimelineIndex, node: str) -> NodeDefect | None:
         error = f"HTTP status {row['status']}" if row["status"].startswith("5") else _CURL_ERRORS.get(row["exit"])
         if error:
             return NodeDefect(DefectKind.FAILED, "HTTP status 200", error, evidence=lines, problem="response")
+        if whole_number(row["worker_exits"]) >= _FEWEST_WORKER_EXITS:
+            return _dying_workers(view, node, lines)
     return None
+
+
+def _dying_workers(view: TimelineIndex, node: str, lines: tuple[Evidence, ...]) -> NodeDefect:
+    """Return workers that exit as they start. Only they load the TLS settings, so the unit stays active."""
+    is_edited = is_unused_since_edit(view, node, last_change_of(view, node, PROXY_DEFAULTS[1:]))
+    facts = {"file": PROXY_DEFAULTS} if is_edited else {}
+    return NodeDefect(DefectKind.FAILED, evidence=lines, problem="workers", facts=facts)
 
 
 def _settings_of(view: TimelineIndex, node: str) -> Mapping[str, str]:

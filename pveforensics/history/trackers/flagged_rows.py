@@ -105,11 +105,11 @@ def _container_of(unit: str) -> str:
     return instance if template == "pve-container" else ""
 
 
-def _is_stopped_daemon(row: Mapping[str, str]) -> bool:
+def _is_stopped_daemon(view: TimelineIndex, node: str, row: Mapping[str, str]) -> bool:
     """Return whether an essential unit is inactive, and is not merely waiting for its start."""
-    return (
-        row["active"] == "inactive" and "job" not in row and unit_of(row["unit"]) in units_with(ServiceRole.ESSENTIAL)
-    )
+    unit = unit_of(row["unit"])
+    is_stopped = row["active"] == "inactive" and "job" not in row
+    return is_stopped and unit in units_with(ServiceRole.ESSENTIAL) and not is_retired(view, node, unit)
 
 
 def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
@@ -121,7 +121,7 @@ def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
     dumps = view.snapshots_of(node, "unit_status")
     newest = {row["unit"]: (dump, row) for dump in dumps for row in dump.rows if row["active"]}
     for name, (dump, row) in newest.items():
-        is_stopped = _is_stopped_daemon(row) and not is_retired(view, node, unit_of(name))
+        is_stopped = _is_stopped_daemon(view, node, row)
         if is_stopped and unit_of(name) == "pve-cluster" and row.get("since"):
             continue  # This has a state of its own, `stopped`.
         is_other_failure = row["active"] == "failed" and not unit_of(name) and name != "corosync.service"

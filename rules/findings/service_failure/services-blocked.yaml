@@ -29,6 +29,7 @@ phrases:
     not_writable: "pveproxy (user www-data) cannot write to {part.fields.file}"
     not_searchable: "pveproxy (user www-data) cannot enter {part.fields.file}, which has mode {part.fields.actual}"
     response: "pveproxy responds with {part.fields.actual}"
+    workers: "the workers of pveproxy keep exiting[[ after an edit of {part.fields.file}]]"
     edit: "{part.fields.unit} has failed to start since {part.fields.file} was edited"
     sshd_config: "line {part.fields.number} of {part.fields.file} is invalid"
     host_keys: "the host keys in {part.fields.file} are {part.fields.actual}"

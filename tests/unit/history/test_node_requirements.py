@@ -168,6 +168,13 @@ FAULTS = {
         "CT 200 (web) became unreachable",
         ["ifreload -a", "pct reboot 200"],
     ),
+    "invalid cipher list": (
+        query("web_response", {"page": "/", "status": "000", "exit": 28, "worker_exits": 36})
+        | LOCAL_CLIENTS
+        | {"etc/default/pveproxy": f"{EDITED}CIPHERS=bogus\n"},
+        "keep exiting after an edit of /etc/default/pveproxy",
+        ["/etc/default/pveproxy /root/", "restart pveproxy"],
+    ),
     "dropped replies": (
         packet_filter(hook="output", policy="DROP"),
         "drops the replies",

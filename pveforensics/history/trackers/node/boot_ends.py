@@ -70,6 +70,7 @@ def _find_shutdown_marks(view: TimelineIndex, life: NodeLife, end: Instant) -> S
     if life.opening.last is not None and life.opening.last.us < end.us:
         first = max(first, life.opening.last.us)
     near = view.events_between(life.node, max(first, end.us - REQUEST_US), end.us + SECOND, *CLEAN)
+    near = [(at, event) for at, event in near if event.kind != DAEMON_STOP or not _was_collected_after(view, life, at)]
     timely = ((at, event) for at, event in near if event.kind in _REQUESTS or end.us - at.us <= 10 * MINUTE)
     return [(at, event) for at, event in timely if _indicates_node_shutdown(view, life, at, event)]
 
@@ -100,7 +101,7 @@ def _indicates_node_shutdown(view: TimelineIndex, life: NodeLife, at: Instant, e
         case "service.daemon_stop":
             # An upgrade also restarts daemons, and only those of Proxmox VE reliably log their start.
             is_conclusive = fields.get("what", "").startswith(("closing", "stopped", "shutdown")) or is_at_end
-            return is_conclusive and _stays_stopped(view, life, at, event) and not _was_collected_after(view, life, at)
+            return is_conclusive and _stays_stopped(view, life, at, event)
     return True
 
 

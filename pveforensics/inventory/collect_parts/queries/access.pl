@@ -109,6 +109,10 @@ sub query_web_clients {
     row(network => $_, requests => $requests{$_}, last => epoch_of($newest{$_})) for sort keys %requests;
 }
 
+sub recent_worker_exits {
+    return scalar grep { /^worker \d+ finished/ } try_command(qw(journalctl --identifier=pveproxy --since=-1min --lines=500 --output=cat));
+}
+
 # A unit can be active while none of its workers serves a page. This asks only the node's own pveproxy, and does not log in.
 sub query_web_response {
     return if !grep { /\s(?:\*|0\.0\.0\.0|127\.0\.0\.1):8006\s.*"pveproxy/ } command(qw(ss -H -tlnp));
@@ -116,7 +120,7 @@ sub query_web_response {
     for my $page ('/api2/json/access/domains', '/') {
         my ($status) = try_command('curl', @options, '--write-out', '%{http_code}', "https://127.0.0.1:8006$page");
         my $exit_code = $? >> 8;
-        row(page => $page, status => $status, exit => $exit_code);
+        row(page => $page, status => $status, exit => $exit_code, worker_exits => $exit_code ? recent_worker_exits() : '');
         last if $exit_code;
     }
 }
