@@ -70,7 +70,7 @@ _CUT_OFF = ("network_failure", "quorum_loss", "node_lost")
 """While such a failure lasts, its sentence is the state of its nodes. They may be running, but hardly online."""
 
 _IMPAIR_RUNNING_GUESTS = ("storage_failure", "network_failure")
-_SUSPENSIONS = ("ha-left-disarmed", "node-left-in-maintenance", "node-closed-to-transfers")
+_SUSPENSIONS = ("ha-left-disarmed", "node-left-in-maintenance", "node-closed-to-transfers", "replication-switched-off")
 _NEVER_STOPPED = ("on_storage", "spared")
 _NO_RECOVERY = "A recovery could not be confirmed."
 _NO_FULL_RECOVERY = "A full recovery could not be confirmed."
@@ -110,16 +110,16 @@ def write_brief_status(
     # The heading of the status already says that the recovery is not confirmed.
     doubt = [sentence for sentence in doubt if sentence not in (_NO_RECOVERY, _NO_FULL_RECOVERY)]
     otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
-    leftovers = _describe_leftovers(index, stated) if status is Status.RECOVERED else ()
+    leftovers = _describe_leftovers(index, status, stated)
     return " ".join((*bad, *doubt, *good, *leftovers, *unknown)) or otherwise
 
 
-def _describe_leftovers(index: CaseIndex, stated: StatedFacts) -> Iterator[str]:
+def _describe_leftovers(index: CaseIndex, status: Status, stated: StatedFacts) -> Iterator[str]:
     """Yield the cluster functions that are still suspended. A recovery alone would read as if all of them worked."""
-    for rule in _SUSPENSIONS:
+    for rule in _SUSPENSIONS if status is Status.RECOVERED else ():
         risks = [risk for risk in index.findings_of_rules((rule,)) if risk.id not in stated.findings]
-        if risks and (clause := write_clause(risks, "present", index.count_nodes())):
-            yield as_sentence(clause)
+        if risks:
+            yield as_sentence(write_clause(risks, "present", index.count_nodes()) or title_of(risks[0]))
 
 
 def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: StatedFacts) -> tuple[list[str], AtEnd]:

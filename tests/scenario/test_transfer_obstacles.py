@@ -6,6 +6,9 @@ import re
 import pytest
 from edited_cluster import FAULT, EditedCluster
 
+from pveforensics.case.document import make_document
+from pveforensics.report.terminal import terminal_answer
+
 SSH_ERROR = "root@192.0.2.13: Permission denied (publickey,password)."
 REFUSAL = "ssh: connect to host 192.0.2.13 port 22: Connection refused"
 TIMEOUT = "ssh: connect to host 192.0.2.13 port 22: Connection timed out"
@@ -121,3 +124,13 @@ def test_a_network_with_two_addresses_of_a_node_is_unusable():
 
     assert "has several addresses on gamma" in headline
     assert "--delete migration" in commands
+
+
+def test_a_recovered_outage_does_not_hide_a_node_that_cannot_receive_guests():
+    cluster = cluster_with("missing", "Host key verification failed.")
+    cluster.say("beta", FAULT, "systemd", "pvestatd.service: Main process exited, code=killed, status=11/SEGV")
+    cluster.say("beta", FAULT + 300, "systemd", "Started pvestatd.service - PVE Status Daemon.")
+
+    screen = " ".join(terminal_answer(make_document(cluster.analyze())).split())
+
+    assert re.search("Recovered.*gamma cannot receive guests", screen)
