@@ -12,7 +12,7 @@ course: event
 impact: {effect: down, text: "HA could not start it"}
 criticality: high
 severity_reason: "a guest that HA should keep running did not start"
-confidence: 0.9
+confidence: 0.95
 per: node
 merge: {within: 15m, on: any}
 find:
@@ -42,6 +42,7 @@ diagnose:
     on: "{fail.node}"
     command: "pvenode task list --errors 1 --vmid {vmid} --limit 10"
     expect: "the list includes the failed start. Run `pvenode task log` with its UPID to see the error."
+    where: {task.fields.reason: ""}
 avoid:
   - while: down
     text: "Do not copy or move the disks of {guests} while HA is still trying to start it"

@@ -22,7 +22,7 @@ criticality_when:
   - {to: high, because: "the job failed more than three times", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", count: {above: 3}}, on: same}}
 confidence: 0.95
 per: node
-merge: 1h
+merge: {within: 1h, by: [cause, recovered]}
 find:
   - {as: job, state: job.failed, where: {cause: [no_quorum, unreachable, command_failed, clock, location, configuration, busy, stated, unknown, target_stopped]}, on: same}
 jobs: "{job.fields.jobid}"

@@ -22,7 +22,7 @@ criticality_when:
   - {to: high, because: "the job failed more than three times", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", count: {above: 3}}, on: same}}
 confidence: 0.95
 per: node
-merge: 1h
+merge: {within: 1h, by: [cause, recovered]}
 find:
   - {as: job, state: job.failed, where: {cause: target_full}, on: same}
   # The source can run out of space too, when it takes the snapshot. Only a failed receive points to the target.

@@ -21,7 +21,7 @@ criticality_when:
   - {to: high, because: "the job failed more than three times", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", count: {above: 3}}, on: same}}
 confidence: 0.95
 per: node
-merge: 1h
+merge: {within: 1h, by: [cause, recovered]}
 find:
   - {as: job, state: job.failed, where: {cause: ssh_key}, on: same}
   - {as: migration, state: task.failed, where: {how: migration, target: "{job.fields.peer}", reason: {contains: [host key, publickey]}}, on: any, between: [job.start - 15m, job.start + 15m], optional: true}
