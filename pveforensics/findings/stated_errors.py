@@ -42,7 +42,7 @@ def find_stated_error(rule: Rule, draft: FindingDraft, values: Mapping[str, str]
     if rule.error is None:
         return StatedError()
     members = draft.members[:_MEMBERS_COMPARED] or (draft,)
-    errors = [_error_of(rule.error, member, values) for member in members]
+    errors = _without_differing_nodes([_error_of(rule.error, member, values) for member in members])
     stated = [error for error in errors if error.text]
     if not stated:
         return StatedError()
@@ -54,6 +54,16 @@ def find_stated_error(rule: Rule, draft: FindingDraft, values: Mapping[str, str]
     is_of_one_guest = has_several_guests and not stated[0].text.startswith("Backup job failed")
     error = stated[0] if is_shared and not is_of_one_guest else replace(stated[0], because="")
     return error if _is_stated_for_all_guests(error.text, members, errors) else replace(error, text="")
+
+
+def _without_differing_nodes(errors: list[StatedError]) -> list[StatedError]:
+    """Return the errors. If several nodes reported the very same one, its explanation names none of them."""
+    known = errors[0].known
+    is_same_everywhere = len({error.text for error in errors}) == 1 and len({error.said_by for error in errors}) > 1
+    if known is None or not is_same_everywhere:
+        return errors
+    anywhere = (replace(error, values={**error.values, "elsewhere": ""}) for error in errors)
+    return [replace(error, because=_words_of(error).fill(known.meaning.because)) for error in anywhere]
 
 
 def _may_have_other_errors(backup: FindingDraft) -> bool:

@@ -202,9 +202,7 @@ def count_outages_in_headline(
     if not is_countable or lead is not outages[-1] or index.ongoing or is_grave:
         return ()
     span_us = lead.start_us - outages[0].start_us
-    # The impact below the headline is that of the worst outage, so the headline must show that there were several.
-    is_outranked = max(outages, key=_harm).rating.level.rank > max(lead.rating.level.rank, ImpactLevel.MINOR.rank)
-    if (span_us < DAY and not is_outranked) or doubt_about(lead.view.head):
+    if (span_us < DAY and not _is_outranked(lead, outages)) or doubt_about(lead.view.head):
         return ()
     count = Phrase(f"{len(outages)} outages in {_period_words(span_us)}.", strong=True)
     if omitted := _count_omitted(outages):  # The period of those is unknown.
@@ -215,6 +213,12 @@ def count_outages_in_headline(
     opening = Phrase(introduction + in_mid_sentence(first.text, index.nodes))
     headline = (count, opening, *(Phrase(part.text, quiet=part.quiet) for part in rest))
     return headline if count_headline_words(headline) <= MOST_WORDS else ()
+
+
+def _is_outranked(lead: AssessedIncident, outages: Sequence[AssessedIncident]) -> bool:
+    """Return whether an earlier outage of the day is worth the words that the stated reason of the newest would need."""
+    is_worse = max(outages, key=_harm).rating.level.rank > max(lead.rating.level.rank, ImpactLevel.MINOR.rank)
+    return is_worse and not lead.view.head.headline.because
 
 
 def count_times(repeats: Sequence[AssessedIncident]) -> str:

@@ -16,6 +16,8 @@ sentences:
       - "{start_failed.at}, HA failed to start {guests} on {start_failed}[[ with the error {start_error}]]."
     link: failed
   - role: effect
+    text: "HA then relocated the guest to {retry_failed}, where the last start failed {retry_failed.at}."
+  - role: effect
     text: "{gave_up.at}, HA put the guest into the error state, in which it makes no further attempt."
     link: error state
 examples:

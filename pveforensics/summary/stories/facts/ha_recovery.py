@@ -14,6 +14,7 @@ FACTS = {
     "target": "The node to which HA moved the guest.",
     "start_failed": "The node and the time of the first failed start.",
     "start_error": "The error of that start in quotation marks.",
+    "retry_failed": "The other node on which HA last tried in vain, with the time of that failure.",
     "local_storage": "The storage of a disk that the configuration shows to be unavailable on other nodes.",
     "replica_nodes": "The other nodes that have a replica of the guest's disks.",
     "gave_up": "The time at which HA put the guest into the error state.",
@@ -64,8 +65,10 @@ def _find_first_start(context: StoryContext, guest: str, start: Instant) -> Stor
     if not ends:
         return {}
     at, first = min(ends, key=lambda dated: dated[0])
+    retried, last = max(ends, key=lambda dated: dated[0])
     error = first.fields.get("reason")
     return {
+        "retry_failed": StoryFact(last.node, last.evidence, retried) if last.node != first.node else None,
         "start_failed": StoryFact(first.node, first.evidence, at, failures),
         "start_error": quote_error(error, QUOTED_WORDS) if error else None,
     }
