@@ -245,7 +245,7 @@ states:
 
   need:
     unreached: {fields: user needs purpose chain defect expected actual, shown_by: ip_addresses}
-    unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar option refers_to indirect storage mount mapping file file_line candidate new_option new_value removes, shown_by: guest_config}
+    unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar option refers_to indirect storage mount mapping file file_line candidate new_value removes, shown_by: guest_config}
 
   storage:
     offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up guest_io lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
@@ -310,7 +310,7 @@ states:
 
   task:
     breaks_off: {}
-    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved pending same_error failed_part ordinary full_storage blocked_by hook_status hook argument option, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved pending same_error failed_part ordinary full_storage blocked_by hook_status hook argument option unparsed sync_step problem, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

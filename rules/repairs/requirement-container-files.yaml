@@ -6,8 +6,8 @@ answers: guest-start-failed
 stage: guests
 goal: Repair the disk `{need.fields.option}` of {label}.
 cautions:
-  - text: Do not restore a backup over {guest}, because its disk has the newest data.
-    when: need.fields.problem=damaged|damaged_volume|truncated|missing
+  - text: Do not restore a backup over {guest}, because its disk may have the newest data.
+    when: need.fields.problem=damaged|damaged_volume|truncated|missing|no_system
 steps:
   - role: check
     text: Check that the storage works and has free space.
@@ -51,6 +51,9 @@ steps:
   - role: change
     text: Copy {need.fields.expected} again if its transfer was interrupted. If the image was shrunk, extend a copy to the former size, and run `e2fsck -f` on that. Otherwise, restore the last backup under a new ID.
     when: need.fields.problem=truncated
+  - role: change
+    text: Check that the disk or dataset of {need.fields.expected} is mounted, and that `rootfs` names the right volume. If the files were deleted, restore the last backup under a new ID.
+    when: need.fields.problem=no_system
   - role: change
     text: Mount the files of the container.
     when: need.fields.thing=guest_file

@@ -1,7 +1,7 @@
 id: requirement-disk
 rules: requirement-unmet
 when: need.fields.thing=volume
-unless: need.fields.role=dormant
+unless: [need.fields.role=dormant, need.fields.option=vmstate]
 subject: "{guest} {need.fields.option} {need.fields.resource}"
 stage: guests
 starts: included

@@ -6,7 +6,7 @@ answers: guest-start-failed
 stage: guests
 goal: Correct the setting `{need.fields.option}` of {label}.
 goal_many: Correct the settings that keep the guests from starting.
-table: {Guest: guest, Node: node, Option: need.fields.new_option, New value: need.fields.new_value}
+table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fields.new_value}
 cautions:
   - text: If the hook provides or guards data that {every_guest} needs, fix it instead. `pct start {vmid} --debug` shows its error.
     when: need.fields.problem=script_fails
@@ -23,23 +23,28 @@ steps:
     text: Set a value with which {every_guest} can start.
     when: need.fields.new_value
     on: "{node}"
-    command: "{tool} set {vmid} --{need.fields.new_option} {need.fields.new_value}"
+    command: "{tool} set {vmid} --{need.fields.option} {need.fields.new_value}"
   - role: change
-    text: Remove the setting. If {every_guest} needs it, add it again later with a corrected value.
+    text: Remove the setting. If it is needed, add it again later with a corrected value.
     when: [need.fields.removes, is_vm]
     on: "{node}"
     command: qm set {vmid} --delete {need.fields.option}
   # `pct set` accepts neither raw LXC keys nor `unprivileged`. The expression changes nothing if the line has moved.
   - role: change
-    text: Remove the line. If {every_guest} needs it, add it again later with a corrected value.
+    text: Remove the line. If it is needed, add it again later with a corrected value.
     when: need.fields.removes
     unless: is_vm
     on: "{node}"
     command: sed -i {need.fields.removes} /etc/pve/lxc/{vmid}.conf
   - role: change
     text: Correct or remove `{need.fields.option}` in line {need.fields.file_line} of /etc/pve/{config_dir}/{vmid}.conf, as the error indicates.
-    unless: [need.fields.removes, need.fields.new_value]
+    unless: [need.fields.removes, need.fields.new_value, need.fields.option=vmstate]
+  - role: change
+    text: Undo any change to the hardware of {guest} since its hibernation. Otherwise, run `qm unlock {vmid}` and `qm set {vmid} --delete vmstate`, which discards its unsaved work like a power loss.
+    when: need.fields.option=vmstate
 afterward:
+  - text: Enable NUMA in the processor settings before you restore the setting.
+    when: need.fields.problem=needs_numa
   - text: Proxmox VE does not set up the network of an unmanaged container. Set `ostype` to its real distribution, or restore {need.fields.actual} in it.
     when: need.fields.problem=wrong_distribution
 examples:

@@ -10,6 +10,7 @@ from pveforensics.history.backups.runs import runs_of_node
 from pveforensics.history.by_node import first_lines, remembered
 from pveforensics.history.cluster_config import Configuration, Guest
 from pveforensics.history.copies_of_etc_pve import written_files
+from pveforensics.history.dependencies.build import dependencies_of_view
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.task_ends import killed_at, why_ended
@@ -22,6 +23,7 @@ from pveforensics.history.trackers.guest.tasks import (
     when_overtaken,
 )
 from pveforensics.model import Evidence, Interval, Snapshot
+from pveforensics.model.dependencies import DefectKind, ResourceKind
 from pveforensics.timebase import FOREVER_US, HOUR, Instant, Meaning
 
 MIGRATED_AWAY = "migrated_away"
@@ -66,7 +68,7 @@ def locked_guests(view: TimelineIndex, configuration: Configuration, _: Sequence
         if guest.lock != "suspended":
             yield _lock_interval(view, configuration, guest, _holder(view, guest))
         # A `suspended` lock is normal for a hibernated guest, as long as its saved memory exists.
-        elif not _may_have_memory_image(configuration, guest):
+        elif not _may_have_memory_image(view, configuration, guest):
             yield _lock_interval(view, configuration, guest, _LockHolder("no", "image_gone"))
 
 
@@ -83,8 +85,12 @@ def incomplete_snapshots(
             yield Interval(subject, "incomplete_snapshot", None, None, fields, (line,))
 
 
-def _may_have_memory_image(configuration: Configuration, guest: Guest) -> bool:
-    """Return whether the guest's configuration names saved memory that no dataset list shows to be missing."""
+def _may_have_memory_image(view: TimelineIndex, configuration: Configuration, guest: Guest) -> bool:
+    """Return whether the guest's configuration names saved memory that no listing shows to be missing."""
+    dependencies = dependencies_of_view(view)
+    for unmet in dependencies.unmet(dependencies.guest(guest.sid)):
+        if (unmet.key, unmet.resource.kind, unmet.defect.kind) == ("vmstate", ResourceKind.VOLUME, DefectKind.MISSING):
+            return False
     return any(configuration.holds(guest.node, disk) is not False for disk in guest.disks if disk.kind == "vmstate")
 
 

@@ -17,8 +17,6 @@ class Correction(NamedTuple):
 
     candidate: str = ""
     new_value: str = ""
-    option: str = ""
-    """The option that gets the value, if it is not the one with the unmet requirement."""
     removes: bool = False
 
 

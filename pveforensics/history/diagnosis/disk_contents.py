@@ -38,6 +38,7 @@ def find_unusable_disks(view: TimelineIndex, guest: Guest, error: TaskError) -> 
         row = listed.get(f"{guest.vmid}/{disk.key}")
         if row is not None:
             yield from _faults_of_file_system(guest, disk, row, error)
+            yield from _empty_root(guest, disk, row, error)
             yield from _faults_of_root(guest, disk, row, error)
 
 
@@ -84,6 +85,13 @@ def _faults_of_file_system(guest: Guest, disk: Disk, row: ListedRow, error: Task
         kind = DefectKind.INSUFFICIENT
     if kind is not None:
         yield _fault_of_disk(guest, disk, ResourceKind.FILE_SYSTEM, row.defect(kind, row["path"]))
+
+
+def _empty_root(guest: Guest, disk: Disk, row: ListedRow, error: TaskError) -> Iterator[Obstacle]:
+    """Yield a root file system without an init system and without /etc, whose owner the row would have."""
+    is_empty = row["init"] == "missing" and not row["uid"]
+    if is_empty and "entrypoint" not in guest.options and not is_specific(error.reason):
+        yield _fault_of_disk(guest, disk, ResourceKind.FILE_SYSTEM, row.defect(DefectKind.MISSING, row["path"]))
 
 
 def _faults_of_root(guest: Guest, disk: Disk, row: ListedRow, error: TaskError) -> Iterator[Obstacle]:

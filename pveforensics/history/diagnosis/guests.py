@@ -88,7 +88,6 @@ def _requirement(view: TimelineIndex, guest: Guest, obstacle: Obstacle) -> Inter
     unmet = obstacle.unmet
     correction = obstacle.correction or find_correction(guest, unmet)
     details = {"guest": guest.sid, "candidate": correction.candidate, "new_value": correction.new_value}
-    details["new_option"] = correction.option or unmet.key
     if correction.removes and (line := unmet.chain[0].evidence):
         details["removes"] = f"{line.line}{{/^{unmet.key}/d}}"  # This is an expression for sed.
     # A guest that HA took away from its disks has findings and repairs that know where its data is.
@@ -147,14 +146,18 @@ def _pause(view: TimelineIndex, symptom: GuestSymptom, cause: str) -> Interval:
 
 
 def mark_blocked_tasks(intervals: Sequence[Interval], diagnosed: Sequence[Interval]) -> list[Interval]:
-    """Give each failed start the resource that explains it, so that only failures with one cause are merged."""
+    """Give each failed start its resource and problem, so that only failures with one cause are merged."""
     blocked = {state.fields["guest"]: state for state in diagnosed if state.state == "unstarted"}
+
+    causes = (state.fields for state in diagnosed if state.fields.get("role") == ObstacleRole.CAUSE)
+    problems = {cause.get("guest"): cause["problem"] for cause in causes}
 
     def mark(task: Interval) -> Interval:
         unstarted = blocked.get(task.fields.get("guest", ""))
         failed = task.end or task.start
         if unstarted is None or (failed and unstarted.start and failed < unstarted.start):
             return task
-        return replace(task, fields={**task.fields, "blocked_by": unstarted.fields["blocked_by"]})
+        problem = problems.get(task.fields["guest"]) or TaskError.of_task(task).own_problem
+        return replace(task, fields={**task.fields, "blocked_by": unstarted.fields["blocked_by"], "problem": problem})
 
     return [mark(state) if state.fields.get("how") == "start" else state for state in intervals]

@@ -20,6 +20,10 @@ from pveforensics.rulepack.reasons import is_specific, is_vague
 
 _SCRIPT_NOT_RUN = ("126", "127")
 """A shell exits with these if it cannot run a program. The hook of Proxmox VE itself can fail with any other status."""
+_RUNNING_INIT = "7"
+"""LXC executes the init system in this step, and the task log does not say why that failed."""
+_REMOVABLE_KEYS = ("args", "lxc.hook.", "lxc.mount.auto", "lxc.prlimit.")
+"""Other raw keys, such as an ID map or dropped capabilities, protect the data of a container or its host."""
 
 
 class _SettingRefusal(Struct, frozen=True, forbid_unknown_fields=True):
@@ -27,9 +31,10 @@ class _SettingRefusal(Struct, frozen=True, forbid_unknown_fields=True):
 
     error: str
     option: str
+    source: str
+    examples: list[dict[str, str]]
     value: str = "^.+"
     becomes: str | None = None
-    needs: tuple[str, str] | None = None
     problem: str = ""
 
 
@@ -37,6 +42,12 @@ class _GuestSetting(NamedTuple):
     key: str
     value: str
     line: Evidence | None
+
+
+class _Suspect(NamedTuple):
+    key: str = ""
+    basis: str = "stated"
+    problem: str = ""
 
 
 @functools.cache
@@ -50,22 +61,20 @@ def find_rejected_settings(guest: Guest, error: TaskError) -> Iterator[Obstacle]
     options = (key for key in guest.options if not key.startswith("lxc."))
     settings += (_GuestSetting(key, guest.options[key], guest.lines.get(key)) for key in options)
     for refusal in _refusals():
-        if re.search(refusal.error, error.reason) and not _is_resolved(guest, refusal):
-            fitting = [setting for setting in settings if _fits(refusal, setting)]
+        if found := re.search(refusal.error, error.reason):
+            name = found.groupdict().get("name", "")
+            fitting = [setting for setting in settings if _fits(refusal, setting, name)]
             if setting := _single_out(fitting, error):
                 yield _rejection(guest, setting, error, _correct(refusal, setting), refusal.problem)
-    key, basis = _named_option(guest, error)
+    key, basis, problem = _named_option(guest, error)
     if setting := _single_out([setting for setting in settings if setting.key == key], error):
-        correction = Correction(removes=key.startswith(("lxc.", "args")))
-        problem = "script_fails" if key.startswith("lxc.hook.") else ""
+        correction = Correction(removes=key.startswith(_REMOVABLE_KEYS))
         yield replace(_rejection(guest, setting, error, correction, problem), basis=basis)
 
 
-def _is_resolved(guest: Guest, refusal: _SettingRefusal) -> bool:
-    return refusal.needs is not None and refusal.needs in guest.options.items()
-
-
-def _fits(refusal: _SettingRefusal, setting: _GuestSetting) -> bool:
+def _fits(refusal: _SettingRefusal, setting: _GuestSetting, name: str) -> bool:
+    if name not in f"{setting.key}: {setting.value}":
+        return False
     return bool(re.fullmatch(refusal.option, setting.key) and re.search(refusal.value, setting.value))
 
 
@@ -77,23 +86,28 @@ def _single_out(settings: Sequence[_GuestSetting], error: TaskError) -> _GuestSe
     return next((found[0] for found in (settings, by_value, by_word) if len(found) == 1), None)
 
 
-def _named_option(guest: Guest, error: TaskError) -> tuple[str, str]:
-    """Return the key that an error without a known meaning points to, and the basis of that."""
+def _named_option(guest: Guest, error: TaskError) -> _Suspect:
+    """Return the option that an error without a known meaning points to."""
+    if error.unparsed and error.is_about_syntax:
+        return _Suspect(error.unparsed, problem="invalid")
     if error.argument and not error.option:  # The arguments that Proxmox VE generates rarely fail.
-        return "args", "suspected"
+        return _Suspect("args", "suspected")
     is_about_disk = any(disk.key == error.option for disk in guest.disks)
     if is_specific(error.reason) or is_about_disk:
-        return "", ""
-    if error.option:
-        return error.option, "stated"
-    if error.hook == "pre-start" and error.hook_status not in _SCRIPT_NOT_RUN:
-        return "lxc.hook.pre-start", "suspected"
-    return f"lxc.hook.{error.hook}", "stated"
+        return _Suspect()
+    return _Suspect(error.option) if error.option else _failed_command(guest, error)
+
+
+def _failed_command(guest: Guest, error: TaskError) -> _Suspect:
+    """Return the option of a container with the hook or the init system that LXC could not run."""
+    if error.sync_step == _RUNNING_INIT and not error.hook:
+        key = "lxc.init.cmd" if "lxc.init.cmd" in guest.options else "entrypoint"
+        return _Suspect(key, "suspected", "no_program")
+    may_be_built_in = error.hook == "pre-start" and error.hook_status not in _SCRIPT_NOT_RUN
+    return _Suspect(f"lxc.hook.{error.hook}", "suspected" if may_be_built_in else "stated", "script_fails")
 
 
 def _correct(refusal: _SettingRefusal, setting: _GuestSetting) -> Correction:
-    if refusal.needs is not None:
-        return Correction(option=refusal.needs[0], new_value=refusal.needs[1])
     if refusal.becomes is None:
         return Correction()
     value = ",".join(filter(None, re.sub(refusal.value, refusal.becomes, setting.value).split(",")))

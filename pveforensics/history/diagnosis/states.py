@@ -20,6 +20,7 @@ _SPECIFIC_PROBLEMS = {
     (ResourceKind.IMAGE, DefectKind.MISMATCH): "wrong_format",
     (ResourceKind.IMAGE, DefectKind.MISSING): "no_backing_file",
     (ResourceKind.FILE_SYSTEM, DefectKind.INSUFFICIENT): "no_space",
+    (ResourceKind.FILE_SYSTEM, DefectKind.MISSING): "no_system",
     (ResourceKind.SETTING, DefectKind.MISSING): "wrong_distribution",
     (ResourceKind.SETTING, DefectKind.MISMATCH): "wrong_owner",
 }

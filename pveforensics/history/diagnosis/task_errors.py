@@ -8,6 +8,7 @@ from pveforensics.model import Evidence, Interval
 from pveforensics.model.dependencies import WRITE_DEFECTS, DefectKind, Resource, ResourceKind, UnmetRequirement
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error
+from pveforensics.sources.documents.dumps.failed_starts import START_DETAILS
 
 _HINTS = read_table(__file__, "error_hints.toml")
 
@@ -24,11 +25,13 @@ class TaskError(Struct, frozen=True):
     hook: str = ""
     argument: str = ""
     option: str = ""
+    unparsed: str = ""
+    sync_step: str = ""
 
     @classmethod
     def of_task(cls, task: Interval) -> "TaskError":
         """Return the error of a `task.failed` state."""
-        details = {name: task.fields.get(name, "") for name in ("hook_status", "hook", "argument", "option")}
+        details = {name: task.fields.get(name, "") for name in START_DETAILS}
         return cls(task.fields["reason"], task.evidence, **details)
 
     @property
@@ -42,6 +45,17 @@ class TaskError(Struct, frozen=True):
         kinds = (kind for kind, pattern in _HINTS["images"].items() if re.search(pattern, self.reason))
         return next(map(DefectKind, kinds), None)
 
+    @property
+    def is_about_syntax(self) -> bool:
+        """Whether the start failed on a line that could not be parsed. Most such lines are only ignored."""
+        return bool(re.search(_HINTS["syntax"], self.reason))
+
+    @property
+    def own_problem(self) -> str:
+        """The ID of a known error that cannot explain why other guests fail differently, or an empty string."""
+        known = look_up_error(self.reason)
+        return known.meaning.id if known and known.meaning.id in _HINTS["errors_of_one_guest"] else ""
+
     def is_one_of(self, group: str) -> bool:
         """Return whether the error is in a list of `error_hints.toml`."""
         known = look_up_error(self.reason)
@@ -52,6 +66,8 @@ class TaskError(Struct, frozen=True):
         name = resource.name.rstrip("/")
         if resource.kind is ResourceKind.VOLUME:
             name = name.partition(":")[2].rpartition("/")[2]
+        elif resource.kind is ResourceKind.MAPPING:
+            name = name.partition("/")[2]
         return bool(name and re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", self.reason))
 
     def is_about(self, unmet: UnmetRequirement) -> bool:

@@ -53,6 +53,7 @@ phrases:
     inconsistent: has a damaged file system
     insufficient: "has only {need.fields.actual}[[ instead of the configured {need.fields.expected}]]"
     invalid: is invalid
+    invalid_mtu: has an MTU that does not fit its bridge
     mapped_twice: "assigns ID {need.fields.actual} twice"
     memory_conflict: conflicts with the memory settings
     mismatch: "has {need.fields.actual}[[ instead of {need.fields.expected}]]"
@@ -67,8 +68,11 @@ phrases:
     no_hugepages: needs huge pages that the node cannot provide
     no_iommu: has no IOMMU group
     no_opengl: needs a GPU and OpenGL libraries
+    no_program: names a program that cannot be run
     no_space: is full
     no_such_cpus: names CPUs that the node lacks
+    no_such_nic: names a NIC that the node lacks
+    no_system: contains no operating system
     not_executable: is not executable
     not_granted: "lacks the range[[ {need.fields.expected}]]"
     not_imported: is not imported
@@ -83,6 +87,7 @@ phrases:
     unknown_type: has a file system type that the kernel does not know
     unmounted: is not mounted
     unreadable: cannot be mounted (unreadable superblock)
+    unusable_memory: names a memory image that QEMU cannot load
     vlan_refused: accepts no VLAN tag
     wrong_content: "does not allow the content type[[ “{need.fields.expected}”]]"
     wrong_distribution: "does not fit a container without {need.fields.actual}"

@@ -16,7 +16,7 @@ criticality: low
 severity_reason: "a failed start affects only that guest"
 confidence: 0.95
 per: node
-merge: {within: 1m, by: [blocked_by]}
+merge: {within: 1m, by: [blocked_by, problem]}
 find:
   - {as: task, state: task.failed, where: {how: start, ordinary: ""}, on: same}
 guests: "{task.fields.guest}"

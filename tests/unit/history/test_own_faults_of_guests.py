@@ -7,6 +7,8 @@ from pve import case, pack
 from query_outputs import query_output
 
 from pveforensics import pipeline
+from pveforensics.history.diagnosis import rejected_settings
+from pveforensics.resources import read_table
 
 COLLECTED = "2026-03-14T10:30:00+0000"
 COLLECTED_S = 1773484200
@@ -31,20 +33,22 @@ def listing(kind, *rows):
     return {f"commands/{kind}.txt": query_output("alpha", kind, rows, COLLECTED)}
 
 
-def guest(kind, settings, status):
+def guest(kind, settings, status, vmid=200):
     directory = "lxc" if kind == "ct" else "qemu-server"
-    state = {"vmid": 200, "type": kind, "node": "alpha", "status": status, "time": COLLECTED_S}
-    return {f"etc/pve/nodes/alpha/{directory}/200.conf": f"memory: 512\nonboot: 1\n{settings}\n"} | listing(
+    state = {"vmid": vmid, "type": kind, "node": "alpha", "status": status, "time": COLLECTED_S}
+    return {f"etc/pve/nodes/alpha/{directory}/{vmid}.conf": f"memory: 512\nonboot: 1\n{settings}\n"} | listing(
         "guest_states", state
     )
 
 
-def failed_start(kind, settings, output):
-    task, error = (
-        ("vzstart", "startup for container '200' failed") if kind == "ct" else ("qmstart", "QEMU exited with code 1")
-    )
-    upid = f"UPID:alpha:00000100:00009000:{COLLECTED_S - 60:08X}:{task}:200:root@pam:"
-    return guest(kind, settings, "stopped") | {f"var/log/pve/tasks/0/{upid}": f"{output}\nTASK ERROR: {error}\n"}
+def failed_start(kind, settings, output, vmid=200):
+    """Return a stopped guest and its task log, which ends with the usual error unless the output has its own."""
+    task = "vzstart" if kind == "ct" else "qmstart"
+    if "TASK ERROR" not in output:
+        error = f"startup for container '{vmid}' failed" if kind == "ct" else "QEMU exited with code 1"
+        output += f"\nTASK ERROR: {error}"
+    upid = f"UPID:alpha:{vmid:08X}:00009000:{COLLECTED_S - 60:08X}:{task}:{vmid}:root@pam:"
+    return guest(kind, settings, "stopped", vmid) | {f"var/log/pve/tasks/0/{upid}": f"{output}\n"}
 
 
 def root_with(settings="", **facts):
@@ -78,7 +82,28 @@ FAULTS = {
         "fuser",
     ),
     "is immutable": (root_with(immutable="/etc/resolv.conf"), "rootfs/etc/.pve-ignore.resolv.conf"),
-    "/sbin/init in the container does not exist": (root_with(init="missing"), "pct mount 200"),
+    "/sbin/init in the container does not exist": (root_with(init="missing", uid=0), "pct mount 200"),
+    "contains no operating system": (root_with(init="missing"), "pct start 200"),
+    "names a program that cannot be run": (
+        failed_start(
+            "ct",
+            f"{ROOTFS}\nentrypoint: /gone.sh",
+            "sync_wait: 34 An error occurred in another process (expected sequence number 7)",
+        ),
+        "200.conf",
+    ),
+    "is invalid": (
+        failed_start(
+            "ct",
+            f"{NET},hwaddr=BD",
+            "vm 200 - unable to parse value of 'net0' - format error\nTASK ERROR: format error hwaddr: invalid format",
+        ),
+        "200.conf",
+    ),
+    "mapping share does not exist": (
+        failed_start("vm", "virtiofs0: share", "TASK ERROR: Directory ID share does not exist."),
+        "qm start 200",
+    ),
     "is full": (root_with(state="full"), "pct resize 200 rootfs"),
     "files of a privileged container": (root_with("unprivileged: 1", uid=0), "4{/^unprivileged/d}"),
     "symbolic link": (
@@ -121,6 +146,55 @@ def test_an_unusual_network_is_no_failure(files):
 def test_a_setting_is_not_blamed_for_an_error_about_a_disk():
     output = "kvm: -drive file=/a.raw,id=drive-scsi0: Could not read image"
     assert "args" not in analyze(failed_start("vm", "args: -no-hpet\nscsi0: a:200/a.raw", output))[1]
+
+
+REFUSALS = read_table(rejected_settings.__file__, "rejected_settings.toml")["settings"]
+EXAMPLES = dict(enumerate(((entry, example) for entry in REFUSALS for example in entry["examples"]), start=300))
+
+
+@pytest.fixture(scope="module")
+def causes_of_examples():
+    """Analyze all examples at once, as the guests of one node."""
+    files = listing("referenced_paths", {"path": "/srv/media", "state": "present"})
+    for vmid, (_, example) in EXAMPLES.items():
+        setting, output = example["setting"], example["output"]
+        kind = "ct" if setting.startswith(("lxc.", "net0: name")) else "vm"
+        is_from_child = setting.startswith("lxc.") or output.startswith(("kvm:", "taskset:"))
+        files |= failed_start(kind, setting, output if is_from_child else f"TASK ERROR: {output}", vmid)
+    needs = (state.fields for state in analyze(files)[0].history.intervals if state.state == "unmet")
+    return {int(need["guest"].partition(":")[2]): need for need in needs if need["role"] == "cause"}
+
+
+@pytest.mark.parametrize("vmid", EXAMPLES, ids=lambda vmid: EXAMPLES[vmid][1]["setting"])
+def test_each_known_refusal_leads_to_its_setting_and_correction(causes_of_examples, vmid):
+    entry, example = EXAMPLES[vmid]
+    cause = causes_of_examples[vmid]
+    assert cause["option"] == example["setting"].partition(":")[0]
+    assert cause["problem"] == entry.get("problem", "rejected")
+    assert cause["new_value"] == example.get("corrected", "")
+    assert bool(cause.get("removes")) is (example.get("corrected") == "")
+
+
+def test_a_mount_entry_is_not_blamed_for_another_mount():
+    output = 'safe_mount: 1334 Operation not permitted - Failed to mount "proc" onto "/rootfs/proc"'
+    result, _ = analyze(failed_start("ct", "lxc.mount.entry: /srv srv none bind", output))
+    assert "lxc.mount.entry" not in result.summary.headline
+
+
+def test_an_invalid_id_map_is_not_removed():
+    output = 'Failed to parse config file "/var/lib/lxc/200/config" at line "lxc.idmap = u 0 100000"'
+    result, commands = analyze(failed_start("ct", "lxc.idmap: u 0 100000", output))
+    assert "lxc.idmap" in result.summary.headline
+    assert "sed" not in commands
+
+
+def test_simultaneous_failures_with_different_causes_stay_apart():
+    files = failed_start("vm", "lock: backup", "TASK ERROR: VM is locked (backup)", 200)
+    files |= failed_start("vm", "cores: 1", "kvm: something new failed", 201)
+    files |= failed_start("vm", "cpu: host", "kvm: CPU model 'host' requires KVM or HVF", 202)
+    files |= failed_start("vm", "cpu: EPYC", "kvm: unable to find CPU model 'EPYC'", 203)
+    starts = [finding for finding in analyze(files)[0].findings if finding.rule == "guest-start-failed"]
+    assert len(starts) == 4
 
 
 def test_a_long_startup_delay_explains_the_guests_behind_it():

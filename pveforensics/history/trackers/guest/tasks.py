@@ -27,6 +27,7 @@ from pveforensics.model import ClosedBy, Event, Evidence, Interval, NodeClock, S
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error, what_error_means
 from pveforensics.rulepack.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
+from pveforensics.sources.documents.dumps.failed_starts import START_DETAILS
 from pveforensics.sources.documents.dumps.task_files import upid_of_file
 from pveforensics.sources.documents.dumps.task_text import step_after_backup
 from pveforensics.sources.identity import UNKNOWN
@@ -54,10 +55,7 @@ _DETAILS = (
     "stopped_for_s",
     "guest_stopped",
     "undated_end",
-    "hook_status",
-    "hook",
-    "argument",
-    "option",
+    *START_DETAILS,
 )
 
 _EXCERPT_S = 30 * 60
