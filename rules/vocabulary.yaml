@@ -223,6 +223,7 @@ states:
     stayed_off: {fields: why}
     unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s}
     paused: {fields: status unwanted pid why actor blocked_by, shown_by: metrics}
+    resumed: {fields: guest actor why paused_by storage closed_by}
     left_stopped: {fields: guest actor managed}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}

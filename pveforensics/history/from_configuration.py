@@ -38,7 +38,7 @@ from pveforensics.history.configuration import (
 from pveforensics.history.configuration.checked_scope import find_scope
 from pveforensics.history.configuration.storage_servers import find_lost_servers
 from pveforensics.history.configuration.storage_uses import find_ceph_users, find_uses
-from pveforensics.history.diagnosis import disconnected_guests, storages_and_jobs
+from pveforensics.history.diagnosis import disconnected_guests, ended_pauses, storages_and_jobs
 from pveforensics.history.diagnosis import guests as guest_diagnosis
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.guest_labels import find_guest_labels
@@ -87,6 +87,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     bridge_uplinks.track,
     cut_off_guests.track,
     disconnected_guests.track,
+    ended_pauses.track,
     exclusions.track,
     listed_ha_guests.track,
     node_tasks.locked_guests,

@@ -2,12 +2,15 @@
 
 from msgspec.structs import replace
 
-from pveforensics.metrics.samples import MetricSubject, Quantity
+from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
 from pveforensics.metrics.store import MetricStore
 from pveforensics.model import History, Interval, cite_sample
+from pveforensics.timebase import Instant
 
 _FULL_PERCENT = 90
 """A failed backup removes its partial archive, so the samples often miss the last percent."""
+_EXHAUSTED_PERCENT = 97
+"""A full ext4 file system shows less than 100%, because it keeps up to 2% for its metadata."""
 _LEAST_RISE_PERCENT = 5
 _MARGIN_S = 120  # This includes the first average of a whole minute after a failure.
 _LOOKED_BACK_S = 1800
@@ -18,6 +21,12 @@ def cite_storage_usage(store: MetricStore, history: History) -> History:
     if not store:
         return history
     return replace(history, intervals=tuple(_with_usage(store, interval) for interval in history.intervals))
+
+
+def first_full_sample(store: MetricStore, storage: MetricSubject, before: Instant) -> MetricSample | None:
+    """Return the first sample that shows a storage without free space shortly before a time."""
+    samples = store.samples(storage, before.plus(-_LOOKED_BACK_S), before)
+    return next((sample for sample in samples if (sample.percent(Quantity.DISK_USED) or 0) >= _EXHAUSTED_PERCENT), None)
 
 
 def _with_usage(store: MetricStore, failure: Interval) -> Interval:

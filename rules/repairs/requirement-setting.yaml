@@ -10,6 +10,7 @@ table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fi
 cautions:
   - text: If the hook provides or guards data that {every_guest} needs, fix it instead. `pct start {vmid} --debug` shows its error.
     when: need.fields.problem=script_fails
+    unless: need.fields.option=hookscript
   - text: Do not change the owners of the files. To make a container unprivileged, restore its backup with `--unprivileged 1`.
     when: need.fields.problem=wrong_owner
   - text: Windows can lose its network settings when the machine version changes.
@@ -38,7 +39,10 @@ steps:
     command: sed -i {need.fields.removes} /etc/pve/lxc/{vmid}.conf
   - role: change
     text: Correct or remove `{need.fields.option}` in line {need.fields.file_line} of /etc/pve/{config_dir}/{vmid}.conf, as the error indicates.
-    unless: [need.fields.removes, need.fields.new_value, need.fields.option=vmstate]
+    unless: [need.fields.removes, need.fields.new_value, need.fields.option=vmstate|hookscript]
+  - role: change
+    text: Fix the error that the script printed in the task log. The script may refuse the start intentionally. If it is no longer needed, run `{tool} set {vmid} --delete hookscript`.
+    when: need.fields.option=hookscript
   - role: change
     text: Undo any change to the hardware of {guest} since its hibernation. Otherwise, run `qm unlock {vmid}` and `qm set {vmid} --delete vmstate`, which discards its unsaved work like a power loss.
     when: need.fields.option=vmstate

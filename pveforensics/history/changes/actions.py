@@ -14,10 +14,10 @@ from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.tasks import CHANGES, NodeTask, tasks_of_node
-from pveforensics.model import Change, Event, Snapshot
+from pveforensics.model import BootManner, Change, Event, Snapshot
 from pveforensics.model.changes import ValueSource
 from pveforensics.model.wording import guest_label
-from pveforensics.timebase import DAY, MINUTE
+from pveforensics.timebase import DAY, MINUTE, Instant
 
 _TOPICS_OF_TASKS = {
     "clustercreate": "cluster",
@@ -42,7 +42,7 @@ _GUEST = LazyPattern(r"\b(?:vm|ct):\d+")
 def find_actions(view: TimelineIndex) -> Iterator[Change]:
     """Yield the logged actions of all nodes."""
     for node in view.nodes:
-        for read in (_tasks, _cluster_changes, _ha_commands, _zfs_commands, _logins):
+        for read in (_tasks, _cluster_changes, _network_restarts, _ha_commands, _zfs_commands, _logins):
             yield from read(view, node)
 
 
@@ -117,6 +117,29 @@ def _cluster_changes(view: TimelineIndex, node: str) -> Iterator[Change]:
         change = Change(at, node, _describe_cluster_change(event), "config", event.evidence[:1], topic="cluster")
         subject = _SUBJECTS_OF_EVENTS.get(event.kind) or _subject_of_command(event.fields["command"])
         yield replace(change, actor=actor_of(*change.evidence), subject=subject)
+
+
+def _network_restarts(view: TimelineIndex, node: str) -> Iterator[Change]:
+    """Yield each time that the network of a running node was taken down.
+
+    `ifdown` logs nothing, but its hook makes chrony mark the time servers that have lost their route as offline.
+    """
+    reported_us = 0
+    for at, event in view.dated_events(node, "service.started", "time.source"):
+        is_restart = event.fields.get("unit") == "networking" or event.fields.get("state") == "offline"
+        if is_restart and at.us - reported_us > MINUTE and _was_in_service(view, node, at):
+            reported_us = at.us
+            what = "the network was stopped or restarted (which can disconnect running guests)"
+            yield Change(at, node, what, "task", event.evidence[:1], subject="service:networking")
+
+
+def _was_in_service(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether a node had begun to run tasks since its boot, and was not shutting down."""
+    boot = view.boot_at(node, at)
+    is_shutting_down = view.ends_of_boots(node, BootManner.CLEAN).any_between(at.us, at.us + 5 * MINUTE)
+    if boot is None or boot.start is None or is_shutting_down:
+        return False
+    return view.times_of(node, "task.start", "task.end").any_between(boot.start.us, at.us)
 
 
 def _subject_of_command(command: str) -> str:

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.by_node import remembered
 from pveforensics.history.changes.baselines import time_of_collection
 from pveforensics.history.changes.edits import find_edits
@@ -19,7 +20,7 @@ from pveforensics.history.dependencies.guest_networks import has_live_port, netw
 from pveforensics.history.dependencies.listings import ListedRow, last_change_of, listing_of
 from pveforensics.history.dependencies.node_defects import listed_status
 from pveforensics.history.dependencies.references import parse_properties
-from pveforensics.history.diagnosis.guest_firewalls import find_firewall_block
+from pveforensics.history.diagnosis.guest_firewalls import find_firewall_block, times_of_enabling
 from pveforensics.history.evidence import distinct_lines, whole_number
 from pveforensics.history.options import is_set
 from pveforensics.history.timeline_index import TimelineIndex
@@ -28,6 +29,7 @@ from pveforensics.timebase import DAY, MINUTE, Instant
 
 _RECENT_US = 2 * DAY
 _NETWORK_COMES_UP_S = 45
+_DEVICE_ADDRESS = LazyPattern(r"\bip=[\d.]+|(?:\w\w:){5}\w\w")
 
 
 class _Disconnection(NamedTuple):
@@ -59,7 +61,8 @@ def _find_fault(view: TimelineIndex, guest: Guest, keys: Sequence[str], *, is_ne
         return invalid
     isolations = list(filter(None, (_find_isolation(view, guest, key) for key in keys)))
     if len(isolations) == len(keys):
-        return isolations[0] if is_needed and _is_recent(view, guest, isolations[0]) else None
+        is_unwanted = is_needed and not _is_copy(view, guest, keys[0]) and _is_recent(view, guest, isolations[0])
+        return isolations[0] if is_unwanted else None
     inside = listing_of(view, guest.node, "container_states", "vmid").rows.get(guest.vmid)
     if inside is None or inside["status"] != "running":
         return None
@@ -111,6 +114,19 @@ def _guests_on_bridges(view: TimelineIndex) -> Counter[tuple[str, str]]:
     return Counter((guest.node, bridge) for guest in guests for bridge in guest.bridges)
 
 
+def _is_copy(view: TimelineIndex, guest: Guest, key: str) -> bool:
+    """Return whether connecting a device would cause an address conflict with another running guest."""
+    return any(_running_addresses(view)[address] > 1 for address in _DEVICE_ADDRESS.findall(guest.options[key]))
+
+
+@remembered
+def _running_addresses(view: TimelineIndex) -> Counter[str]:
+    guests = configuration_of_view(view).guests.values()
+    running = (guest for guest in guests if listed_status(view, guest) == "running")
+    devices = (guest.options[key] for guest in running for key in network_devices(guest))
+    return Counter(address for device in devices for address in _DEVICE_ADDRESS.findall(device))
+
+
 def _bridge_for(network: NodeNetwork, address: str) -> Stanza | None:
     """Return the bridge whose subnet has an address, or the one with the node's gateway if no address is given."""
     ip = parse_ip(address.partition("/")[0])
@@ -129,7 +145,8 @@ def _is_recent(view: TimelineIndex, guest: Guest, isolation: _Disconnection) -> 
     if isolation.how in ("link_down", "alone"):
         times += (at for at in _file_times(view, guest, guest.evidence) if not _is_end_of_backup(view, guest, at))
     else:
-        times += _file_times(view, guest, *isolation.evidence)
+        times.append(last_change_of(view, guest.node, f"etc/pve/firewall/{guest.vmid}.fw"))
+        times += times_of_enabling(view, guest.node)
     return any(changed and collected.us - changed.us < _RECENT_US for changed in times)
 
 

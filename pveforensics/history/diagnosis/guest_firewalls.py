@@ -8,14 +8,18 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import remembered
+from pveforensics.history.changes.edits import find_edits
+from pveforensics.history.changes.settings import CLUSTER_FIREWALL
 from pveforensics.history.cluster_config import Guest
 from pveforensics.history.cluster_config.interfaces import parse_ip, parse_subnets
-from pveforensics.history.dependencies.listings import ListedRow, listing_of
+from pveforensics.history.dependencies.listings import ListedRow, last_change_of, listing_of
 from pveforensics.history.dependencies.references import parse_properties
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.options import is_set
 from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.trackers.guest.guest_explanations import end_of_logs_us
 from pveforensics.model import Evidence
+from pveforensics.timebase import MINUTE, Instant
 
 _Sections = Mapping[str, Sequence[ListedRow]]
 _DEFAULT_POLICIES = {"IN": "DROP", "OUT": "ACCEPT"}
@@ -35,8 +39,7 @@ def find_firewall_block(view: TimelineIndex, guest: Guest, key: str) -> Firewall
     cluster, own = files.get("", {}), files.get(guest.vmid, {})
     device = parse_properties(guest.options[key])
     switches = [row.line for file in (own, cluster) if (row := _option(file, "enable")) and row["value"] != "0"]
-    is_stopped = "stopped" in listing_of(view, guest.node, "firewall_status", "state").rows
-    if len(switches) < 2 or is_stopped or not is_set(device, "firewall"):
+    if len(switches) < 2 or not _is_applied(view, guest.node) or not is_set(device, "firewall"):
         return None
     allowed = own.get(f"ipset ipfilter-{key}", ())
     if _excludes(allowed, device.get("ip", "")):
@@ -45,6 +48,27 @@ def find_firewall_block(view: TimelineIndex, guest: Guest, key: str) -> Firewall
         if drop := _find_drop(own, _rules(own, cluster, key), direction):
             return FirewallBlock(f"firewall_{direction.lower()}", distinct_lines(drop.line, *switches))
     return None
+
+
+def _is_applied(view: TimelineIndex, node: str) -> bool:
+    """Return whether the configured rules are in effect. A service that cannot load them logs that every 10 seconds."""
+    if "stopped" in listing_of(view, node, "firewall_status", "state").rows:
+        return False
+    errors = view.events_of(node, "service.firewall_not_applied")[-1:]
+    times = filter(None, (error.last or error.at for error in errors))
+    return all(end_of_logs_us(view) - failed.us > 2 * MINUTE for failed in times)
+
+
+@remembered
+def times_of_enabling(view: TimelineIndex, node: str) -> Sequence[Instant]:
+    """Return when the firewall of the datacenter may have been enabled. Most edits of its file only change rules."""
+    times = [edit.at for edit in find_edits(view) if (edit.subject, edit.key) == ("firewall:cluster", "enable")]
+    requests = view.events_of_all("web.change")
+    times += (at for at, request in requests if "cluster/firewall/options" in request.fields["what"])
+    rows = [row for section in _firewall_files(view, node).get("", {}).values() for row in section]
+    if all(row["key"] == "enable" for row in rows):
+        times.append(last_change_of(view, node, CLUSTER_FIREWALL.removeprefix("/")))
+    return list(filter(None, times))
 
 
 @remembered

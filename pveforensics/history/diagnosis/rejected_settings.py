@@ -90,6 +90,8 @@ def _named_option(guest: Guest, error: TaskError) -> _Suspect:
     """Return the option that an error without a known meaning points to."""
     if error.unparsed and error.is_about_syntax:
         return _Suspect(error.unparsed, problem="invalid")
+    if error.closing.startswith("hookscript error") and not is_specific(error.reason):
+        return _Suspect("hookscript", problem="script_fails")
     if error.argument and not error.option:  # The arguments that Proxmox VE generates rarely fail.
         return _Suspect("args", "suspected")
     is_about_disk = any(disk.key == error.option for disk in guest.disks)

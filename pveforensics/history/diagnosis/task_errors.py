@@ -21,6 +21,8 @@ class TaskError(Struct, frozen=True):
 
     reason: str
     lines: tuple[Evidence, ...]
+    closing: str = ""
+    """The final error of the task."""
     hook_status: str = ""
     hook: str = ""
     argument: str = ""
@@ -32,7 +34,7 @@ class TaskError(Struct, frozen=True):
     def of_task(cls, task: Interval) -> "TaskError":
         """Return the error of a `task.failed` state."""
         details = {name: task.fields.get(name, "") for name in START_DETAILS}
-        return cls(task.fields["reason"], task.evidence, **details)
+        return cls(task.fields["reason"], task.evidence, task.fields["error"], **details)
 
     @property
     def stating_line(self) -> tuple[Evidence, ...]:

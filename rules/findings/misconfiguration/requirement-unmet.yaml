@@ -63,6 +63,7 @@ phrases:
     needs_numa: requires NUMA, which is disabled
     needs_q35: requires the machine type q35
     no_backing_file: lacks its backing file
+    no_cd_drive: needs a physical CD drive, which the node lacks
     no_device: "is an ordinary {need.fields.actual}"
     no_directory: does not name a directory
     no_hugepages: needs huge pages that the node cannot provide

@@ -104,6 +104,15 @@ FAULTS = {
         failed_start("vm", "virtiofs0: share", "TASK ERROR: Directory ID share does not exist."),
         "qm start 200",
     ),
+    "h.sh” runs a command that fails": (
+        failed_start(
+            "vm",
+            "hookscript: a:snippets/h.sh",
+            "mountpoint: /mnt/nas: No such file or directory\n"
+            "TASK ERROR: hookscript error for 200 on pre-start: command '/h.sh 200 pre-start' failed: exit code 1",
+        ),
+        "qm start 200",
+    ),
     "is full": (root_with(state="full"), "pct resize 200 rootfs"),
     "files of a privileged container": (root_with("unprivileged: 1", uid=0), "4{/^unprivileged/d}"),
     "symbolic link": (
@@ -218,12 +227,34 @@ def test_a_long_startup_delay_explains_the_guests_behind_it():
         pytest.param("|IN SSH(ACCEPT)", 600, True, id="the only rule is disabled"),
         pytest.param("IN DROP\nGROUP web", 600, True, id="a drop comes first"),
         pytest.param("GROUP web\nIN DROP", 600, False, id="a group accepts something"),
-        pytest.param("", 900_000, False, id="it has long been so"),
+        pytest.param("", 900_000, False, id="only a rule of the datacenter is new"),
     ],
 )
 def test_a_firewall_that_newly_drops_everything_cuts_its_guest_off(tmp_path, rules, age_s, is_reported):
-    files = running(f"{NET},firewall=1")
-    files["etc/pve/firewall/cluster.fw"] = "[OPTIONS]\nenable: 1\n[group web]\nIN HTTP(ACCEPT)\n"
+    assert is_firewall_blamed(tmp_path, rules, age_s, "[group web]\nIN HTTP(ACCEPT)") is is_reported
+
+
+def test_enabling_the_datacenter_firewall_cuts_off_a_guest_with_old_settings(tmp_path):
+    assert is_firewall_blamed(tmp_path, "", 900_000, "")
+
+
+def test_rules_that_cannot_be_loaded_cut_off_no_guest(tmp_path):
+    error = "2026-03-14T10:29:55+00:00 alpha pve-firewall[313]: status update error: unable to apply firewall changes\n"
+    assert not is_firewall_blamed(tmp_path, "", 600, "", syslog=error)
+
+
+def test_a_copy_with_the_address_of_a_running_guest_stays_isolated(tmp_path):
+    states = (
+        {"vmid": vmid, "type": "ct", "node": "alpha", "status": "running", "time": COLLECTED_S} for vmid in (200, 201)
+    )
+    original = guest("ct", f"{NET},tag=7", "running", 201) | listing("guest_states", *states)
+    assert not is_firewall_blamed(tmp_path, "", 600, "", **original)
+
+
+def is_firewall_blamed(tmp_path, rules, age_s, cluster_rules, **other_files):
+    """Analyze a guest whose files have the given age, while cluster.fw has just been saved."""
+    files = running(f"{NET},firewall=1") | other_files
+    files["etc/pve/firewall/cluster.fw"] = f"[OPTIONS]\nenable: 1\n{cluster_rules}\n"
     files["etc/pve/firewall/200.fw"] = f"[OPTIONS]\nenable: 1\n[RULES]\n{rules}\n"
     heading = f"# pveforensics collect 0.3.0 on alpha\n# began {COLLECTED}\noutcome\twhat\twhy\n"
     files["collect/manifest.tsv"] = heading + "".join(f"taken\t{name}\t\n" for name in files)
@@ -231,6 +262,7 @@ def test_a_firewall_that_newly_drops_everything_cuts_its_guest_off(tmp_path, rul
         path = tmp_path / "alpha" / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(text)
-        os.utime(path, (COLLECTED_S - age_s, COLLECTED_S - age_s))
+        saved_s = COLLECTED_S - (60 if path.name == "cluster.fw" else age_s)
+        os.utime(path, (saved_s, saved_s))
     headline = pipeline.analyze([str(tmp_path)], pack()).summary.headline
-    assert ("drops all incoming connections" in headline) is is_reported
+    return "drops all incoming connections" in headline

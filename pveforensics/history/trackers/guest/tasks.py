@@ -605,11 +605,11 @@ def _missing_disk(error: str) -> dict[str, str]:
     return {"lacks": "disk" if _volume_in(error) else "unnamed_disk"}
 
 
-_ARCHIVE_WRITER = LazyPattern(r"\b(?:zstd|gzip|pigz|lzop|vma_queue_write|tar: -): .*No space left")
+_ARCHIVE_WRITER = LazyPattern(r"(?:\b(?:zstd|gzip|pigz|lzop|vma_queue_write|tar: -): |/dump/vzdump-).*No space left")
 
 
 def _full_backup_storage(task: NodeTask) -> str:
-    """Return the storage of a backup if its archive did not fit. Other writes go to a temporary directory."""
+    """Return the storage of a backup if a write to it failed. The temporary directory can be elsewhere."""
     may_differ = len(task.guest.split()) > 1 and "same_error" not in task.details
     if task.type != "vzdump" or may_differ or what_error_means(task.reason) != "full":
         return ""

@@ -1,0 +1,70 @@
+id: guest-was-paused
+class: service_failure
+title: "{guests} had to be resumed[[ on {node}]]"
+summary: "{guests} had to be resumed at {pause.end}.[[ {pause.fields.actor} ran that task.]][[ {pause.fields.paused_by} had requested the pause at {pause.start}.]][[ Storage {pause.fields.storage} had been full shortly before, which pauses a VM that writes to it.]]"
+headline:
+  subject: "{guests}"
+  says: "was paused"
+  many: "were paused"
+  since: "has been paused"
+  since_many: "have been paused"
+  now: "is paused"
+  now_many: "are paused"
+  recovered: "resumed"
+  nodes_after: on
+  consequence: "{pause.fields.why}"
+phrases:
+  pause.fields.why:
+    request: "{pause.fields.paused_by} had requested the pause"
+    full: "Storage {pause.fields.storage} had been full, which is the likely cause"
+    unknown: "The start and the cause of the pause are not in the logs"
+check: {name: "Pauses that have ended", fallback: true}
+course: outage
+impact: {effect: hung, text: "Paused"}
+criticality: low
+severity_reason: "the VM has been resumed"
+confidence: 0.9
+per: node
+merge: {within: 10m, by: [why, storage, paused_by], subjects: any}
+guests: "{pause.fields.guest}"
+find:
+  - {as: pause, state: guest.resumed, on: same}
+prevent:
+  - text: "Monitor the status of each VM and the free space of its storage, because a paused VM is listed as running"
+why: |
+  QEMU pauses a VM when its storage refuses a write, and logs nothing. Afterward, only the task that resumed it remains.
+not_to_confuse:
+  - "A request to resume a VM that was running, which also succeeds."
+references:
+  - https://pve.proxmox.com/pve-docs/qm.1.html
+examples:
+  - name: a VM is resumed
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/102.conf: |
+        cores: 1
+        memory: 512
+        onboot: 1
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha qm[3409]: <root@pam> starting task UPID:alpha:00000D70:000078CA:69B4C433:qmresume:102:root@pam:
+        Mar 14 02:13:07 alpha qm[3409]: <root@pam> end task UPID:alpha:00000D70:000078CA:69B4C433:qmresume:102:root@pam: OK
+    expect: {fires: {nodes: [alpha]}}
+  - name: the target of a live migration
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/102.conf: |
+        cores: 1
+        memory: 512
+        onboot: 1
+    lines:
+      alpha: |
+        Mar 14 02:10:00 alpha kernel: Linux version 6.8.12-4-pve
+        Mar 14 02:10:05 alpha systemd[1]: Started cron.service.
+        Mar 14 02:11:07 alpha qm[3309]: <root@pam> starting task UPID:alpha:00000D00:000070CA:69B4C3BB:qmstart:102:root@pam:
+        Mar 14 02:11:08 alpha qm[3309]: <root@pam> end task UPID:alpha:00000D00:000070CA:69B4C3BB:qmstart:102:root@pam: OK
+        Mar 14 02:13:07 alpha qm[3409]: <root@pam> starting task UPID:alpha:00000D70:000078CA:69B4C433:qmresume:102:root@pam:
+        Mar 14 02:13:07 alpha qm[3409]: <root@pam> end task UPID:alpha:00000D70:000078CA:69B4C433:qmresume:102:root@pam: OK
+        Mar 14 02:15:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: false}
+  - name: no logs
+    base: three-nodes
+    expect: {could_not_check: true}
