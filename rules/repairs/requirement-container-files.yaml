@@ -68,6 +68,9 @@ steps:
     text: Restore {need.fields.resource} below /var/lib/lxc/{vmid}/rootfs. It must lead to an executable init system, such as /lib/systemd/systemd or /bin/busybox. If more files are missing, restore the last backup under a new ID.
     when: need.fields.problem=missing|not_executable
   - role: change
+    text: Check that {need.fields.resource} below /var/lib/lxc/{vmid}/rootfs fits the node's CPU architecture and has its interpreter. Restore what is missing, or restore the last backup under a new ID.
+    when: need.fields.problem=cannot_run
+  - role: change
     text: Unmount the files.
     when: need.fields.thing=guest_file
     on: "{node}"

@@ -94,13 +94,21 @@ def _empty_root(guest: Guest, disk: Disk, row: ListedRow, error: TaskError) -> I
         yield _fault_of_disk(guest, disk, ResourceKind.FILE_SYSTEM, row.defect(DefectKind.MISSING, row["path"]))
 
 
+def _faults_of_init(guest: Guest, disk: Disk, row: ListedRow, error: TaskError) -> Iterator[Obstacle]:
+    init = (ResourceKind.GUEST_FILE, _INIT)
+    if kind := _DEFECTS_OF_INIT.get(row["init"]):
+        yield own_obstacle(guest, disk.key, init, row.defect(kind))
+    elif row["init"] == "executable" and error.is_about_init:
+        defect = replace(row.defect(DefectKind.NOT_EXECUTABLE), problem="cannot_run")
+        yield own_obstacle(guest, disk.key, init, defect, basis="suspected")
+
+
 def _faults_of_root(guest: Guest, disk: Disk, row: ListedRow, error: TaskError) -> Iterator[Obstacle]:
     """Yield the files of a container that keep Proxmox VE from setting it up, or LXC from running it."""
     if is_specific(error.reason) or error.option or error.hook not in ("", "pre-start"):
         return
-    has_default_init = guest.options.keys().isdisjoint(("entrypoint", "lxc.init.cmd"))
-    if has_default_init and (kind := _DEFECTS_OF_INIT.get(row["init"])):
-        yield own_obstacle(guest, disk.key, (ResourceKind.GUEST_FILE, _INIT), row.defect(kind))
+    if guest.options.keys().isdisjoint(("entrypoint", "lxc.init.cmd")):
+        yield from _faults_of_init(guest, disk, row, error)
     if error.hook == "pre-start" and row["immutable"]:
         directory, _, name = row["immutable"].rpartition("/")
         defect = row.defect(DefectKind.IMMUTABLE, f"{directory}/.pve-ignore.{name}")

@@ -20,8 +20,6 @@ from pveforensics.rulepack.reasons import is_specific, is_vague
 
 _SCRIPT_NOT_RUN = ("126", "127")
 """A shell exits with these if it cannot run a program. The hook of Proxmox VE itself can fail with any other status."""
-_RUNNING_INIT = "7"
-"""LXC executes the init system in this step, and the task log does not say why that failed."""
 _REMOVABLE_KEYS = ("args", "lxc.hook.", "lxc.mount.auto", "lxc.prlimit.")
 """Other raw keys, such as an ID map or dropped capabilities, protect the data of a container or its host."""
 
@@ -102,7 +100,7 @@ def _named_option(guest: Guest, error: TaskError) -> _Suspect:
 
 def _failed_command(guest: Guest, error: TaskError) -> _Suspect:
     """Return the option of a container with the hook or the init system that LXC could not run."""
-    if error.sync_step == _RUNNING_INIT and not error.hook:
+    if error.is_about_init:
         key = "lxc.init.cmd" if "lxc.init.cmd" in guest.options else "entrypoint"
         return _Suspect(key, "suspected", "no_program")
     may_be_built_in = error.hook == "pre-start" and error.hook_status not in _SCRIPT_NOT_RUN

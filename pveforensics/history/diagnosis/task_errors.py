@@ -11,6 +11,7 @@ from pveforensics.rulepack.errors import look_up_error
 from pveforensics.sources.documents.dumps.failed_starts import START_DETAILS
 
 _HINTS = read_table(__file__, "error_hints.toml")
+_STEP_OF_INIT = "7"
 
 
 class TaskError(Struct, frozen=True):
@@ -51,6 +52,11 @@ class TaskError(Struct, frozen=True):
     def is_about_syntax(self) -> bool:
         """Whether the start failed on a line that could not be parsed. Most such lines are only ignored."""
         return bool(re.search(_HINTS["syntax"], self.reason))
+
+    @property
+    def is_about_init(self) -> bool:
+        """Whether LXC failed in the step that executes the init system. The task log does not say why."""
+        return self.sync_step == _STEP_OF_INIT and not self.hook
 
     @property
     def own_problem(self) -> str:

@@ -41,6 +41,7 @@ phrases:
     "*": is not usable
     above_cores: exceeds the cores of the VM
     bad_superblock: "cannot be mounted (bad superblock or option)"
+    cannot_run: cannot be run
     cpu_type: "does not support the CPU type[[ {need.fields.expected}]][[ ({need.fields.actual})]]"
     damaged: is damaged
     damaged_volume: is damaged

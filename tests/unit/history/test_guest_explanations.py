@@ -138,3 +138,11 @@ def test_a_planned_reboot_becomes_an_outage_if_the_start_at_boot_fails(tmp_path,
 def test_a_vm_is_down_from_the_end_of_its_scope_and_not_from_the_late_cleanup():
     (outage,) = (row for row in lived_in_case("qemu-process-killed").impact if row.ongoing)
     assert outage.start.iso().startswith("2026-12-27T09:07:09")
+
+
+def test_a_guest_that_exits_in_the_first_minute_of_a_log_is_missed(tmp_path, records_of):
+    exited = (0, "qmeventd[900]: Starting cleanup for 120")
+    write_node(tmp_path, [(0, BOOT), *task(0, "qmstart", 120), exited, (5, CRON)], onboot=1)
+    log = tmp_path / "alpha/syslog"
+    log.write_text(log.read_text().replace(":00+00:00 alpha qmeventd", ":40+00:00 alpha qmeventd"))
+    assert records_of(tmp_path)["vm:120"].open_downtime.fields.get("unrequested") == "yes"

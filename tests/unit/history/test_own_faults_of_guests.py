@@ -15,6 +15,7 @@ COLLECTED_S = 1773484200
 HOOK_FAILED = (
     "run_buffer: 571 Script exited with status 1\nlxc_init: 845 Failed to run lxc.hook.pre-start for container"
 )
+INIT_FAILED = "sync_wait: 34 An error occurred in another process (expected sequence number 7)"
 ROOTFS = "rootfs: local:200/vm-200-disk-0.raw"
 NET = "net0: name=eth0,bridge=vmbr0,gw=10.0.0.1,ip=10.0.0.50/24"
 INTERFACES = """auto vmbr0
@@ -88,7 +89,7 @@ FAULTS = {
         failed_start(
             "ct",
             f"{ROOTFS}\nentrypoint: /gone.sh",
-            "sync_wait: 34 An error occurred in another process (expected sequence number 7)",
+            INIT_FAILED,
         ),
         "200.conf",
     ),
@@ -112,6 +113,10 @@ FAULTS = {
             "TASK ERROR: hookscript error for 200 on pre-start: command '/h.sh 200 pre-start' failed: exit code 1",
         ),
         "qm start 200",
+    ),
+    "container cannot be run": (
+        root_with(init="executable") | failed_start("ct", ROOTFS, INIT_FAILED),
+        "pct mount 200",
     ),
     "is full": (root_with(state="full"), "pct resize 200 rootfs"),
     "files of a privileged container": (root_with("unprivileged: 1", uid=0), "4{/^unprivileged/d}"),
@@ -266,3 +271,23 @@ def is_firewall_blamed(tmp_path, rules, age_s, cluster_rules, **other_files):
         os.utime(path, (saved_s, saved_s))
     headline = pipeline.analyze([str(tmp_path)], pack()).summary.headline
     return "drops all incoming connections" in headline
+
+
+@pytest.mark.parametrize("state", ["missing", "present"])
+def test_only_a_missing_memory_image_is_discarded(state):
+    volume = "local:200/vm-200-state-suspend.raw"
+    row = {"path": "/var/lib/vz/images/200/vm-200-state-suspend.raw", "volume": volume, "state": state}
+    files = guest("vm", f"lock: suspended\nvmstate: {volume}", "stopped") | listing("referenced_paths", row)
+    files["etc/pve/storage.cfg"] = "dir: local\n\tpath /var/lib/vz\n\tcontent images\n"
+    assert ("--delete vmstate" in analyze(files)[1]) is (state == "missing")
+
+
+def test_a_copy_that_fails_in_the_dump_directory_shows_a_full_backup_storage():
+    upid = f"UPID:alpha:00000100:00009000:{COLLECTED_S - 60:08X}:vzdump:200:root@pam:"
+    log = """INFO: starting new backup job: vzdump 200 --mode suspend --storage usb
+INFO: Starting Backup of VM 200 (lxc)
+ERROR: rsync: [generator] mkdir "/mnt/usb/dump/vzdump-lxc-200.tmp/bin" failed: No space left on device (28)
+ERROR: Backup of VM 200 failed - command 'rsync --stats' failed: exit code 23
+TASK ERROR: job errors
+"""
+    assert "storage usb was full" in analyze({f"var/log/pve/tasks/0/{upid}": log})[0].summary.headline

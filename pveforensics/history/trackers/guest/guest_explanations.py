@@ -118,7 +118,7 @@ def _explain_exit(view: TimelineIndex, down: Interval, setup: GuestSetup, since:
 def _may_have_task(view: TimelineIndex, guest: str, node: str, at: Instant) -> bool:
     """Return whether a task of the guest was running at a time, or the log would not show such a task."""
     shows_tasks = view.times_of(node, "task.start", "task.end", "task.guest_action").any_between(0, at.us)
-    if not shows_tasks or not view.covered(node, Instant(at.us - MINUTE), at):
+    if not shows_tasks or not view.covered(node, _earliest_request(view, guest, at), at):
         return True
     for request in requests_between(view, guest, at.us - DAY, at.us - 1):
         is_start = request.type in STARTING_TASKS
@@ -128,6 +128,13 @@ def _may_have_task(view: TimelineIndex, guest: str, node: str, at: Instant) -> b
         if end_us + _SAME_END_US >= at.us:
             return True
     return False
+
+
+def _earliest_request(view: TimelineIndex, guest: str, ended: Instant) -> Instant:
+    """Return from when on a task can have ended a guest. One that exits right after its start needs no older log."""
+    earliest = Instant(ended.us - MINUTE)
+    recent = requests_between(view, guest, earliest.us, ended.us)
+    return next((task.at for task in recent if task.type in STARTING_TASKS and task.has_succeeded), earliest)
 
 
 def _is_missed(view: TimelineIndex, down: Interval, setup: GuestSetup, since: Instant) -> bool:
