@@ -78,7 +78,8 @@ def _unknown_ha_nodes(view: TimelineIndex) -> Iterator[Interval]:
     for rule, entries in by_rule.items():
         strangers = ", ".join(sorted(entry.resource.name for entry in entries))
         file = sections_of(view, "ha_groups" if rule.kind is ResourceKind.HA_GROUP else "ha_rules")
-        lines = lines_of_options(view, file.rows[rule.name].line, "nodes")
+        section = file.rows.get(rule.name)  # A damaged file has no complete listing.
+        lines = lines_of_options(view, section.line, "nodes") if section else entries[0].evidence
         yield make_risk("groups", "", rule.name, lines, strangers=strangers, **entries[0].state_fields)
 
 
