@@ -49,3 +49,12 @@ examples:
         - "HA moved CT 107"
         - "vmbr7"
       never: [a disk]
+  - name: the start fails on a second node too
+    lines:
+      alpha: |
+        Mar 14 02:13:16 alpha pve-ha-lrm[2301]: <root@pam> end task UPID:alpha:000008FE:01EB9DE4:69B4C43B:vzstart:107:root@pam: bridge 'vmbr7' does not exist
+        Mar 14 02:13:16 alpha pve-ha-lrm[2300]: unable to start service ct:107
+      beta: |
+        Mar 14 02:13:46 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C459:vzstart:107:root@pam: bridge 'vmbr7' does not exist
+        Mar 14 02:13:46 beta pve-ha-lrm[2300]: unable to start service ct:107
+    expect: {says: [failed to start CT 107 on alpha, "relocated the guest to beta, where the last start failed at 02:13:46"]}

@@ -3,7 +3,7 @@
 `collect --cluster` logs in to each node as Proxmox VE does, so its manifest is a test of that login.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 
 from pveforensics.history.cluster_config import Configuration
@@ -44,11 +44,10 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     source = quorate_member(view)
     if source is None:
         return
-    transfers = list(filter(_is_failed_transfer, intervals))
+    transfers = list(_without_later_success(configuration, filter(_is_failed_transfer, intervals)))
     targets = set(map(_target_of, transfers))
     for target, facts, lines in (*_unreachable_members(view, source), *_unusable_networks(view, source, targets)):
         failures = [failure for failure in transfers if _can_explain(facts["problem"], target.name, failure)]
-        failures = [failure for failure in failures if not _has_succeeded_since(configuration, failure)]
         if not failures and facts["problem"] in _NEEDS_FAILURE:
             continue
         others = (member.name for member in (source, *view.cluster.members) if member is not target)
@@ -80,12 +79,14 @@ def _can_explain(problem: str, node: str, failure: Interval) -> bool:
     return is_on_path and any(error in text for error in _ERRORS_OF_PROBLEM[problem])
 
 
-def _has_succeeded_since(configuration: Configuration, failure: Interval) -> bool:
-    """Return whether the last replication run from the same source reached the same target after a failure."""
-    failed = max(filter(None, (failure.start, *(line.at for line in failure.evidence))), default=None)
-    route = (failure.node, _target_of(failure))
-    runs = (sync.last for sync in configuration.syncs if (sync.source, sync.target) == route and not sync.failures)
-    return failed is not None and any(run and run.us > failed.us for run in runs)
+def _without_later_success(configuration: Configuration, failures: Iterable[Interval]) -> Iterator[Interval]:
+    """Yield the failures after which no replication run from the same source has reached the same target."""
+    working = (sync for sync in configuration.syncs if not sync.failures)
+    last_runs_us = dict(sorted(((sync.source, sync.target), sync.last.us) for sync in working if sync.last))
+    for failure in failures:
+        failed = max(filter(None, (failure.start, *(line.at for line in failure.evidence))), default=None)
+        if failed is None or last_runs_us.get((failure.node, _target_of(failure)), 0) <= failed.us:
+            yield failure
 
 
 def _job_facts(configuration: Configuration, failures: Sequence[Interval]) -> dict[str, str]:
