@@ -380,5 +380,6 @@ class CaseIndex:
 
 def _outputs_without_messages(case: Case) -> set[str]:
     """Return the command output that was searched like a log only because of a word such as `linkdown`."""
-    outputs = {source.path for source in case.sources if not source.format and source.recognized == source.lines}
+    documents = (source for source in case.sources if not source.format and source.kind not in _TASK_RECORDS)
+    outputs = {source.path for source in documents if source.recognized == source.lines}
     return outputs - {source.path for source in case.sources if source.format and (source.recognized or source.first)}

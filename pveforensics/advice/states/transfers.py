@@ -28,7 +28,7 @@ def find_closed_nodes(context: StateContext) -> Iterator[Need]:
                 continue
             jobs = access.fields["jobs"].split()
             failing = [each for each in context.open_findings(*_JOB_RULES) if not set(each.jobs).isdisjoint(jobs)]
-            facts = {**access.fields, "node": access.node, "replicas": list(_replicas(context, jobs))}
+            facts: RepairFacts = {**access.fields, "node": access.node, "replicas": list(_replicas(context, jobs))}
             subject = f"{access.node} {access.fields['problem']} {access.fields.get('option', '')}".strip()
             yield Need("open-to-transfers", subject, facts, (finding, *failing))
 

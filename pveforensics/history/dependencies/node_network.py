@@ -81,7 +81,7 @@ def uplink_of(network: NodeNetwork) -> Stanza | None:
 def _is_standby(view: TimelineIndex, network: NodeNetwork, stanza: Stanza) -> bool:
     """Return whether other interfaces have both the node's address and its default route, as next to a rescue port."""
     named = (parse_ip(entry["address"]) for entry in hosts_entries(view, network.node, network.node))
-    holders = {network.live_ips[ip] for ip in named if ip in network.live_ips}
+    holders = {network.live_ips[ip] for ip in named if ip and ip in network.live_ips}
     routing = {route["dev"] for route in default_routes(view, network.node) if not route["linkdown"]}
     is_bypassed = bool(holders) and bool(routing) and stanza.name not in holders | routing
     return is_bypassed and is_gateway_responding(view, network.node) is not False
@@ -194,7 +194,8 @@ def _blame_edited_path(
         return None
     # A stale entry may be older than the edit. If only the gateway is silent, its address may be the mistake.
     are_others_silent = sum(state in UNANSWERED for state in states) > 1
-    is_path_dead = are_others_silent or parse_ip(stanza.gateway) in _known_peers(view, node)
+    gateway = parse_ip(stanza.gateway)
+    is_path_dead = are_others_silent or (gateway is not None and gateway in _known_peers(view, node))
     ports = network.configured_ports(stanza.name)
     is_tagged = any(network.resource(name).kind is ResourceKind.VLAN for name in (stanza.name, *ports))
     if is_tagged and (is_path_dead or "STALE" not in states):

@@ -381,7 +381,7 @@ def test_entries_of_a_journal_in_json_are_rows(tmp_path):
 
 @pytest.mark.parametrize("packing", [0, 4])
 def test_all_entries_of_a_binary_journal_are_rows(tmp_path, packing):
-    entries = journal_files.story(300)
+    entries = journal_files.random_entries(300)
     found = every_line(bundle(tmp_path, {"alpha/system.journal": journal_files.written(entries, packing=packing)}))
     assert len(found) == 300
     for row in found:
@@ -395,7 +395,7 @@ def test_all_entries_of_a_binary_journal_are_rows(tmp_path, packing):
 
 
 def test_an_export_stream_and_the_journal_that_was_made_of_it_say_the_same(tmp_path):
-    entries = journal_files.story(120)
+    entries = journal_files.random_entries(120)
     found = {
         name: sorted((row[8], row[4:7]) for row in every_line(bundle(tmp_path / name, {name: data})))
         for name, data in (("x.journal", journal_files.written(entries)), ("export", journal_files.export(entries)))
