@@ -250,7 +250,9 @@ def _with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
     if row.start is None:
         return row
     if row.end is not None:
-        return replace(row, duration_s=row.end.seconds_since(row.start))
+        seconds = row.end.seconds_since(row.start)
+        is_only_end_known = row.start_bound == "latest" and seconds < 1
+        return row if is_only_end_known else replace(row, duration_s=seconds)
     if row.ongoing and row.effect != "unknown" and end_of_logs is not None and end_of_logs.us > row.start.us:
         return replace(row, duration_s=end_of_logs.seconds_since(row.start), bound="at_least")
     return row

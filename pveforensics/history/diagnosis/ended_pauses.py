@@ -11,27 +11,31 @@ from pveforensics.history.trackers.guest.guest_explanations import end_of_logs_u
 from pveforensics.history.trackers.guest.guest_requests import GuestRequest, guest_requests, requests_between
 from pveforensics.history.trackers.guest.paused_guests import paused_guests
 from pveforensics.metrics.samples import MetricSubject, Quantity
-from pveforensics.model import ClosedBy, Interval, cite_sample
-from pveforensics.timebase import DAY, MINUTE, Meaning
+from pveforensics.model import ClosedBy, Evidence, Interval, cite_sample
+from pveforensics.timebase import DAY, Instant, Meaning
 
 _MOST_RESUMES = 3
 """A VM that is resumed more often sleeps or is paused on a schedule."""
-_ENDING_WITH_RESUME = ("qmigrate", "hamigrate", "qmremotemigrate", "qmrollback", "qmsuspend", "qmresume", "qmstart")
 
 
 def track(view: TimelineIndex, configuration: Configuration, _intervals: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield `guest:<sid>@<n>` resumed for the last pause of each VM."""
+    """Yield `guest:<sid>@<n>` resumed for the last pause of each VM.
+
+    A task that resumes a running VM also succeeds, so a pause needs a second sign: its request, or a full storage.
+    """
     for sid, tasks in _resumes_by_guest(view).items():
         guest = configuration.guests.get(sid)
         resume = tasks[-1]
         if guest is None or sid in paused_guests(view) or end_of_logs_us(view) - resume.at.us > DAY:
             continue
         previous = next(reversed(requests_between(view, sid, 0, resume.at.us - 1)), None)
-        pause = _describe_pause(view, guest, previous, resume)
+        if previous is None or previous.type != "qmpause" or not previous.has_succeeded:
+            yield from _pause_on_full_storage(view, guest, resume)
+            continue
         is_needed = is_set(guest.options, "onboot") or sid in configuration.sids_to_keep_running
-        is_routine = len(tasks) > _MOST_RESUMES or _includes_resume(previous, resume)
-        if pause.fields["storage"] or (is_needed and not is_routine):
-            yield pause
+        if is_needed and len(tasks) <= _MOST_RESUMES:
+            cause = {"why": "request", "paused_by": previous.actor or "A task"}
+            yield _pause(previous.at, resume, cause, (*previous.evidence, *resume.evidence))
 
 
 def _resumes_by_guest(view: TimelineIndex) -> Mapping[str, list[GuestRequest]]:
@@ -39,27 +43,16 @@ def _resumes_by_guest(view: TimelineIndex) -> Mapping[str, list[GuestRequest]]:
     return group_by_key((task.guest, task) for task in resumes)
 
 
-def _includes_resume(task: GuestRequest | None, resume: GuestRequest) -> bool:
-    """Return whether resuming is the last step of a task, such as a live migration."""
-    if task is None or task.program == "pve-guests":
-        return False
-    if task.type == "qmstart" and resume.program == task.program == "qm":
-        return True  # The target of a migration logs only these two, however long the transfer takes.
-    return task.type in _ENDING_WITH_RESUME and (task.end is None or resume.at.us - task.end.us <= MINUTE)
-
-
-def _describe_pause(view: TimelineIndex, guest: Guest, previous: GuestRequest | None, resume: GuestRequest) -> Interval:
-    """Return the pause. Unless a task requested it, only its end is known."""
-    subject = f"guest:{guest.sid}@{resume.node}"
-    fields = {"guest": guest.sid, "actor": resume.actor, "why": "unknown", "paused_by": "", "storage": ""}
-    fields["closed_by"] = ClosedBy.BACK
-    if previous is not None and previous.type == "qmpause" and previous.has_succeeded:
-        fields |= {"why": "request", "paused_by": previous.actor or "A task"}
-        return Interval(subject, "resumed", previous.at, resume.end, fields, (*previous.evidence, *resume.evidence))
-    lines = resume.evidence
+def _pause_on_full_storage(view: TimelineIndex, guest: Guest, resume: GuestRequest) -> Iterator[Interval]:
+    """Yield a pause of which only the end is known, if a storage of the VM had been full shortly before."""
     for storage in sorted({disk.storage for disk in guest.disks if disk.holds_data}):
         measured = MetricSubject("storage", storage, resume.node)
         if sample := first_full_sample(view.timeline.metric_store, measured, resume.at):
-            fields |= {"why": "full", "storage": storage}
             lines = (*resume.evidence, cite_sample(sample, Quantity.DISK_USED))
-    return Interval(subject, "resumed", resume.at.meant_as(Meaning.DETECTED), resume.end, fields, lines)
+            yield _pause(resume.at.meant_as(Meaning.DETECTED), resume, {"why": "full", "storage": storage}, lines)
+            return
+
+
+def _pause(start: Instant, resume: GuestRequest, cause: Mapping[str, str], lines: tuple[Evidence, ...]) -> Interval:
+    fields = {"guest": resume.guest, "actor": resume.actor, "paused_by": "", "storage": "", "closed_by": ClosedBy.BACK}
+    return Interval(f"guest:{resume.guest}@{resume.node}", "resumed", start, resume.end, {**fields, **cause}, lines)

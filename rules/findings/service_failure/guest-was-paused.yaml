@@ -17,7 +17,6 @@ phrases:
   pause.fields.why:
     request: "{pause.fields.paused_by} had requested the pause"
     full: "Storage {pause.fields.storage} had been full, which is the likely cause"
-    unknown: "The start and the cause of the pause are not in the logs"
 check: {name: "Pauses that have ended", fallback: true}
 course: outage
 impact: {effect: hung, text: "Paused"}
@@ -38,7 +37,7 @@ not_to_confuse:
 references:
   - https://pve.proxmox.com/pve-docs/qm.1.html
 examples:
-  - name: a VM is resumed
+  - name: a VM is paused and resumed
     files:
       alpha/etc/pve/nodes/alpha/qemu-server/102.conf: |
         cores: 1
@@ -46,10 +45,26 @@ examples:
         onboot: 1
     lines:
       alpha: |
+        Mar 14 02:11:07 alpha qm[3309]: <root@pam> starting task UPID:alpha:00000D00:000070CA:69B4C3BB:qmpause:102:root@pam:
+        Mar 14 02:11:08 alpha qm[3309]: <root@pam> end task UPID:alpha:00000D00:000070CA:69B4C3BB:qmpause:102:root@pam: OK
         Mar 14 02:13:07 alpha qm[3409]: <root@pam> starting task UPID:alpha:00000D70:000078CA:69B4C433:qmresume:102:root@pam:
         Mar 14 02:13:07 alpha qm[3409]: <root@pam> end task UPID:alpha:00000D70:000078CA:69B4C433:qmresume:102:root@pam: OK
     expect: {fires: {nodes: [alpha]}}
-  - name: the target of a live migration
+  - name: a VM is resumed after its storage was full
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/102.conf: |
+        cores: 1
+        memory: 512
+        scsi0: ssd:102/vm-102-disk-0.qcow2,size=8G
+      alpha/var/lib/rrdcached/journal/rrd.journal.1773000000.0: |
+        update /var/lib/rrdcached/db/pve2-storage/alpha/ssd 1773454267:1000:1000
+        update /var/lib/rrdcached/db/pve2-storage/alpha/ssd 1773454377:1000:600
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha qm[3409]: <root@pam> starting task UPID:alpha:00000D70:000078CA:69B4C433:qmresume:102:root@pam:
+        Mar 14 02:13:07 alpha qm[3409]: <root@pam> end task UPID:alpha:00000D70:000078CA:69B4C433:qmresume:102:root@pam: OK
+    expect: {fires: {nodes: [alpha]}}
+  - name: nothing else shows a pause, as on the target of a live migration
     files:
       alpha/etc/pve/nodes/alpha/qemu-server/102.conf: |
         cores: 1

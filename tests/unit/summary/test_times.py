@@ -55,6 +55,11 @@ def test_the_impact_table_agrees_with_the_headline_on_a_failure_that_was_detecte
     assert [(row.start_bound, duration_of(row)) for row in case.impact] == [("latest", "at least 60 s")]
 
 
+def test_a_failure_that_was_detected_at_its_end_has_no_duration():
+    hang = finding(class_="storage_failure", guests=("vm:100",), impact=GuestEffect("hung"), start=600, end=600.1)
+    assert [row.duration_s for row in account(hang).impact] == [None]
+
+
 @pytest.mark.parametrize(("program", "words"), [("kernel", "since 02:10"), ("smartd", "since at least 02:10")])
 def test_only_a_hardware_fault_that_a_check_found_may_be_older_than_its_line(program, words):
     fault = finding(class_="hardware_error", course=Course.FAULT, end=None)
