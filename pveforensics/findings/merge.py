@@ -120,7 +120,7 @@ class _FindingGroup(Struct):
     drafts: list[FindingDraft] = []
     guest_lists: set[tuple[str, ...]] = set()
     interrupted_at: dict[tuple[str, ...], Instant] = {}
-    """By jobs, the earliest end of a failure after which they ran successfully and then failed again."""
+    """By jobs, the earliest end of a failure after which they succeeded or moved, and then failed again."""
 
     def add(self, draft: FindingDraft) -> None:
         """Make a draft the last member."""

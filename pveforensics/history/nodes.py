@@ -462,17 +462,17 @@ def _corosync_by_later_line(view: TimelineIndex, boot: Boot, at: Instant) -> Cor
     return None
 
 
-def is_off_on_purpose(view: TimelineIndex, node: str, at: Instant | None) -> bool:
+def is_off_on_purpose(view: TimelineIndex, node: str, at: Instant | None, least_us: int = _HA_REPORT_DELAY_US) -> bool:
     """Return whether a node was down for a planned shutdown at that time, by its own logs or those of its peers.
 
-    This lasts from the shutdown request until the node is back, and at least ten minutes past the shutdown, because HA
-    may log the consequences that late. A failure after its return ends it sooner.
+    This lasts from the shutdown request until the node is back, and at least `least_us` past the shutdown, because HA
+    may log the consequences ten minutes late. A failure after its return ends it sooner.
     """
-    return at is not None and (is_stopping(view, node, at) or bool(_planned_downtimes(view, node).around(at)))
+    return at is not None and (is_stopping(view, node, at) or bool(_planned_downtimes(view, node, least_us).around(at)))
 
 
 @remembered
-def _planned_downtimes(view: TimelineIndex, node: str) -> SpanIndex[Span]:
+def _planned_downtimes(view: TimelineIndex, node: str, least_us: int) -> SpanIndex[Span]:
     """Return the periods of `is_off_on_purpose` that follow the end of a boot or a clean leave."""
     downtimes = [(boot.end, boot.next_start) for boot in view.boots_of(node) if boot.manner == BootManner.CLEAN]
     downtimes += [(loss.start, loss.end) for loss in losses_of_node(view, node) if loss.fields["manner"] == "clean"]
@@ -484,7 +484,7 @@ def _planned_downtimes(view: TimelineIndex, node: str) -> SpanIndex[Span]:
     for end, back in downtimes:
         if end is None:
             continue
-        last_us = FOREVER_US if back is None else max(back.us, end.us + _HA_REPORT_DELAY_US)
+        last_us = FOREVER_US if back is None else max(back.us, end.us + least_us)
         next_failure = failures.after(back.us) if back else None
         spans.append((end.us, min(last_us, next_failure.us - 1) if next_failure else last_us))
     return SpanIndex(spans, lambda span: span)

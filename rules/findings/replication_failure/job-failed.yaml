@@ -130,6 +130,18 @@ examples:
         Mar 14 02:14:30 beta kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
         Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], cause: planned, criticality: info}}
+  - name: the target has been back from its reboot for five minutes
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:19:37 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - command '/usr/bin/ssh -e none -o 'BatchMode=yes' -o 'HostKeyAlias=beta' root@192.0.2.2 -- pvesr prepare-local-job 101-0 local-zfs:vm-101-disk-0' failed: exit code 255
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+      beta: |
+        Mar 14 02:12:00 beta systemd-logind[702]: System is rebooting.
+        Mar 14 02:12:40 beta systemd[1]: Reached target reboot.target - System Reboot.
+        Mar 14 02:14:30 beta kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
+        Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha], cause: unknown}}
   - name: once, and the job has succeeded since
     base: replicated-ha-guest
     lines:

@@ -44,3 +44,14 @@ def test_a_successful_sync_separates_two_failures_of_a_job(synced_after_s, endin
     two_o_clock = 1_773_453_600
     log = failed_run("02:05:00", two_o_clock) + failed_run("02:25:00", two_o_clock + synced_after_s)
     assert [finding.ending for finding in findings_of("job-failed", {"alpha/var/log/syslog": log})] == endings
+
+
+@pytest.mark.parametrize(("status", "count"), [("OK", 2), ("migration aborted", 1)])
+def test_a_migration_separates_two_failures_of_a_job(status, count):
+    upid = "UPID:alpha:00000D00:000070CA:69B4C3BB:qmigrate:100:root@pam:"
+    migration = (
+        f"2026-03-14T02:11:07+00:00 alpha pvedaemon[800]: <root@pam> starting task {upid}\n"
+        f"2026-03-14T02:11:37+00:00 alpha pvedaemon[800]: <root@pam> end task {upid} {status}\n"
+    )
+    log = failed_run("02:05:00", 0) + migration + failed_run("02:25:00", 0)
+    assert len(findings_of("job-failed", {"alpha/var/log/syslog": log})) == count

@@ -13,6 +13,7 @@ from pveforensics.history.meanings import replication_cause
 from pveforensics.history.nodes import is_off_on_purpose
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes, boot_end_after, events_of_kinds
+from pveforensics.history.trackers.guest.guest_requests import requests_between
 from pveforensics.history.trackers.storage.logged_runs import logged_runs
 from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.rulepack.reasons import FailureReason, find_reason, is_relayed, is_specific, is_vague, ssh_target
@@ -70,7 +71,7 @@ _REASONS = (
 _LONGEST_ERROR = 300
 _RUN_ENDS_US = 30 * SECOND
 """A run logs its end within this time after its error."""
-_BOOT_GRACE_S = 120.0
+_BOOT_GRACE_S = 120
 """A node may still refuse connections for this long after its boot."""
 _CLEANUP = LazyPattern(r"(?i)\b(?:delete|removing|stale|warning)\b")
 _JOB_LOG_LINE = LazyPattern(r"\b(?P<jobid>\d{3,9}-\d{1,9}): (?P<reason>.+)")
@@ -81,8 +82,8 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     """Return the intervals `job:<id>@<n>` failed and unfinished.
 
     The `cause` of a failure is one from `errors.yaml`, `conflict` (a volume on the target blocks the job), or
-    `target_stopped`. A failure has `failed_again` if a successful run separates it from the next one. An unfinished run
-    has `died` if the node's boot ended after its last line.
+    `target_stopped`. A failure has `failed_again` if a successful run or migration separates it from the next one.
+    An unfinished run has `died` if the node's boot ended after its last line.
     """
     return (*_failures(view, node), *_runs_without_end(view, node))
 
@@ -106,6 +107,9 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         if earlier and (success := _success_between(successes_of(jobid), earlier.last, at)):
             earlier.fields.update(recovered="yes", failed_again="yes", succeeded_at=success.utc_words())
             episodes.end(key, earlier.last, ClosedBy.SUCCEEDED)
+        elif earlier and _has_migrated(view, earlier, at):
+            earlier.fields["failed_again"] = "yes"
+            episodes.end(key, earlier.last, ClosedBy.LAST_MESSAGE)
         elif earlier and _is_another_fault(earlier, at, reason["cause"]):
             episodes.end(key, earlier.last, ClosedBy.LAST_MESSAGE)
         episode = episodes.add(at, event, *key, fields)
@@ -139,7 +143,8 @@ def _reason_fields(view: TimelineIndex, at: Instant | None, error: str) -> dict[
     }
     target = ssh_target(error) if reason["cause"] in TARGET_MAY_BE_DOWN else ""
     # A target that was shut down on purpose, or has only just booted again, is expected to be unreachable.
-    if at and target and any(is_off_on_purpose(view, target, when) for when in (at, at.plus(-_BOOT_GRACE_S))):
+    moments = (at, at.plus(-_BOOT_GRACE_S)) if at and target else ()
+    if any(is_off_on_purpose(view, target, moment, least_us=_BOOT_GRACE_S * SECOND) for moment in moments):
         reason |= {"cause": "target_stopped", "target": target}
     return reason
 
@@ -148,6 +153,15 @@ def _is_another_fault(earlier: Episode, at: Instant | None, cause: str) -> bool:
     """Return whether a later run fails for a lasting reason that the earlier failures of the job did not have."""
     is_later_run = at is not None and earlier.last is not None and at.us - earlier.last.us > _SAME_ERROR_US
     return is_later_run and cause in _LASTING_CAUSES and cause != earlier.fields["cause"]
+
+
+def _has_migrated(view: TimelineIndex, earlier: Episode, at: Instant | None) -> bool:
+    """Return whether the guest of a job has been migrated since the job last failed, which moves the job as well."""
+    if at is None or earlier.last is None:
+        return False
+    sids = (f"{kind}:{earlier.fields['guest']}" for kind in ("vm", "ct"))
+    tasks = (task for sid in sids for task in requests_between(view, sid, earlier.last.us, at.us))
+    return any(task.type in ("qmigrate", "vzmigrate") and task.has_succeeded for task in tasks)
 
 
 def _is_more_informative(cause: str, known: str) -> bool:
