@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.history.by_node import remembered
 from pveforensics.history.cluster_config import Configuration, Disk, NodeDatasets, ReplicationJob, copied_runs
+from pveforensics.history.configuration.finished_migrations import last_arrivals
 from pveforensics.history.configuration.successful_runs import runs_copied_to
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import GuestChangeKind, changes_by_guest
@@ -86,7 +87,9 @@ def _runs_from_new_node(view: TimelineIndex, configuration: Configuration, found
 
 
 def _was_migrated_back(view: TimelineIndex, found: RecoveredGuest, since: Instant) -> bool:
-    """Return whether the guest was migrated from the new node and started on the old one. That runs the job, too."""
+    """Return whether the guest was migrated to the old node, according to HA or both nodes. That runs the job."""
+    if last_arrivals(view, found.sid).get(found.before, since).us > since.us:
+        return True
     last_us = _last_changes_us(view, found.sid)
     steps = ((GuestChangeKind.MOVED, found.after), (GuestChangeKind.STARTED, found.before))
     return all(last_us.get(step, since.us) > since.us for step in steps)

@@ -13,6 +13,7 @@ from pveforensics.history.configuration.data_on_old_node import (
     may_have_run_unseen,
     was_replicated_back,
 )
+from pveforensics.history.configuration.finished_migrations import has_left_by_migration
 from pveforensics.history.configuration.replication_runs import GRACE_S, INTERVALS
 from pveforensics.history.configuration.successful_runs import runs_copied_to
 from pveforensics.history.evidence import distinct_lines
@@ -97,6 +98,7 @@ def _recovery_fields(
     if not is_replaced and may_have_run_unseen(view, configuration, found):
         overwritten = "possibly"
     volumes = find_saved_volumes(configuration, found, is_replaced=is_replaced)
+    old_volumes = configuration.listing(found.before)
     return {
         "guest": sid,
         "vmid": job.vmid,
@@ -117,6 +119,7 @@ def _recovery_fields(
         "overwritten": overwritten,
         "saved": volumes.saved,
         "saved_in": join_names(list(volumes.names), None),
+        "volumes_listed": "yes" if old_volumes.datasets or old_volumes.snapshots else "no",
         "job_basis": "shown" if job.id or configuration.syncs_of(job.vmid) else "assumed",
     }
 
@@ -164,10 +167,10 @@ def _find_recovery(view: TimelineIndex, configuration: Configuration, down: Inte
     The data is a replica if a job, which may have been deleted since, replicated the guest between the two nodes. It is
     left over if HA started the guest on a local disk without such a job.
 
-    Return None if the bundle shows neither, or if all of the guest's disks are on shared storage.
+    Return None if the bundle shows neither, if the guest was migrated, or if all of its disks are on shared storage.
     """
     job = _job_or_placeholder(view, configuration, down)
-    if job is None:
+    if job is None or _was_migrated(view, down):
         return None
     sid = _sid(down)
     before = down.fields["node_before"]
@@ -190,6 +193,13 @@ def _find_recovery(view: TimelineIndex, configuration: Configuration, down: Inte
     return (
         found if down.fields.get("end_basis") != "seen_running" else _if_still_evident(view, configuration, down, found)
     )
+
+
+def _was_migrated(view: TimelineIndex, down: Interval) -> bool:
+    """Return whether the guest changed nodes by a migration during this outage, which took all its data along."""
+    if down.start is None or down.end is None:
+        return False
+    return has_left_by_migration(view, _sid(down), down.fields["node_before"], down.start, down.end)
 
 
 def _if_still_evident(

@@ -77,6 +77,43 @@ def test_a_start_on_a_local_pool_implies_a_replica_if_the_jobs_are_unknown():
     assert (fields["overwritten"], fields["job_basis"]) == ("no", "assumed")
 
 
+def ha_migration(source, target, ended_on):
+    line = "Mar 14 01:25:{} beta pve-ha-crm[2061]: service 'vm:100': state changed from {}\n"
+    departure = line.format("00", f"'started' to 'migrate'  (node = {source}, target = {target})")
+    return departure + line.format("20", f"'migrate' to 'started'  (node = {ended_on})")
+
+
+@pytest.mark.parametrize(
+    ("target", "ended_on", "overwritten"),
+    [("alpha", "alpha", "yes"), ("alpha", "beta", "no"), ("gamma", "gamma", "no")],
+)
+def test_the_ha_manager_shows_a_migration_back_without_the_log_of_the_old_node(target, ended_on, overwritten):
+    files = configured()
+    files["beta/var/log/syslog"] += RETURNED + ha_migration("beta", target, ended_on)
+    assert restored(files)["overwritten"] == overwritten
+
+
+def test_the_data_may_have_been_saved_if_the_volumes_of_the_old_node_are_not_listed():
+    files = configured()
+    files["beta/var/log/syslog"] += RETURNED + ha_migration("beta", "alpha", "alpha")
+    (loss,) = (finding for finding in case(files).findings if finding.rule == "newer-data-was-overwritten")
+    assert "volumes on alpha. Unless they were renamed or copied first" in loss.summary
+
+
+def task_lines(minute, node, kind, status="OK"):
+    upid = f"UPID:{node}:000F4240:05F5E100:{EPOCH + 60 * minute:08X}:{kind}:100:root@pam:"
+    line = f"Mar 14 01:{minute}:{{}} {node} pvedaemon[9]: <root@pam> {{}}\n"
+    return line.format("00", f"starting task {upid}") + line.format("10", f"end task {upid} {status}")
+
+
+@pytest.mark.parametrize(("status", "is_on_replica"), [("OK", False), ("migration aborted", True)])
+def test_a_guest_that_was_migrated_while_it_was_down_has_all_its_data(status, is_on_replica):
+    files = configured()
+    files["alpha/var/log/syslog"] = task_lines(10, "alpha", "qmshutdown") + task_lines(11, "alpha", "qmigrate", status)
+    files["beta/var/log/syslog"] = task_lines(12, "beta", "qmstart")
+    assert bool(restored(files)) is is_on_replica
+
+
 def test_a_migration_back_overwrites_the_data():
     task = "<root@pam> end task UPID:{}:000F4240:05F5E100:69B4B900:{}:100:root@pam: OK\n"
     files = configured(alpha__var__log__syslog="Mar 14 01:25:10 alpha qm[9]: " + task.format("alpha", "qmstart"))
