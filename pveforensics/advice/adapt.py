@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.advice.guest_owners import NEEDS_OWNER
 from pveforensics.advice.later_boots import has_booted_since
 from pveforensics.advice.preconditions import PreconditionEvidence
 from pveforensics.advice.prohibitions import Prohibitions
@@ -41,11 +42,8 @@ _WRITES_TO_ETC_PVE = LazyPattern(
 )
 """Commands that change a file below /etc/pve, which is read-only on a node without quorum (pve-cluster:src/pmxcfs)."""
 
-_NEEDS_OWNER = LazyPattern(r"(?:(?:qm|pct) (?:guest )?[a-z_-]+|pvesr schedule-now) (?P<vmid>\d+)\b")
-"""Commands that work only on the node that has the configuration of the guest."""
-
 _ON_OWNER = LazyPattern(r"the node of (?:vm|ct):(?P<vmid>\d+)")
-"""The value of `on` with which a rule asks for that node for any other command."""
+"""The value of `on` with which a rule asks for the node of a guest, whatever the command."""
 
 _AFTER_LAST_LINE = ("outlived_log", "watchdog_due")
 """The states in which a node was still running after its last line in the bundle."""
@@ -141,7 +139,7 @@ class _Adviser:
 
     def _on_owner_of_guest(self, remedy: Remedy) -> Remedy:
         """Return a remedy for a guest on the node where the guest is now, which HA may have changed since the failure."""
-        guest = _NEEDS_OWNER.match(remedy.command) or _ON_OWNER.fullmatch(remedy.node)
+        guest = NEEDS_OWNER.match(remedy.command) or _ON_OWNER.fullmatch(remedy.node)
         if guest is None:
             return remedy
         owner = self._guest_nodes.get(f"vm:{guest['vmid']}") or self._guest_nodes.get(f"ct:{guest['vmid']}", "")

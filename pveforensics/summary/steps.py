@@ -4,6 +4,7 @@ import math
 from collections.abc import Iterable, Sequence
 
 from pveforensics.advice.actions import order_actions
+from pveforensics.advice.guest_owners import follow_moved_guests
 from pveforensics.advice.repair_selection import merge_with_repairs
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.record import AssessedIncident
@@ -22,7 +23,7 @@ def arrange_steps(
     addressed = {finding.id for finding in (*leading, *cited)}
     faults = [finding.id for finding in (*lead.faults, *cited)] if lead else []
     others = order_actions(steps, case.findings, addressed, case.at_end, status, faults=faults, repairs=case.repairs)
-    return merge_with_repairs(others, case.repairs, faults)
+    return tuple(follow_moved_guests(merge_with_repairs(others, case.repairs, faults)))
 
 
 def _cited_failures(case: Case, leading: Sequence[Finding]) -> list[Finding]:

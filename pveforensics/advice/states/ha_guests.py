@@ -94,13 +94,15 @@ class _HaGuests:
         has_failed_at_once = any(finding.rule == _RECOVERY_RULE for finding in findings)
         home = self._home(guest) if has_failed_at_once else ""
         disks = self._local_disks(guest)
+        storages = {disk.storage for disk in disks}
+        disks += (disk for disk in self._own_cdrom_volumes(guest) if disk.storage in storages)
         jobs = [job.id for job in self._configuration.jobs_of(guest.partition(":")[2]) if not job.disabled]
         facts: RepairFacts = {
             **context.guest_facts(guest),
             **self._removal_facts(guest),
             "home": home,
             "may_be_ha": self._may_be_managed(guest),
-            "storages": sorted({disk.storage for disk in disks}),
+            "storages": sorted(storages),
             "volumes": [disk.name for disk in disks],
             "jobs": jobs,
         }
@@ -178,6 +180,14 @@ class _HaGuests:
             if disk.storage and disk.kind not in ("cdrom", "cloudinit", "unused") and not is_everywhere:
                 disks.append(disk)
         return disks
+
+    def _own_cdrom_volumes(self, guest: str) -> list[Disk]:
+        """Return the guest's own volumes in CD/DVD drives. A start needs them, but replication skips them."""
+        configured = self._configuration.guests.get(guest)
+        if configured is None:
+            return []
+        prefix = f"vm-{configured.vmid}-"
+        return [disk for disk in configured.disks if disk.kind == "cdrom" and disk.name.startswith(prefix)]
 
     def _missing_bridges(self, guest: str, node: str) -> list[str]:
         configured = self._configuration.guests.get(guest)
