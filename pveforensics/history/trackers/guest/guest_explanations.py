@@ -13,7 +13,11 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import is_stopping
 from pveforensics.history.trackers.guest.automated_guests import is_scheduled_run, is_swapped_out
 from pveforensics.history.trackers.guest.guest_changes import ORDER_HOLDS_US, STOPS
-from pveforensics.history.trackers.guest.guest_requests import GuestRequest, requests_between
+from pveforensics.history.trackers.guest.guest_requests import (
+    GuestRequest,
+    is_stop_for_unlogged_reboot,
+    requests_between,
+)
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.sources.task_types import REBOOTING_TASKS, STARTING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
@@ -48,7 +52,8 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     node = down.fields["node_before"]
     if request := _request_to_stop(view, setup.guest, since):
         purpose = "reboot" if request.type in REBOOTING_TASKS else "stop"
-        if request.program == "pve-guests" or (request.actor == HA and is_stopping(view, node, since)):
+        is_stop_of_all = request.program == "pve-guests" or is_stop_for_unlogged_reboot(view, request)
+        if is_stop_of_all or (request.actor == HA and is_stopping(view, node, since)):
             purpose = "node_shutdown"
         lines = distinct_lines(*down.evidence[:1], *request.evidence, *down.evidence[1:])
         return _with_fields(replace(down, evidence=lines), planned="yes", request=purpose, actor=request.actor)

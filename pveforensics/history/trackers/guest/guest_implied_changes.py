@@ -9,10 +9,15 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.by_node import sort_times_by_name
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import is_stopping
-from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind
+from pveforensics.history.trackers.guest.guest_changes import ORDER_HOLDS_US, GuestChange, GuestChangeKind
 from pveforensics.history.trackers.guest.guest_listings import listed_as_stopped
-from pveforensics.history.trackers.guest.guest_requests import GuestRequest, guest_requests, requests_between
-from pveforensics.sources.task_types import STARTING_TASKS
+from pveforensics.history.trackers.guest.guest_requests import (
+    GuestRequest,
+    guest_requests,
+    is_stop_for_unlogged_reboot,
+    requests_between,
+)
+from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 _START_TAKES_US = 5 * MINUTE
@@ -23,9 +28,22 @@ _SIGNS_OF_PROCESS = (*_STATED_ENDS, GuestChangeKind.STARTED, GuestChangeKind.UNI
 
 
 def with_implied_changes(view: TimelineIndex, logged: Sequence[GuestChange]) -> list[GuestChange]:
-    """Return the changes by time, with the starts at boot and the ends that only systemd logged."""
+    """Return the changes by time, with the starts at boot and the ends that only systemd or a task list recorded."""
     changes = sorted((*logged, *_starts_at_boot(view, logged)), key=lambda change: change.at.us)
-    return sorted((*_backdate_late_cleanups(changes), *_ends_of_units(view, changes)), key=lambda change: change.at.us)
+    ends = (*_ends_of_units(view, changes), *_stops_after_end_of_log(view, changes))
+    return sorted((*_backdate_late_cleanups(changes), *ends), key=lambda change: change.at.us)
+
+
+def _stops_after_end_of_log(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
+    """Yield the stops for a reboot that only the task list recorded, for the guests that were started again."""
+    last_starts = {change.guest: change.at for change in changes if change.what is GuestChangeKind.STARTED}
+    for request in guest_requests(view):
+        if request.end is None or not request.has_succeeded or not is_stop_for_unlogged_reboot(view, request):
+            continue
+        if request.guest in last_starts and last_starts[request.guest].us > request.end.us:
+            yield GuestChange(
+                request.end, request.guest, GuestChangeKind.STOPPED, request.node, evidence=request.evidence
+            )
 
 
 def _backdate_late_cleanups(changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
@@ -92,7 +110,7 @@ def _has_started(view: TimelineIndex, request: GuestRequest) -> bool:
 
 
 def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
-    """Yield an end for each unit of a guest that ended, if a later start or listing shows that the guest stayed off.
+    """Yield an end for each unit of a guest that ended, if a shutdown, start or listing shows that it stayed off.
 
     The line alone proves little, because the unit of a container also ends when it is rebooted from inside.
     """
@@ -107,8 +125,17 @@ def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Itera
                 continue
             if following is not None and following.what is not GuestChangeKind.STARTED:
                 continue
-            if _has_stayed_off(view, end, following or stopped.get(guest)):
+            proof = following or stopped.get(guest)
+            if _has_stayed_off(view, end, proof) or (proof is None and _has_stopped_with_node(view, end)):
                 yield replace(end, what=GuestChangeKind.ENDED)
+
+
+def _has_stopped_with_node(view: TimelineIndex, end: GuestChange) -> bool:
+    """Return whether a unit ended at the request of `stopall`, which logs no result for a guest."""
+    if not is_stopping(view, end.node, end.at):
+        return False
+    requests = requests_between(view, end.guest, end.at.us - ORDER_HOLDS_US["stop"], end.at.us)
+    return any(request.type in STOPPING_TASKS and request.program == "pve-guests" for request in requests[-1:])
 
 
 def _has_stayed_off(view: TimelineIndex, end: GuestChange, proof: GuestChange | None) -> bool:

@@ -10,11 +10,11 @@ from pveforensics.history.actors import actor_of
 from pveforensics.history.by_node import remembered
 from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.trackers.guest.guest_changes import name_guest
+from pveforensics.history.trackers.guest.guest_changes import ORDER_HOLDS_US, name_guest
 from pveforensics.history.trackers.guest.tasks import tasks_of_node, upid_of
-from pveforensics.model import Evidence
-from pveforensics.sources.task_types import CONSOLE_TASKS
-from pveforensics.timebase import Instant
+from pveforensics.model import BootManner, Evidence
+from pveforensics.sources.task_types import CONSOLE_TASKS, STOPPING_TASKS
+from pveforensics.timebase import SECOND, Instant
 
 
 class GuestRequest(Struct, frozen=True):
@@ -44,6 +44,17 @@ def requests_between(view: TimelineIndex, guest: str, first_us: int, last_us: in
     """Return the tasks of a guest that began in a period on any node, by time."""
     requests = _requests_by_guest(view).get(guest)
     return requests.between(first_us, last_us) if requests else []
+
+
+def is_stop_for_unlogged_reboot(view: TimelineIndex, request: GuestRequest) -> bool:
+    """Return whether a task stopped a guest during the last reboot of its node, after the log of that boot ends."""
+    if request.program or request.type not in STOPPING_TASKS:
+        return False
+    for boot in view.boots_of(request.node)[-2:-1]:
+        if boot.manner == BootManner.CLEAN and boot.end is not None and boot.next_start is not None:
+            until_us = min(boot.next_start.us, boot.end.us + ORDER_HOLDS_US["stop"])
+            return boot.end.us - SECOND <= request.at.us < until_us
+    return False
 
 
 @remembered
