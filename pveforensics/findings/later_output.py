@@ -39,8 +39,8 @@ def _earliest_us(proof: Interval) -> int:
 def end_by_later_output(finding: Finding, failure: FactMatch, index: FactIndex) -> Finding:
     """Return the finding with `needs_working`, and with `recovered_by` if all of that is shown working again."""
     finding = replace(finding, needs_working=_things_that_failed(failure, finding.rule))
-    if failure.what == "inquorate" and failure.fields.get("closed_by") == ClosedBy.DUMP:
-        # Partitions need the end of this state, so its tracker has applied the output. The end is only a bound.
+    if failure.what in ("inquorate", "without_port") and failure.fields.get("closed_by") == ClosedBy.DUMP:
+        # The trackers of these states have already applied the output. The end is only a bound.
         return replace(finding, recovered_by=failure.end, recovery_proof=failure.evidence[-1:])
     last_us = _last_sign_us(failure, finding.start, finding.end)
     if has_logged_recovery(finding) or last_us is None:

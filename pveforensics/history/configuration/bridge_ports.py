@@ -63,6 +63,7 @@ def _has_other_uplink(view: TimelineIndex, error: Event) -> bool:
 def _compare_with_listing(view: TimelineIndex, logged: Sequence[Interval], listing: Snapshot) -> list[Interval]:
     """Return the logged losses, each confirmed or ended by the listing, and the losses that only the listing shows."""
     listed = {loss.subject: loss for loss in _listed_losses(view, listing.node)}
+    network = network_of(view, listing.node)
     losses = []
     for loss in logged:
         is_open = loss.end is None
@@ -70,8 +71,11 @@ def _compare_with_listing(view: TimelineIndex, logged: Sequence[Interval], listi
         if is_open and (shown := listed.pop(loss.subject, None)):
             lines = (*loss.evidence, *shown.evidence)
             losses.append(replace(loss, fields={**shown.fields, **loss.fields}, evidence=lines))
-        elif is_open and precedes_listing and network_of(view, loss.node).live_ports(loss.fields["bridge"]):
-            losses.append(replace(loss, end=listing.saved, fields={**loss.fields, "closed_by": ClosedBy.DUMP}))
+        elif is_open and precedes_listing and (ports := network.live_ports(loss.fields["bridge"])):
+            fields = {**loss.fields, "closed_by": ClosedBy.DUMP}
+            uplink = network.live.get(min(ports))
+            lines = distinct_lines(*loss.evidence, uplink.evidence if uplink else None)
+            losses.append(replace(loss, end=listing.saved, fields=fields, evidence=lines))
         else:
             losses.append(loss)
     return [*losses, *listed.values()]
