@@ -10,7 +10,8 @@ headline:
   says: "could not load its Perl modules"
   since: "has been unable to load its Perl modules"
   now: "cannot load its Perl modules"
-  consequence: "It cannot start or reload until the modules are repaired."
+  recovered: "started again"
+  consequence: "Broken modules prevent a start or reload."
   reason: "Perl modules[[ on {elsewhere}]] failed to compile"
   weight: 6
 phrases:

@@ -130,7 +130,11 @@ def _broken_modules(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the Proxmox VE programs that cannot load their Perl modules, as after an unfinished upgrade."""
     # After an hour without the error, the program either works or was not started again.
     episodes = NodeEpisodes(view, node, HOUR)
-    for at, event in events_of_kinds(view, node, "service.module_broken"):
+    for at, event in events_of_kinds(view, node, "service.module_broken", "service.daemon_start"):
+        if event.kind == "service.daemon_start":
+            # Only a new start proves a repair. After a failed reload, the unit stays active with its old modules.
+            episodes.recover((f"modules:{event.program.lower()}@{node}", "broken"), event)
+            continue
         # A line without its syslog header may still name the program, as the file that failed to compile.
         named = _PROGRAM.match(event.fields.get("file", ""))
         name = event.program.lower() or (named[1] if named else "")
