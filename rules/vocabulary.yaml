@@ -305,13 +305,13 @@ states:
     failing: {fields: device kind how driver phase count closed_by}
 
   backup:
-    aborted: {fields: how guest interrupted skipped skipped_count pending target, start_is_bound: true}
-    not_run: {fields: backup_job schedule scheduler target guest pending missed cause oldest age, shown_by: jobs_cfg, start_is_bound: true}
+    aborted: {fields: how guest interrupted skipped skipped_count pending mode disruptive_mode target, start_is_bound: true}
+    not_run: {fields: backup_job schedule scheduler target guest pending mode disruptive_mode missed cause oldest age, shown_by: jobs_cfg, start_is_bound: true}
     outdated: {fields: guests age disabled, shown_by: jobs_cfg}
 
   task:
     breaks_off: {}
-    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved pending same_error failed_part ordinary full_storage blocked_by hook_status hook argument option unparsed sync_step problem, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage blocked_by hook_status hook argument option unparsed sync_step problem, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

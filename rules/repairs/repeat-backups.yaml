@@ -6,9 +6,9 @@ stage: redundancy
 goal: Repeat the interrupted backup on {node}.
 steps:
   - role: change
-    text: Back up the remaining guests. This run prunes no older backups.
+    text: Back up the remaining guests. This run prunes no older backups.[[ The job's {run.fields.disruptive_mode} mode interrupts running guests.]]
     on: "{node}"
-    command: "vzdump {run.fields.pending} --storage {run.fields.target} --mode snapshot --compress zstd --prune-backups keep-all=1"
+    command: "vzdump {run.fields.pending} --storage {run.fields.target} --mode {run.fields.mode} --compress zstd --prune-backups keep-all=1"
   - role: verify
     text: Read the end of the output.
     expect: "`Backup job finished successfully`."
@@ -20,6 +20,6 @@ examples:
       alpha/var/log/pve/tasks/index: |
         UPID:alpha:00001000:00002000:69B3CF10:vzdump::root@pam: 69B3D000 unexpected status
       alpha/var/log/pve/tasks/0/UPID:alpha:00001000:00002000:69B3CF10:vzdump::root@pam:: |
-        INFO: starting new backup job: vzdump --all 1 --storage nas
+        INFO: starting new backup job: vzdump --all 1 --mode stop --storage nas
         INFO: Starting Backup of VM 100 (qemu)
-    expect: {commands: ["vzdump 100,101 --storage nas"]}
+    expect: {commands: ["vzdump 100,101 --storage nas --mode stop"]}

@@ -28,10 +28,10 @@ steps:
     text: Select the job under Datacenter > Backup, and click "Run now".
     unless: gap.fields.pending
   - role: change
-    text: Back up the guests now. This run prunes no older backups.
+    text: Back up the guests now. This run prunes no older backups.[[ The job's {gap.fields.disruptive_mode} mode interrupts running guests.]]
     when: gap.fields.pending
     on: "{node}"
-    command: "vzdump {gap.fields.pending} --storage {gap.fields.target} --mode snapshot --compress zstd --prune-backups keep-all=1"
+    command: "vzdump {gap.fields.pending} --storage {gap.fields.target} --mode {gap.fields.mode} --compress zstd --prune-backups keep-all=1"
   - role: verify
     text: After the next scheduled time, verify that the job has run.
     on: "{node}"

@@ -96,6 +96,7 @@ def _describe_abort(view: TimelineIndex, configuration: Configuration, run: Back
         "skipped_count": count_words(len(skipped), "guest") if skipped else "",
         "pending": ",".join(pending),
         "target": scope.storage,
+        **scope.mode_fields,
     }
     starts = [event for event in run.lines("backup.guest_start") if event.fields["vmid"] == interrupted]
     lines = (*run.task.evidence[:1], *first_lines(starts, 1), *first_lines(run.lines("backup.job_start"), 1))
@@ -129,7 +130,15 @@ def find_guests_of_failed_jobs(
             pending = ",".join(vmid for vmid in vmids if _is_pending(view, configuration, run, vmid))
             target = task.fields["target"] or run.scope.storage
             shared = {} if task.fields["guest"] else {"same_error": "yes"}
-            yield position, {"guest": " ".join(guests), "target": target, "pending": pending, **shared}
+            fields = {"guest": " ".join(guests), "target": target, "pending": pending}
+            scope = BackupScope() if _was_mode_refused(run, task) else run.scope
+            yield position, {**fields, **scope.mode_fields, **shared}
+
+
+def _was_mode_refused(run: BackupRun, task: Interval) -> bool:
+    """Return whether vzdump refused to stop an HA guest, so that a repeat in the same mode would fail too."""
+    errors = (task.fields, *(event.fields for event in run.lines("backup.guest_failed")))
+    return any("stop mode on a HA managed" in error.get("reason", "") for error in errors)
 
 
 def _vmids_of_failed_start(run: BackupRun) -> list[str]:

@@ -157,6 +157,7 @@ class _JobOnNode:
             "schedule": job.schedule,
             "scheduler": "pvescheduler" if job.id else "cron",
             "target": job.scope.storage,
+            **job.scope.mode_fields,
             "guest": " ".join(guest.sid for guest in self._guests),
             "pending": ",".join(guest.vmid for guest in self._guests) if job.scope.plain_storage else "",
             "missed": f"at least {count}" if is_lower_bound else str(count),

@@ -14,7 +14,7 @@ from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 
 _LISTED_GUESTS = LazyPattern(r"vzdump([ \d]*)")
-_OPTION = LazyPattern(r" --(all|exclude|pool|node|storage|script) '?([\w.,/-]+)")
+_OPTION = LazyPattern(r" --(all|exclude|pool|node|storage|script|mode) '?([\w.,/-]+)")
 
 
 class BackupScope(Struct, frozen=True):
@@ -27,6 +27,13 @@ class BackupScope(Struct, frozen=True):
     has_all: bool = False
     excluded: frozenset[str] = frozenset()
     has_hook: bool = False
+    mode: str = ""
+
+    @property
+    def mode_fields(self) -> dict[str, str]:
+        """The `mode` in which to repeat the backup, which is also the `disruptive_mode` if it interrupts guests."""
+        disruptive_mode = self.mode if self.mode in ("suspend", "stop") else ""
+        return {"mode": disruptive_mode or "snapshot", "disruptive_mode": disruptive_mode}
 
     @property
     def plain_storage(self) -> str:
@@ -69,6 +76,7 @@ def scope_of_options(options: Mapping[str, str]) -> BackupScope:
         node=options.get("node", ""),
         has_all=is_set(options, "all") or bool(options.get("exclude")),
         has_hook=bool(options.get("script")),
+        mode=options.get("mode", ""),
         excluded=frozenset(split_words(options.get("exclude", ""))),
     )
 

@@ -40,9 +40,9 @@ fix:
   - text: "Run the backup again once the cause is fixed"
     where: {saved: "", pending: "", reason: {lacks: unable to find VM}}
     acts: ["retry backup"]
-  - text: "Run the backup again once the cause is fixed"
+  - text: "Run the backup again once the cause is fixed[[. Its {task.fields.disruptive_mode} mode interrupts running guests]]"
     on: "{node}"
-    command: "vzdump {task.fields.pending} --storage {task.fields.target} --mode snapshot --compress zstd --prune-backups keep-all=1"
+    command: "vzdump {task.fields.pending} --storage {task.fields.target} --mode {task.fields.mode} --compress zstd --prune-backups keep-all=1"
     where: {pending: {not: ""}, reason: {lacks: unable to find VM}}
     acts: ["retry backup"]
 why: |
