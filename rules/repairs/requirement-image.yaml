@@ -51,7 +51,10 @@ steps:
     expect: The output has `file format`, and `backing file` for a linked clone.
     otherwise: Restore the last backup under a new ID.
   - role: change
-    text: If the format is `raw` and `fdisk -l` finds no partitions in the file, the header is likely destroyed. Restore the last backup under a new ID in that case. Otherwise, give the file and `{need.fields.option}` of {guest} the extension of the real format.
+    text: If the format is `raw` and `fdisk -l` finds no partitions in the file, the header is likely destroyed. In that case, restore the last backup under a new ID and start that VM instead. Without a backup, attempt a recovery only on a copy of the file.
+    when: need.fields.problem=wrong_format
+  - role: change
+    text: If the image is intact in another format, give the file and `{need.fields.option}` of {guest} the extension of that format.
     when: need.fields.problem=wrong_format
   - role: change
     text: Move the unchanged base image back to the path of the backing file, or restore it from a backup of the template.

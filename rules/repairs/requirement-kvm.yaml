@@ -14,6 +14,7 @@ steps:
     on: "{node}"
     command: ls -l /dev/kvm
     expect: The device is listed.
+    otherwise: As a fallback, set `kvm` to 0 (Options, KVM hardware virtualization) for each affected VM. It then runs in much slower emulation, and cannot use the CPU type `host`.
 examples:
   - name: the device is missing
     files:

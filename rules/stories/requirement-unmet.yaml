@@ -17,6 +17,7 @@ sentences:
       - {text: "It is in line {need.fields.file_line} of {need.fields.file}.", when: need.fields.thing=setting}
       - {text: "The value is in line {need.fields.file_line} of {need.fields.file} ({need.fields.option}).", when: need.fields.thing=cpu|memory}
       - "Line {need.fields.file_line} of {need.fields.file} ({need.fields.option}) requires it."
+      - {text: "{guests} {guests:depends|depend} on it, because the kvm option is enabled by default.", when: need.fields.thing=kvm}
       - "{guests} {guests:depends|depend} on it."
     cite: need
     link: [refers to, requires it]
@@ -38,3 +39,11 @@ examples:
       alpha/task.log: |
         TASK ERROR: startup for container '200' failed
     expect: {says: [/srv/media/movies does not exist, Line 3 of 200.conf, contains films]}
+  - name: a qcow2 image without its header
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/101.conf: "name: db\nonboot: 1\nscsi0: local:101/vm-101-disk-0.qcow2\n"
+      alpha/task-qmstart-101.log: |
+        kvm: -drive file=/var/lib/vz/images/101/vm-101-disk-0.qcow2,if=none,id=drive-scsi0: Image is not in qcow2 format
+        TASK ERROR: start failed: QEMU exited with code 1
+    expect: {says: [has a damaged or missing header]}

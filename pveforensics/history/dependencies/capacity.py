@@ -62,7 +62,7 @@ def capacity_requirements(view: TimelineIndex, guest: Guest, user: Resource) -> 
             )
     if uses_kvm and _KVM in listing_of(view, user.node, "referenced_paths", "path").rows:
         device = Resource(ResourceKind.DEVICE, _KVM, user.node)
-        yield Requirement(user, (device,), RequirementPurpose.START, guest.lines.get("kvm", guest.evidence), "kvm")
+        yield Requirement(user, (device,), RequirementPurpose.START, guest.lines.get("kvm"), "kvm")
 
 
 def _lack_of_memory(view: TimelineIndex, guest: Guest, node: str) -> Defect | None:

@@ -93,7 +93,7 @@ phrases:
     vlan_refused: accepts no VLAN tag
     wrong_content: "does not allow the content type[[ “{need.fields.expected}”]]"
     wrong_distribution: "does not fit a container without {need.fields.actual}"
-    wrong_format: does not have the configured format
+    wrong_format: has a damaged or missing header
     wrong_owner: does not fit the files of a privileged container
   need.fields.user_kind:
     guest: "{guests}"
