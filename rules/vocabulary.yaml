@@ -223,6 +223,7 @@ states:
     stayed_off: {fields: why}
     unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s}
     paused: {fields: status unwanted pid why actor blocked_by, shown_by: metrics}
+    frozen_by_backup: {fields: guest why closed_by}
     resumed: {fields: guest actor why paused_by storage closed_by}
     left_stopped: {fields: guest actor managed}
     hosted: {fields: node arrived_by came_from, seen_by: any}
@@ -311,7 +312,7 @@ states:
 
   task:
     breaks_off: {}
-    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage blocked_by hook_status hook argument option unparsed sync_step problem, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage blocked_by hook_status hook argument option unparsed sync_step problem, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

@@ -38,7 +38,7 @@ from pveforensics.history.configuration import (
 from pveforensics.history.configuration.checked_scope import find_scope
 from pveforensics.history.configuration.storage_servers import find_lost_servers
 from pveforensics.history.configuration.storage_uses import find_ceph_users, find_uses
-from pveforensics.history.diagnosis import disconnected_guests, ended_pauses, storages_and_jobs
+from pveforensics.history.diagnosis import backup_freezes, disconnected_guests, ended_pauses, storages_and_jobs
 from pveforensics.history.diagnosis import guests as guest_diagnosis
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.guest_labels import find_guest_labels
@@ -88,6 +88,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     cut_off_guests.track,
     disconnected_guests.track,
     ended_pauses.track,
+    backup_freezes.track,
     exclusions.track,
     listed_ha_guests.track,
     node_tasks.locked_guests,
@@ -140,6 +141,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         cut_off_guests.find_guests_behind_nics,
         find_ceph_users,
         aborted_runs.find_guests_of_failed_jobs,
+        backup_freezes.find_unsafe_retries,
         replication_runs.find_refused_keys,
         replication_runs.find_recovered_jobs,
     ):

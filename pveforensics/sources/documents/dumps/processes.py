@@ -44,7 +44,8 @@ def read_waits(page: DocumentPage) -> DocumentReading:
         waits_for = _what_it_waits_for(process)
         if waits_for and not _is_kernel_thread(process):
             is_overdue = _is_normally_quick(_name(process)) and _age_s(process) >= _OLD_S
-            output.add({"name": _name(process), "waits_for": waits_for, "is_overdue": "yes" if is_overdue else ""})
+            row = {"name": _name(process), "waits_for": waits_for, "age_s": str(_age_s(process))}
+            output.add({**row, "is_overdue": "yes" if is_overdue else ""})
     return output.reading(WAITS)
 
 

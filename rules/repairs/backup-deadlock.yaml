@@ -1,0 +1,39 @@
+id: backup-deadlock
+rules: container-frozen-by-backup
+when: freeze.fields.why=deadlock
+stage: guests
+starts: included
+goal: Stop the backup that keeps {label} frozen.
+cautions:
+  - Do not unlock or stop {guest}, because its backup is still running.
+steps:
+  - role: change
+    text: Stop the backup job, which thaws and unlocks {guest}. Existing backups are kept, but the job skips its remaining guests.
+    on: "{node}"
+    command: vzdump --stop 1
+  - role: verify
+    text: Verify that {guest} responds.
+    on: "{node}"
+    command: timeout -k 5 20 pct exec {vmid} -- uptime
+    expect: It prints the uptime.
+  - role: change
+    text: Move {guest} to a backup job in stop mode, which shuts it down for each backup. Otherwise, the next run can hang too.
+  - role: verify
+    text: Run that job, and read the end of its log.
+    expect: "`Backup job finished successfully`."
+examples:
+  - name: rsync waits for FUSE
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/202.conf: "arch: amd64\nfeatures: fuse=1\nhostname: proxy\nlock: backup\n"
+      alpha/commands/container-states.txt: |
+        ### [alpha] query container_states ###
+        # began 2026-03-14T02:30:00+0000, limit 10 s
+        vmid=202	status=frozen	uptime=900
+        # ended 2026-03-14T02:30:00+0000, ok, exit 0
+      alpha/commands/processes.txt: |
+        ### [alpha] ps -eo pid,ppid,stat,etimes,wchan:32,comm ###
+        # began 2026-03-14T02:30:00+0000, limit 10 s
+         PID PPID STAT ELAPSED WCHAN COMMAND
+        1029 988 S 167 request_wait_answer rsync
+        # ended 2026-03-14T02:30:00+0000, ok, exit 0
+    expect: {commands: [vzdump --stop 1], never: [pct unlock]}

@@ -1,0 +1,30 @@
+id: container-frozen-by-backup
+title: A backup keeps a container frozen
+rules: container-frozen-by-backup
+hedges: true
+sentences:
+  - role: trigger
+    text: "{freeze.at}, a backup in suspend mode froze {guests} for its final sync."
+    cite: freeze
+  - text: "That sync failed, so the run created no backup of the container."
+    unless: freeze.fields.why=deadlock
+    cite: freeze
+  - text: "The container allows FUSE mounts, which can block the sync because their daemon is frozen too."
+    unless: freeze.fields.why=failed
+    cite: freeze
+examples:
+  - name: rsync waits for FUSE
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/202.conf: "arch: amd64\nfeatures: fuse=1\nhostname: proxy\nlock: backup\n"
+      alpha/commands/container-states.txt: |
+        ### [alpha] query container_states ###
+        # began 2026-03-14T02:30:00+0000, limit 10 s
+        vmid=202	status=frozen	uptime=900
+        # ended 2026-03-14T02:30:00+0000, ok, exit 0
+      alpha/commands/processes.txt: |
+        ### [alpha] ps -eo pid,ppid,stat,etimes,wchan:32,comm ###
+        # began 2026-03-14T02:30:00+0000, limit 10 s
+         PID PPID STAT ELAPSED WCHAN COMMAND
+        1029 988 S 167 request_wait_answer rsync
+        # ended 2026-03-14T02:30:00+0000, ok, exit 0
+    expect: {says: [final sync, allows FUSE mounts]}
