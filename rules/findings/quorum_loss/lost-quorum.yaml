@@ -64,6 +64,13 @@ find:
     any:
       - {absence: {state: service.down, where: {unit: corosync, ended: clean}, on: other, between: [loss.start - 60s, loss.start + 2s]}, coverage: best_effort}
       - {absence: {any: [{state: node.inquorate, where: {closed_by: stopped}, on: same, between: [loss.start, loss.start]}, {state: node.stopping, on: same, between: [loss.start, loss.start]}]}, coverage: best_effort}
+  # The node's own log shows such a shutdown even if the logs of its peers were not collected.
+  - as: unplanned
+    any:
+      - {absence: {state: node.unreachable, where: {manner: clean}, on: other, between: [loss.start, loss.start + 2s]}, coverage: best_effort}
+      - {absence: {event: corosync_node_shutdown_announced, on: same, between: [loss.start - 2s, loss.start]}, coverage: best_effort}
+      - {absence: {state: node.stopping, on: same, between: [loss.start, loss.start]}, coverage: best_effort}
+      - {absence: {state: node.inquorate, where: {opened_by: lost, closed_by: stopped}, on: same, between: [loss.start, loss.start]}, coverage: best_effort}
   - {as: removed, event: change.node_removed, on: any, between: [loss.start - 60s, loss.start + 2s], pick: last, optional: true}
   - as: failed  # An early round of a restart loop has no finding of its own that could be the reason.
     all:
