@@ -241,8 +241,24 @@ def windows_without_quorum(view: TimelineIndex, node: str) -> tuple[Interval, ..
         names = tuple(window.fields["members"].split())
         votes = str(votes_of(cluster, names)) if names and cluster.expected_votes else ""
         numbers = {"votes": votes, "expected": str(cluster.expected_votes or ""), "needed": str(cluster.quorum or "")}
+        if window.end is not None and _predates_configuration(view, window.start):
+            numbers = dict.fromkeys(numbers, "")
         found.append(with_added_node(view, replace(window, fields={**numbers, **window.fields})))
     return tuple(found)
+
+
+def _predates_configuration(view: TimelineIndex, at: Instant | None) -> bool:
+    """Return whether an older corosync.conf, whose votes are unknown, was in effect at that time."""
+    written = _configuration_written_at(view)
+    return at is not None and written is not None and at.us < written.us - _LAG_US
+
+
+@remembered
+def _configuration_written_at(view: TimelineIndex) -> Instant | None:
+    """Return when the collected version of corosync.conf first reached a node, if that is logged."""
+    version = str(view.cluster.config_version)
+    writes = (write for node in view.nodes for write in view.dated_events(node, "pmxcfs_corosync_conf_written"))
+    return min((at for at, event in writes if event.fields.get("version") == version), default=None)
 
 
 def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
@@ -588,6 +604,8 @@ def is_short_of_votes(view: TimelineIndex, node: str, members: Sequence[str], at
     """
     if not members:
         return False
+    if 2 * len(members) > len(view.cluster.members) > 0 and _predates_configuration(view, at):
+        return False  # Most of the nodes may have had most of the votes back then.
     if view.cluster.quorum is not None:
         by_votes = quorum_by_votes(view.cluster, members)
         return by_votes.quorate is False and by_votes.firm
