@@ -1,12 +1,19 @@
 id: backup-deadlock
 rules: container-frozen-by-backup
-when: freeze.fields.why=deadlock
+when: freeze.fields.why=deadlock|stalled
 stage: guests
 starts: included
 goal: Stop the backup that keeps {label} frozen.
 cautions:
-  - Do not unlock or stop {guest}, because its backup is still running.
+  - Do not unlock or stop {guest} while its backup is running.
 steps:
+  - role: check
+    when: freeze.fields.why=stalled
+    text: Check whether the backup is making progress.
+    on: "{node}"
+    command: tail /var/log/vzdump/lxc-{vmid}.log
+    expect: the last line is much older than that step usually takes.
+    otherwise: Wait, because the backup thaws {guest} by itself.
   - role: change
     text: Stop the backup job, which thaws and unlocks {guest}. Existing backups are kept, but the job skips its remaining guests.
     on: "{node}"
@@ -16,12 +23,26 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 pct exec {vmid} -- uptime
     expect: It prints the uptime.
+    otherwise: Restore any storage that hangs. Once the backup task has ended, run `lxc-unfreeze -n {vmid}`, and collect again.
   - role: change
     text: Move {guest} to a backup job in stop mode, which shuts it down for each backup. Otherwise, the next run can hang too.
   - role: verify
     text: Run that job, and read the end of its log.
     expect: "`Backup job finished successfully`."
 examples:
+  - name: the reason is unknown
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/202.conf: "arch: amd64\nhostname: proxy\nlock: backup\n"
+      alpha/commands/container-states.txt: |
+        ### [alpha] query container_states ###
+        # began 2026-03-14T02:30:00+0000, limit 10 s
+        vmid=202	status=frozen	uptime=90000
+        # ended 2026-03-14T02:30:00+0000, ok, exit 0
+    lines:
+      alpha: |
+        Mar 14 01:00:00 alpha pvescheduler[988]: INFO: Starting Backup of VM 202 (lxc)
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {commands: [tail /var/log/vzdump/lxc-202.log, vzdump --stop 1]}
   - name: rsync waits for FUSE
     files:
       alpha/etc/pve/nodes/alpha/lxc/202.conf: "arch: amd64\nfeatures: fuse=1\nhostname: proxy\nlock: backup\n"

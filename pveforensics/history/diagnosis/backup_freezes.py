@@ -1,4 +1,4 @@
-"""Finds the containers that a backup in suspend mode kept frozen because its final rsync hung or failed."""
+"""Finds the containers that a backup kept frozen because it hung or failed."""
 
 from collections.abc import Iterator, Sequence
 
@@ -8,10 +8,12 @@ from pveforensics.history.evidence import distinct_lines, lines_of_rows, whole_n
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.paused_guests import paused_guests
 from pveforensics.model import ClosedBy, Evidence, Interval
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _LONG_FREEZE_S = 60
 """Every backup in suspend mode freezes its container briefly."""
+_LONG_BACKUP_US = 30 * MINUTE
+"""Without a sign of a deadlock, a freeze counts as routine for this long after the start of the container's backup."""
 _ROUNDING_US = 2 * SECOND
 
 
@@ -20,7 +22,7 @@ def track(view: TimelineIndex, configuration: Configuration, _intervals: Sequenc
     for sid, guest in configuration.guests.items():
         if sid.startswith("ct:"):
             yield from _ended_freezes(view, guest)
-            yield from _deadlock(view, guest)
+            yield from list(_deadlock(view, guest)) or _stall(view, guest)
 
 
 def find_unsafe_retries(
@@ -52,6 +54,18 @@ def _deadlock(view: TimelineIndex, guest: Guest) -> Iterator[Interval]:
         if _is_during_backup(view, guest, start, processes.at):
             lines = distinct_lines(*pause.evidence, *lines_of_rows(processes, rsync), guest.lines.get("lock"))
             yield _freeze(guest, "deadlock", start, None, lines)
+
+
+def _stall(view: TimelineIndex, guest: Guest) -> Iterator[Interval]:
+    """Yield a freeze that the collection found long after the backup began, whatever that backup is waiting for."""
+    pause = paused_guests(view).get(guest.sid)
+    if pause is None or pause.at is None or guest.lock not in ("backup", "snapshot"):
+        return
+    steps = view.events_with(guest.node, "vmid", guest.vmid, "backup.guest_start", "backup.guest_end")
+    for at, step in steps[-1:]:
+        if step.kind == "backup.guest_start" and pause.at.us - at.us > _LONG_BACKUP_US:
+            lines = distinct_lines(*pause.evidence, *step.evidence[:1], guest.lines.get("lock"))
+            yield _freeze(guest, "stalled", pause.at.meant_as(Meaning.OUTPUT), None, lines)
 
 
 def _ended_freezes(view: TimelineIndex, guest: Guest) -> Iterator[Interval]:

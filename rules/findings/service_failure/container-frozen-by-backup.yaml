@@ -1,7 +1,7 @@
 id: container-frozen-by-backup
 class: service_failure
 title: "A backup kept {guests}[[ on {node}]] frozen"
-summary: "A backup in suspend mode froze {guests} at about {freeze.start}. {freeze.fields.why}."
+summary: "A backup had frozen {guests} by {freeze.start}. {freeze.fields.why}."
 headline:
   subject: "{guests}"
   says: "was frozen by a backup"
@@ -17,6 +17,7 @@ phrases:
   freeze.fields.why:
     deadlock: "The backup is waiting for a FUSE mount, likely one inside the frozen container"
     fuse_allowed: "The backup failed, and a FUSE mount in the container is a possible cause"
+    stalled: "The backup began more than 30 minutes earlier and has not finished"
     failed: "The backup failed in its final sync"
 check: {name: "Containers that a backup kept frozen", fallback: true}
 course: outage
@@ -73,6 +74,19 @@ examples:
         Mar 14 02:20:00 alpha pvescheduler[988]: INFO: Starting Backup of VM 202 (lxc)
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: false}
+  - name: still frozen long after the backup began
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/202.conf: "arch: amd64\nhostname: proxy\nlock: backup\n"
+      alpha/commands/container-states.txt: |
+        ### [alpha] query container_states ###
+        # began 2026-03-14T02:30:00+0000, limit 10 s
+        vmid=202	status=frozen	uptime=90000
+        # ended 2026-03-14T02:30:00+0000, ok, exit 0
+    lines:
+      alpha: |
+        Mar 14 01:00:00 alpha pvescheduler[988]: INFO: Starting Backup of VM 202 (lxc)
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha]}}
   - name: no logs
     base: three-nodes
     expect: {could_not_check: true}
