@@ -23,7 +23,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 pct exec {vmid} -- uptime
     expect: It prints the uptime.
-    otherwise: Restore any storage that hangs. Once the backup task has ended, run `lxc-unfreeze -n {vmid}`, and collect again.
+    otherwise: Restore any storage that hangs. Once the backup task has ended, write 0 to `cgroup.freeze` in /sys/fs/cgroup/lxc/{vmid} and in its directory `ns`, and collect again.
   - role: change
     text: Move {guest} to a backup job in stop mode, which shuts it down for each backup. Otherwise, the next run can hang too.
   - role: verify
