@@ -87,6 +87,7 @@ steps:
     command: corosync-cfgtool -s; corosync-quorumtool -s
     expect: "`connected` for each running node, and `Quorate: Yes`, within 30 seconds."
     otherwise: If corosync is not running on {node}, start it. Then collect again.
+  - {include: verify-pmxcfs-joined, when: link.fields.problem=wrong_entry}
   - {include: after-power-on}
 examples:
   - name: the interface has another address

@@ -17,6 +17,7 @@ steps:
     command: systemctl reset-failed corosync; systemctl start corosync
     acts: [reconnect nodes]
   - {include: verify-membership}
+  - {include: verify-pmxcfs-joined}
   - {include: after-power-on}
 examples:
   - name: corosync crashed
@@ -26,4 +27,4 @@ examples:
         Mar 14 02:13:07 alpha systemd[1]: corosync.service: Main process exited, code=killed, status=11/SEGV
         Mar 14 02:13:07 alpha systemd[1]: corosync.service: Failed with result 'signal'.
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {commands: [corosync -t, systemctl start corosync]}
+    expect: {commands: [corosync -t, systemctl start corosync, /etc/pve/.members]}

@@ -56,6 +56,7 @@ steps:
     acts: [reconnect nodes]
     changes: [quorum]
   - {include: verify-membership}
+  - {include: verify-pmxcfs-joined}
   - role: change
     when: setup.fields.problem=rejected|rejected_everywhere
     unless: setup.fields.peer
@@ -64,4 +65,4 @@ steps:
 examples:
   - name: corosync is masked
     base: masked-corosync
-    expect: {commands: [systemctl unmask corosync && systemctl enable corosync, systemctl reset-failed corosync; systemctl restart corosync]}
+    expect: {commands: [systemctl unmask corosync && systemctl enable corosync, systemctl reset-failed corosync; systemctl restart corosync, /etc/pve/.members]}
