@@ -138,9 +138,9 @@ states:
       program table number client filter_chain base_chain owner, shown_by: forwarding}
     without_time: {fields: user needs purpose chain defect expected actual problem, shown_by: chrony_sources}
     without_link_address: {fields: user needs purpose chain defect expected actual problem address redundant iface file number peer peer_address new_version lacks port master successor, shown_by: ip_addresses}
-    closed_to_transfers: {fields: problem option subnet lacking ambiguous source peer peer_address has_failed jobs has_unknown_jobs announced file name number clients, seen_by: any, shown_by: ip_addresses}
+    closed_to_transfers: {fields: problem option subnet lacking ambiguous source peer peer_address has_failed jobs has_unknown_jobs announced file name number client clients, seen_by: any, shown_by: ip_addresses}
     unfit_to_join: {fields: user needs purpose chain defect expected actual problem file option peer peer_address, shown_by: unit_status}
-    corosync_blocked: {fields: user needs purpose chain defect expected actual problem iface master file name number subnet program table client filter_chain base_chain owner, shown_by: ip_addresses}
+    corosync_blocked: {fields: user needs purpose chain defect expected actual problem iface master file name number subnet program table client filter_chain base_chain owner peers, shown_by: ip_addresses}
     address_conflict: {fields: user needs purpose defect actual basis address family bridge users newest owner key nic type vmid disconnected sids, shown_by: qm_list pct_list}
     services_blocked: {fields: user needs purpose chain defect expected actual problem function unit units startable sids package old new lacks file name number hook
       culprit other new_line cycle port, shown_by: unit_status}

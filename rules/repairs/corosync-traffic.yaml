@@ -12,7 +12,7 @@ cautions:
 forbids: [pvecm expected]
 steps:
   - role: check
-    when: path.fields.problem=disabled|filter|firewall
+    when: path.fields.problem=disabled|filter|peer_filter|firewall
     text: Confirm that nobody isolated {every_node} intentionally.
     expect: the block is a mistake.
     otherwise: Stop, and leave it in place.
@@ -62,11 +62,33 @@ steps:
     acts: [reconnect nodes]
     changes: [quorum]
   - role: change
-    when: path.fields.program=nft
+    when: [path.fields.problem=filter, path.fields.program=nft]
     text: Admit corosync ahead of the other rules.
     on: "{node}"
     command: nft insert rule {path.words.table} {path.fields.base_chain} ip saddr {path.fields.subnet} udp dport 5405-5412 accept
     allow: {program: the collected rules show that it is installed}
+    acts: [reconnect nodes]
+    changes: [quorum]
+  - role: change
+    when: [path.fields.problem=peer_filter, path.fields.program]
+    unless: path.fields.program=nft
+    text: Admit {node} ahead of the other rules, on {path.fields.peers} in quick succession. A partial connection can make HA fence nodes.
+    on: every other node
+    command: "{path.fields.program} -I INPUT -s {path.fields.subnet} -j ACCEPT"
+    acts: [reconnect nodes]
+    changes: [quorum]
+  - role: change
+    when: [path.fields.problem=peer_filter, path.fields.program=nft]
+    text: Admit {node} ahead of the other rules, on {path.fields.peers} in quick succession. A partial connection can make HA fence nodes.
+    on: every other node
+    command: nft insert rule {path.words.table} {path.fields.base_chain} ip saddr {path.fields.subnet} accept
+    allow: {program: the collected rules show that it is installed}
+    acts: [reconnect nodes]
+    changes: [quorum]
+  - role: change
+    when: path.fields.problem=peer_filter
+    unless: path.fields.program
+    text: Admit {path.fields.subnet} in iptables or nftables on {path.fields.peers} in quick succession. A partial connection can make HA fence nodes.
     acts: [reconnect nodes]
     changes: [quorum]
   - {include: verify-membership}
@@ -78,7 +100,7 @@ steps:
   - {include: after-power-on}
 afterward:
   - text: Make the same change in the file or script that loads these rules at boot, such as /etc/nftables.conf or /etc/iptables/rules.v4.
-    when: path.fields.problem=filter
+    when: path.fields.problem=filter|peer_filter
 examples:
   - name: the interface was set down
     base: member-with-interface-down

@@ -35,6 +35,34 @@ steps:
     command: sshd -T | grep -E '^(permitrootlogin|pubkeyauthentication|(allow|deny)(users|groups)) '
     expect: no value is `no`, and no list excludes root.
     otherwise: Correct that option in /etc/ssh/sshd_config or sshd_config.d, as in `PermitRootLogin prohibit-password`, and run `systemctl reload ssh`.
+  - role: check
+    when: problem=login_policy
+    text: Find the setting that refuses root from {client}.
+    on: "{node}"
+    command: grep -rniE -e '^\s*Match ' -e {option} /etc/ssh/sshd_config /etc/ssh/sshd_config.d
+    expect: "{option} excludes root, and no `Match` block makes an exception for that address."
+    otherwise: If it has been corrected, skip the next step.
+  - role: change
+    when: [problem=login_policy, option=PermitRootLogin]
+    text: Set `PermitRootLogin prohibit-password` for {client} and all other node addresses, as in a `Match Address` block. Other nodes may need this too.
+    on: "{node}"
+  - role: change
+    when: problem=login_policy
+    unless: option=PermitRootLogin
+    text: Change {option} to admit root from {client} and all other node addresses. Other nodes may need this too.
+    on: "{node}"
+  - role: change
+    when: problem=login_policy
+    text: Test the configuration, and reload sshd. Open sessions are kept.
+    on: "{node}"
+    command: sshd -t && systemctl reload ssh
+    acts: [reconnect nodes]
+  - role: verify
+    when: problem=login_policy
+    text: Verify the policy for that address.
+    on: "{node}"
+    command: sshd -T -C user=root,addr={client} | grep -E '^(permitrootlogin|(allow|deny)(users|groups)) '
+    expect: no value is `no` or `forced-commands-only`, and no list excludes root.
   - role: change
     when: problem=login_output
     text: Skip /root/.bashrc in sessions that are not interactive.
@@ -84,7 +112,7 @@ steps:
     command: systemctl restart pve-cluster
     acts: [reconnect nodes]
   - role: verify
-    unless: problem=network
+    unless: problem=network|login_policy
     text: Verify the login.
     on: "{source}"
     command: ssh -o BatchMode=yes -o HostKeyAlias={node} -o UserKnownHostsFile=/etc/pve/nodes/{node}/ssh_known_hosts {peer_address} true

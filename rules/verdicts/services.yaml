@@ -25,6 +25,9 @@
   rules: [login-locked]
 - kinds: [net.dhcp_lease]
   verdict: harmless
+- kinds: [ssh_root_refused]
+  verdict: depends
+  when: It is harmless unless the address belongs to another node, which logs in as root for migration and replication.
 - kinds: [ssh_password_login]
   verdict: depends
   when: It is harmless if you know the user and the source address.

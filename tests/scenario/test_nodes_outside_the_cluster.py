@@ -65,6 +65,14 @@ def iptables_rule(cluster):
     cluster.cut_off()
 
 
+def rule_on_peers(cluster, source="192.0.2.13/32"):
+    chain = "program=iptables\ttable=filter\tchain=INPUT"
+    rows = (f"{chain}\thook=input\ttarget=ACCEPT", f"{chain}\tnumber=1\tsource={source}\ttarget=DROP")
+    for peer in ("alpha", "beta"):
+        cluster.output(peer, "packet-filter", "query packet_filter", *rows)
+    cluster.cut_off()
+
+
 def mistyped_prefix(cluster):
     cluster.files["gamma/etc/network/interfaces"] = "auto nic1\niface nic1 inet static\n\taddress 192.0.2.13/32\n"
     cluster.cut_off()
@@ -102,6 +110,7 @@ def pulled_cable(cluster):
         (disabled_unit, False, "corosync service is disabled", "systemctl enable corosync"),
         (firewall_rule, True, "(cluster.fw, line 5)", "pve-firewall stop"),
         (iptables_rule, False, "iptables drops corosync packets", "iptables -I INPUT -s 192.0.2.8/29"),
+        (rule_on_peers, True, "peers' firewalls block corosync", "iptables -I INPUT -s 192.0.2.13/32"),
         (mistyped_prefix, False, "/32 instead of /24", "sed -i 3s,/32,/24, /etc/network/interfaces"),
         (bridged_nic, False, "nic1 is a port of vmbr1", "line of nic1 to vmbr1"),
         (bridged_nic_without_address, False, "nic1 is a port of vmbr1", "line of nic1 to vmbr1"),
@@ -191,3 +200,10 @@ def test_differences_that_corosync_has_not_read_are_not_blamed():
     cluster.cut_off()
 
     assert [repair.procedure for repair in cluster.analyze().repairs] == ["no-quorum"]
+
+
+def test_a_rule_of_the_peers_for_another_address_is_not_blamed():
+    cluster = EditedCluster()
+    rule_on_peers(cluster, source="192.0.2.99/32")
+
+    assert "corosync-traffic-blocked" not in {finding.rule for finding in cluster.analyze().findings}

@@ -134,3 +134,30 @@ def test_a_recovered_outage_does_not_hide_a_node_that_cannot_receive_guests():
     screen = " ".join(terminal_answer(make_document(cluster.analyze())).split())
 
     assert re.search("Recovered.*gamma cannot receive guests", screen)
+
+
+@pytest.mark.parametrize(
+    ("message", "option"),
+    [
+        ("ROOT LOGIN REFUSED FROM 192.0.2.11 port 35680", "PermitRootLogin"),
+        ("User root from 192.0.2.11 not allowed because listed in DenyUsers", "DenyUsers"),
+    ],
+)
+def test_a_login_policy_is_named_although_it_admits_the_collection(message, option):
+    cluster = cluster_with("collected", "9 bytes")
+    cluster.say("gamma", FAULT, "sshd-session", message)
+
+    headline, commands = replicate_with_error(cluster, SSH_ERROR)
+
+    assert f"sshd on gamma refuses root from 192.0.2.11 ({option})" in headline
+    assert re.search("written.*reload ssh.*addr=192.0.2.11.*schedule-now 100-0", commands)
+
+
+@pytest.mark.parametrize(("client", "second"), [("203.0.113.9", FAULT), ("192.0.2.11", FAULT - 400)])
+def test_the_refusal_of_another_login_does_not_explain_a_transfer(client, second):
+    cluster = cluster_with("collected", "9 bytes")
+    cluster.say("gamma", second, "sshd", f"ROOT LOGIN REFUSED FROM {client} port 35680")
+
+    _, commands = replicate_with_error(cluster, SSH_ERROR)
+
+    assert "reload ssh" not in commands

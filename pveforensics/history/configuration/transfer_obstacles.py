@@ -15,7 +15,7 @@ from pveforensics.history.dependencies.node_name import check_hosts_entry, manag
 from pveforensics.history.evidence import distinct_lines, lines_of_rows
 from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Member, join_names
-from pveforensics.timebase import MINUTE, Instant
+from pveforensics.timebase import DAY, MINUTE, Instant
 
 _SERIES_US = 5 * MINUTE  # An earlier failure may have had another cause.
 _MOST_CITED = 4
@@ -28,6 +28,7 @@ _ERRORS_OF_PROBLEM = {
     "address": (*_CONNECTION_ERRORS, "Host key"),
     "host_key": ("Host key", "using public key", "exit code 255"),
     "login": ("Permission denied (", "using public key", "exit code 255"),
+    "login_policy": ("Permission denied (", "using public key"),
     "login_output": ("tunnel", "JSON"),
     "network": ("migration ip", "failed to get ip", "get_migration_ip", "IP address"),
 }
@@ -46,16 +47,17 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         return
     transfers = list(_without_later_success(configuration, filter(_is_failed_transfer, intervals)))
     targets = set(map(_target_of, transfers))
-    for target, facts, lines in (*_unreachable_members(view, source), *_unusable_networks(view, source, targets)):
+    obstacles = (*_unreachable_members(view, source, transfers), *_unusable_networks(view, source, targets))
+    for target, facts, lines in obstacles:
         failures = [failure for failure in transfers if _can_explain(facts["problem"], target.name, failure)]
         if not failures and facts["problem"] in _NEEDS_FAILURE:
             continue
         others = (member.name for member in (source, *view.cluster.members) if member is not target)
         fields = {
             **peer_facts(view, target),
+            "source": next(others, ""),
             **facts,
             **_job_facts(configuration, failures),
-            "source": next(others, ""),
             "has_failed": "yes" if failures else "",
         }
         since = _start_of_last_series(failures)
@@ -84,9 +86,13 @@ def _without_later_success(configuration: Configuration, failures: Iterable[Inte
     working = (sync for sync in configuration.syncs if not sync.failures)
     last_runs_us = dict(sorted(((sync.source, sync.target), sync.last.us) for sync in working if sync.last))
     for failure in failures:
-        failed = max(filter(None, (failure.start, *(line.at for line in failure.evidence))), default=None)
+        failed = _last_attempt(failure)
         if failed is None or last_runs_us.get((failure.node, _target_of(failure)), 0) <= failed.us:
             yield failure
+
+
+def _last_attempt(failure: Interval) -> Instant | None:
+    return max(filter(None, (failure.start, *(line.at for line in failure.evidence))), default=None)
 
 
 def _job_facts(configuration: Configuration, failures: Sequence[Interval]) -> dict[str, str]:
@@ -114,7 +120,7 @@ def _start_of_last_series(failures: Sequence[Interval]) -> Instant | None:
     )
 
 
-def _unreachable_members(view: TimelineIndex, source: Member) -> Iterator[_Obstacle]:
+def _unreachable_members(view: TimelineIndex, source: Member, transfers: Sequence[Interval]) -> Iterator[_Obstacle]:
     """Yield the first obstacle to a login on each online member. One without pmxcfs refuses all keys anyway."""
     online = [(row, lines) for row, lines in newest_rows(view, source.name, "members") if row.get("online") == "yes"]
     members = {member.name: member for member in view.cluster.members}
@@ -126,6 +132,7 @@ def _unreachable_members(view: TimelineIndex, source: Member) -> Iterator[_Obsta
         obstacle = (
             _wrong_address(view, target, row.get("ip", ""), lines)
             or _firewall_block(view, source, target, clients)
+            or _refusing_policy(view, target, transfers)
             or _failed_login(view, target)
             or _unpublished_host_key(view, target)
         )
@@ -163,6 +170,28 @@ def _firewall_block(view: TimelineIndex, source: Member, target: Member, clients
         "clients": ",".join(str(client.network_address) for client in clients),
     }
     return target, facts, block.evidence
+
+
+def _refusing_policy(view: TimelineIndex, target: Member, transfers: Sequence[Interval]) -> _Obstacle | None:
+    """Return the option by which sshd refused the last failed transfer. It may apply to only one address of a peer."""
+    denied = (failure for failure in transfers if _can_explain("login_policy", target.name, failure))
+    attempts = [(at.us, failure.node) for failure in denied if (at := _last_attempt(failure))]
+    if not attempts:
+        return None
+    failed_us, source = max(attempts)
+    # Only a recent refusal shows the current policy, because its correction is not logged.
+    listings = view.snapshots_of(source, "quorum_status")
+    if any(listing.at and listing.at.us - failed_us > DAY for listing in listings):
+        return None
+    source_ips = network_of(view, source).live_ips
+    for at, refusal in view.dated_events(target.name, "ssh_root_refused"):
+        client = refusal.fields["address"]
+        is_simultaneous = at.us - MINUTE <= failed_us <= (refusal.last or at).us + MINUTE
+        if is_simultaneous and parse_ip(client) in source_ips:
+            option = refusal.fields.get("option", "PermitRootLogin")
+            facts = {"problem": "login_policy", "option": option, "client": client, "source": source}
+            return target, facts, refusal.evidence
+    return None
 
 
 def _failed_login(view: TimelineIndex, target: Member) -> _Obstacle | None:

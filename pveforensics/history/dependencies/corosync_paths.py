@@ -1,4 +1,4 @@
-"""What stops corosync packets on a node that is outside the cluster: its interface, its subnet or its firewall."""
+"""What stops corosync packets on a node that is outside the cluster: its interface, its subnet or a firewall."""
 
 from collections.abc import Iterator
 from ipaddress import ip_network
@@ -11,11 +11,11 @@ from pveforensics.history.dependencies.corosync_members import first_effect, is_
 from pveforensics.history.dependencies.firewall import FirewallLine
 from pveforensics.history.dependencies.listings import last_change_of
 from pveforensics.history.dependencies.node_defects import NodeDefect, NodeFunction, locate_option
-from pveforensics.history.dependencies.packet_filter import FirstPacket, find_drop
+from pveforensics.history.dependencies.packet_filter import FilterDrop, FirstPacket, find_drop
 from pveforensics.history.dependencies.remote_access import host_firewall
 from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.model import Member
+from pveforensics.model import Member, join_names
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.timebase import Instant
 
@@ -28,6 +28,7 @@ class _CorosyncLink(NamedTuple):
     node: str
     iface: str
     port: int
+    address: Subnet
     peers: list[Subnet]
 
     @property
@@ -50,6 +51,7 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
             or _narrow_subnet(view, link)
             or _firewall_rule(view, link)
             or _filter_rule(view, link)
+            or _filter_rules_of_peers(view, link)
             for link in _links_of(view, member)
         )
         user = NodeFunction.COROSYNC_TRAFFIC.on(member.name)
@@ -63,7 +65,7 @@ def _links_of(view: TimelineIndex, member: Member) -> Iterator[_CorosyncLink]:
     for number, own_ip in enumerate(link_addresses(view, member)):
         peers = [ip_network(ip) for addresses in of_peers for ip in addresses[number : number + 1] if ip]
         if own_ip is not None and own_ip in interfaces and peers:
-            yield _CorosyncLink(member.name, interfaces[own_ip], _FIRST_PORT + number, peers)
+            yield _CorosyncLink(member.name, interfaces[own_ip], _FIRST_PORT + number, ip_network(own_ip), peers)
 
 
 def _first_loss(view: TimelineIndex, node: str, changed: Instant | None = None) -> Instant | None:
@@ -197,3 +199,38 @@ def _filter_rule(view: TimelineIndex, link: _CorosyncLink) -> _Obstacle | None:
         since=_first_loss(view, link.node),
     )
     return Resource(ResourceKind.PORT, str(link.port), link.node), defect
+
+
+def _filter_rules_of_peers(view: TimelineIndex, link: _CorosyncLink) -> _Obstacle | None:
+    """Return the rules with which all other nodes drop the packets of a node. They outlast its reset."""
+    if link.address.version != 4:
+        return None
+    peers = [member for member in view.cluster.members if member.name != link.node]
+    drops = []
+    for peer in peers:
+        drop = _drop_on_peer(view, link, peer)
+        if drop is None:
+            return None
+        drops.append(drop)
+    first = drops[0]
+    chains = {(drop.rule["program"], drop.rule["table"], drop.base_chain) for drop in drops}
+    defect = NodeDefect(
+        DefectKind.RESTRICTED,
+        actual=first.rule["target"],
+        evidence=distinct_lines(*(drop.rule.line for drop in drops)),
+        problem="peer_filter",
+        facts={
+            **(first.facts if len(chains) == 1 else {}),
+            "subnet": str(link.address),
+            "peers": join_names([peer.name for peer in peers]),
+        },
+        since=_first_loss(view, link.node),
+    )
+    return Resource(ResourceKind.PORT, str(link.port), link.node), defect
+
+
+def _drop_on_peer(view: TimelineIndex, link: _CorosyncLink, peer: Member) -> FilterDrop | None:
+    interfaces = network_of(view, peer.name).live_ips
+    inbound = next((name for ip, name in interfaces.items() if ip_network(ip) in link.peers), "")
+    reply = FirstPacket("input", link.address, protocol="udp", port=link.port, inbound=inbound, state="established")
+    return find_drop(view, peer.name, reply)

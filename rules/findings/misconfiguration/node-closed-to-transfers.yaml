@@ -7,6 +7,7 @@ phrases:
   access.fields.problem:
     host_key: "the SSH host key of {node} differs from the stored one"
     login: "{node} rejects the SSH login of root"
+    login_policy: "sshd on {node} refuses root from {access.fields.client} ({access.fields.option})"
     login_output: "a login script of root on {node} prints text in SSH sessions"
     refused: "{node} refuses SSH connections to port 22"
     no_reply: "SSH connections to {node} time out"

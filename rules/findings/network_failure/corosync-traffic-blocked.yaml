@@ -2,7 +2,7 @@ id: corosync-traffic-blocked
 class: network_failure
 component: cluster
 title: "Corosync traffic cannot reach {node}"
-summary: "{node} cannot reach the other nodes because {path.fields.problem}."
+summary: "{node} cannot reach the other nodes because {path.fields.problem}.[[ The rules are in iptables or nftables on {path.fields.peers}.]]"
 phrases:
   path.fields.problem:
     disabled: "corosync interface {path.fields.iface} is administratively down"
@@ -11,6 +11,7 @@ phrases:
     prefix: "corosync interface {path.fields.iface} has the prefix length {path.fields.actual} instead of {path.fields.expected}"
     firewall: "a firewall rule ({path.fields.name}, line {path.fields.number}) blocks corosync"
     filter: "{path.fields.owner} drops corosync packets (chain {path.fields.filter_chain})"
+    peer_filter: "the peers' firewalls block corosync"
 check: "Interfaces and firewall rules on the corosync links"
 impact: {interrupts: cluster}
 course: fault
