@@ -70,6 +70,8 @@ def _box_of(subject: str) -> ChainBox:
     kind, _, name = without_node.removeprefix("guest:").partition(":")
     if kind in _GUEST_KINDS:
         return ChainBox("Guest", name_guests(f"{kind}:{name}"))
+    if kind == "function":
+        name = _label("functions", name)
     label = _label("kinds", kind)
     return ChainBox(label[:1].upper() + label[1:], name)
 

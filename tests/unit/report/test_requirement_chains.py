@@ -67,3 +67,9 @@ def test_a_chain_that_is_part_of_a_longer_one_is_left_out():
 def test_a_full_part_is_shown_without_a_bare_number():
     (chain,) = find_chains([full_mount_below(PATH[1:])], ())
     assert (chain.defect, chain.actual) == ("full", "")
+
+
+def test_a_function_of_a_node_is_named_in_words():
+    unmet = RequirementRow(user="function:web_interface@alpha", needs="function:dns@alpha", defect="failed")
+    (chain,) = find_chains([unmet], ())
+    assert [box.names for box in chain.boxes] == ["web interface", "DNS"]
