@@ -35,12 +35,16 @@ def with_implied_changes(view: TimelineIndex, logged: Sequence[GuestChange]) -> 
 
 
 def _stops_after_end_of_log(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
-    """Yield the stops for a reboot that only the task list recorded, for the guests that were started again."""
-    last_starts = {change.guest: change.at for change in changes if change.what is GuestChangeKind.STARTED}
+    """Yield the stops for a reboot that only the task list recorded, for the guests that the node started again.
+
+    A start on another node does not count, because the guest may have run unseen until a later failure.
+    """
+    starts = (change for change in changes if change.what is GuestChangeKind.STARTED)
+    last_starts_us = {(start.guest, start.node): start.at.us for start in starts}
     for request in guest_requests(view):
         if request.end is None or not request.has_succeeded or not is_stop_for_unlogged_reboot(view, request):
             continue
-        if request.guest in last_starts and last_starts[request.guest].us > request.end.us:
+        if last_starts_us.get((request.guest, request.node), 0) > request.end.us:
             yield GuestChange(
                 request.end, request.guest, GuestChangeKind.STOPPED, request.node, evidence=request.evidence
             )
