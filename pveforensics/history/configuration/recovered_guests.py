@@ -93,12 +93,6 @@ def _recovery_fields(
     age = math.ceil(found.age) if found.age is not None else None
     age_text = upper_bound_words(age) if age is not None else ""
     differing_ages = found.disks if len(set(found.disks.values())) > 1 else {}
-    is_replaced = was_replicated_back(view, configuration, found)
-    overwritten = "yes" if is_replaced else "no"
-    if not is_replaced and may_have_run_unseen(view, configuration, found):
-        overwritten = "possibly"
-    volumes = find_saved_volumes(configuration, found, is_replaced=is_replaced)
-    old_volumes = configuration.listing(found.before)
     return {
         "guest": sid,
         "vmid": job.vmid,
@@ -115,12 +109,25 @@ def _recovery_fields(
         "disks": ", ".join(
             f"{key} up to {upper_bound_words(seconds + found.unseen_s)}" for key, seconds in differing_ages.items()
         ),
+        **_fields_of_old_node(view, configuration, found),
+        "job_basis": "shown" if job.id or configuration.syncs_of(job.vmid) else "assumed",
+    }
+
+
+def _fields_of_old_node(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> dict[str, str]:
+    """Return whether the old node is back, and what became of the newer data on it."""
+    is_replaced = was_replicated_back(view, configuration, found)
+    overwritten = "yes" if is_replaced else "no"
+    if not is_replaced and may_have_run_unseen(view, configuration, found):
+        overwritten = "possibly"
+    volumes = find_saved_volumes(configuration, found, is_replaced=is_replaced)
+    old_volumes = configuration.listing(found.before)
+    return {
         "returned": "no" if found.returned is None else "yes",
         "overwritten": overwritten,
         "saved": volumes.saved,
         "saved_in": join_names(list(volumes.names), None),
         "volumes_listed": "yes" if old_volumes.datasets or old_volumes.snapshots else "no",
-        "job_basis": "shown" if job.id or configuration.syncs_of(job.vmid) else "assumed",
     }
 
 

@@ -52,8 +52,7 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     node = down.fields["node_before"]
     if request := _request_to_stop(view, setup.guest, since):
         purpose = "reboot" if request.type in REBOOTING_TASKS else "stop"
-        is_stop_of_all = request.program == "pve-guests" or is_stop_for_unlogged_reboot(view, request)
-        if is_stop_of_all or (request.actor == HA and is_stopping(view, node, since)):
+        if _is_for_node_shutdown(view, request, node, since):
             purpose = "node_shutdown"
         lines = distinct_lines(*down.evidence[:1], *request.evidence, *down.evidence[1:])
         return _with_fields(replace(down, evidence=lines), planned="yes", request=purpose, actor=request.actor)
@@ -70,6 +69,12 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
 
 def _with_fields(down: Interval, **fields: str) -> Interval:
     return replace(down, fields={**down.fields, **fields})
+
+
+def _is_for_node_shutdown(view: TimelineIndex, request: GuestRequest, node: str, stopped: Instant) -> bool:
+    """Return whether `stopall` or HA requested a stop because the node was shutting down."""
+    is_stop_of_all = request.program == "pve-guests" or is_stop_for_unlogged_reboot(view, request)
+    return is_stop_of_all or (request.actor == HA and is_stopping(view, node, stopped))
 
 
 def _request_to_stop(view: TimelineIndex, guest: str, since: Instant) -> GuestRequest | None:

@@ -129,8 +129,7 @@ def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Itera
                 continue
             if following is not None and following.what is not GuestChangeKind.STARTED:
                 continue
-            proof = following or stopped.get(guest)
-            if _has_stayed_off(view, end, proof) or (proof is None and _has_stopped_with_node(view, end)):
+            if _has_stayed_off(view, end, following or stopped.get(guest)):
                 yield replace(end, what=GuestChangeKind.ENDED)
 
 
@@ -143,8 +142,10 @@ def _has_stopped_with_node(view: TimelineIndex, end: GuestChange) -> bool:
 
 
 def _has_stayed_off(view: TimelineIndex, end: GuestChange, proof: GuestChange | None) -> bool:
-    """Return whether a guest ran until its unit ended, and was off from then until a start or a listing."""
-    if proof is None or proof.node != end.node or proof.at.us <= end.at.us:
+    """Return whether a guest ran until its unit ended, and was off from then until a start, a listing or a shutdown."""
+    if proof is None:
+        return _has_stopped_with_node(view, end)
+    if proof.node != end.node or proof.at.us <= end.at.us:
         return False
     for request in requests_between(view, end.guest, end.at.us - _START_TAKES_US, end.at.us):
         is_under_way = request.end is not None and request.end.us + SECOND >= end.at.us
