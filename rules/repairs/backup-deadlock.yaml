@@ -18,12 +18,15 @@ steps:
     text: Stop the backup job, which thaws and unlocks {guest}. Existing backups are kept, but the job skips its remaining guests.
     on: "{node}"
     command: vzdump --stop 1
+  - role: change
+    when: freeze.fields.why=stalled
+    text: Restore any storage that hangs. If {guest} is still frozen after the task has ended, write 0 to `cgroup.freeze` in /sys/fs/cgroup/lxc/{vmid} and in its directory `ns`.
+    on: "{node}"
   - role: verify
     text: Verify that {guest} responds.
     on: "{node}"
     command: timeout -k 5 20 pct exec {vmid} -- uptime
     expect: It prints the uptime.
-    otherwise: Restore any storage that hangs. Once the backup task has ended, write 0 to `cgroup.freeze` in /sys/fs/cgroup/lxc/{vmid} and in its directory `ns`, and collect again.
   - role: change
     text: Move {guest} to a backup job in stop mode, which shuts it down for each backup. Otherwise, the next run can hang too.
   - role: verify
