@@ -38,8 +38,7 @@ def select_repairs(
     planned = [repair for repair in repairs if repair.alternative_to is None]
     own = _repairs_of(leading, planned)
     chosen = list(filter(_ends_an_outage, own)) or own
-    others = _repairs_of(concurrent, planned)
-    chosen += (repair for repair in others if _ends_an_outage(repair) or _unblocks_replication(repair))
+    chosen += filter(_ends_an_outage, _repairs_of(concurrent, planned))
     chosen += _further_undos(chosen, planned)
     chosen += [repair for repair in planned if repair.stage is RepairStage.DATA]
     shown = _with_related(chosen, planned)
@@ -69,13 +68,6 @@ def _with_related(chosen: Sequence[Repair], planned: Sequence[Repair]) -> set[st
 
 def _ends_an_outage(repair: Repair) -> bool:
     return repair.stage is not RepairStage.REDUNDANCY and repair.procedure != GUEST_STOPPED
-
-
-def _unblocks_replication(repair: Repair) -> bool:
-    """Return whether a repair changes something without which no retry of a replication job can succeed."""
-    commands = (step.command for step in repair.steps if step.role is StepRole.CHANGE and step.command)
-    is_more_than_retry = any(not command.startswith("pvesr ") for command in commands)
-    return repair.procedure.startswith(("failing-replication", "diverged-replica")) and is_more_than_retry
 
 
 def find_answered(repairs: Sequence[Repair]) -> set[str]:
