@@ -17,12 +17,14 @@ from pveforensics.rulepack.clauses import EventClause, Rule, VerdictClause, all_
 CHECKOUT = Path(__file__).resolve().parents[1]
 SCENARIOS = "tests/scenario/test_scenarios.py"
 CODE_CHECKS = ("tests/unit/test_complexity.py", "tests/unit/test_names.py", "tests/unit/test_field_names.py")
+RECONSTRUCTION_PACKAGES = ("index", "setup", "checks", "outlook", "reconstruction")
 
 TESTS_BY_PREFIX = {
     "pveforensics/inventory/collect_parts/": ("tests/collector",),
     "pveforensics/cli/": ("tests/cli",),
     "pveforensics/redaction/": ("tests/unit/redaction", "tests/cli/test_redaction.py"),
     "pveforensics/serve/": ("tests/serve",),
+    **{f"pveforensics/{package}/": ("tests/unit/history",) for package in RECONSTRUCTION_PACKAGES},
     "reports/": ("tests/unit/report",),
     "packaging/": ("tests/unit/test_packaging.py",),
     "docs/": ("tests/unit/test_docs.py",),

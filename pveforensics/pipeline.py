@@ -38,9 +38,6 @@ from pveforensics.findings.fence_timing import add_fence_timing
 from pveforensics.findings.idle_rules import report_unknown_names
 from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.findings.unexplained import account_for_errors, drop_lines_of_successful_tasks
-from pveforensics.history import Reconstruction, reconstruct_boots, reconstruct_with_state
-from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.tracker_runs import attempt
 from pveforensics.history.trackers.node.metric_samples import load_snapshots
 from pveforensics.incidents.assess import assess_case, findings_of_outages
 from pveforensics.incidents.at_end import add_state_at_end
@@ -49,8 +46,11 @@ from pveforensics.incidents.guest_outages import add_guest_outages, restore_outa
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.requirements import add_requirements
 from pveforensics.incidents.wall_clock import find_wall_clock
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Case, Event, Facts, Finding, History, Options, Timeline, Verdicts
 from pveforensics.model.known_secrets import KnownSecrets
+from pveforensics.reconstruction import Reconstruction, reconstruct_boots, reconstruct_with_state
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors

@@ -23,10 +23,10 @@ from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.advice.states.rejoining import rejoin_facts
 from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.tracker_runs import attempt
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Case, GuestStory, Repair, RepairStage
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.rulepack.procedures import Procedure

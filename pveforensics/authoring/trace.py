@@ -20,9 +20,9 @@ from pveforensics.findings.evaluate import evaluate
 from pveforensics.findings.index import CannotTell, FactIndex, FactMatch
 from pveforensics.findings.rule_run import RuleRun, on_one_node
 from pveforensics.findings.sentences import clock_time
-from pveforensics.history import reconstruct
 from pveforensics.model import Criticality, Facts, Options
 from pveforensics.pipeline import facts_of
+from pveforensics.reconstruction import reconstruct
 from pveforensics.rulepack import RulePack, clauses
 from pveforensics.rulepack.clauses import BenignRule, Clause, Question, Rule
 from pveforensics.rulepack.errors import using_errors

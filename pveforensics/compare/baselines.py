@@ -9,12 +9,12 @@ from pveforensics.bundle.limits import Limits
 from pveforensics.clocks.dating import date_stamps
 from pveforensics.compare.identity import ClusterIdentity, NodeIdentity, same_cluster
 from pveforensics.errors import InputError, UsageError
-from pveforensics.history import index_configuration
-from pveforensics.history.changes.baselines import files_to_store, time_of_collection
 from pveforensics.history.changes.edits import compare_files
-from pveforensics.history.configuration.machines import find_machine_ids
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history.machines import find_machine_ids
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, NotRead, Options
+from pveforensics.reconstruction import index_configuration
+from pveforensics.setup.versions.baselines import files_to_store, time_of_collection
 from pveforensics.sources.documents import baseline, read_page_with
 from pveforensics.sources.documents.page import make_page
 from pveforensics.sources.identity import UNKNOWN, name_nodes

@@ -10,9 +10,9 @@ from pveforensics.compare.baselines import compare_configurations
 from pveforensics.compare.reports import ComparedReport, moment_of
 from pveforensics.compare.schema import Difference
 from pveforensics.compare.visibility import GUEST_CONFIGURATION, is_shared
-from pveforensics.history.changes.settings import COROSYNC_CONF
 from pveforensics.model.change_wording import name_subject
 from pveforensics.model.wording import sort_names, with_actor
+from pveforensics.setup.versions.settings import COROSYNC_CONF
 
 _COMPONENT_NAMES = {
     "kernel": "Kernel",

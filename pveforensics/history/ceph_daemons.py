@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 
 _DOWN = LazyPattern(r"(?P<daemon>osd\.\d+|mon\.[\w-]+) (?:\((?:[^)]*\bhost=(?P<host>[\w.-]+))?)?.*\bis down")

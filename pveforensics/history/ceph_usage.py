@@ -1,7 +1,7 @@
 """Recognizes a Ceph cluster that counts as full although it has room."""
 
-from pveforensics.history.evidence import whole_number
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.evidence import whole_number
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Snapshot
 
 _FAR_BELOW_FULL_PERCENT = 80

@@ -7,7 +7,6 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
-from pveforensics.history.corosync_runs import corosync_runs
 from pveforensics.history.last_period import LAST_PERIOD_EVENTS, add_last_periods
 from pveforensics.history.nodes import (
     LOSS_NOTICED_US,
@@ -21,9 +20,10 @@ from pveforensics.history.nodes import (
     state_for_peers,
     witnesses_of,
 )
-from pveforensics.history.rings import ring_memberships
-from pveforensics.history.sorted_times import SortedTimes, TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.corosync_runs import corosync_runs
+from pveforensics.index.rings import ring_memberships
+from pveforensics.index.sorted_times import SortedTimes, TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import (
     Boot,
     BootManner,

@@ -15,16 +15,16 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.span_index import Span, SpanIndex, index_intervals, span_of_times
-from pveforensics.history.by_node import remembered, sort_times_by_name
-from pveforensics.history.corosync_runs import UNREACHABLE, CorosyncRun, corosync_runs
 from pveforensics.history.power_states import powered_off
-from pveforensics.history.rings import RingMembership, ring_memberships, rings_by_time
-from pveforensics.history.sorted_times import SortedTimes, TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.forced_splits import ForcedSplit, forced_splits
 from pveforensics.history.trackers.cluster.membership import unreachable_nodes
 from pveforensics.history.trackers.episodes import is_stopping
 from pveforensics.history.trackers.network.links import link_outages
+from pveforensics.index.by_node import remembered, sort_times_by_name
+from pveforensics.index.corosync_runs import UNREACHABLE, CorosyncRun, corosync_runs
+from pveforensics.index.rings import RingMembership, ring_memberships, rings_by_time
+from pveforensics.index.sorted_times import SortedTimes, TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, BootManner, ClosedBy, Event, Evidence, Interval
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 

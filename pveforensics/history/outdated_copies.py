@@ -1,12 +1,12 @@
 """Decides whose view of /etc/pve is outdated, because the node had no quorum or its pmxcfs received no updates."""
 
-from pveforensics.history.by_node import remembered
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.membership import unreachable_nodes
 from pveforensics.history.trackers.cluster.quorum import windows_without_quorum
 from pveforensics.history.trackers.node.hangs import hung_pmxcfs
 from pveforensics.history.trackers.node.services import blocked_pmxcfs
+from pveforensics.index.by_node import remembered
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, ClosedBy, Snapshot
 from pveforensics.timebase import MINUTE
 

@@ -1,8 +1,8 @@
 """Finds the nodes that left the cluster and that their BMC then showed as powered off."""
 
-from pveforensics.history.by_node import remembered
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.membership import unreachable_nodes
+from pveforensics.index.by_node import remembered
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.timebase import MINUTE
 

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.timebase import Instant
 

@@ -6,7 +6,6 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
-from pveforensics.history.sorted_times import TimeSequence
 from pveforensics.incidents.change_reach import (
     PARTS,
     Footing,
@@ -15,6 +14,7 @@ from pveforensics.incidents.change_reach import (
     footing_of_need,
     thing_of,
 )
+from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.model import Change, Finding, GuestOutage, History, RequirementRow
 from pveforensics.model.changes import ChangeRole
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning

@@ -12,9 +12,8 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
-from pveforensics.history.guests import GuestRecord, guest_records
+from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.history.last_period import CURRENT_US
-from pveforensics.history.sorted_times import SortedTimes
 from pveforensics.incidents.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
 from pveforensics.incidents.disk_losses import DiskLoss, find_disk_losses
@@ -23,6 +22,7 @@ from pveforensics.incidents.involvement import Involvement, find_involvements
 from pveforensics.incidents.recovery import Recoveries
 from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSeries
 from pveforensics.incidents.wall_clock import find_wall_clock
+from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     Case,

@@ -7,11 +7,11 @@ from collections.abc import Set as AbstractSet
 
 from msgspec import Struct, convert
 
-from pveforensics.history.dependencies.service_table import SERVICES
 from pveforensics.model import Change, Finding, History, RequirementRow
 from pveforensics.model.changes import SECTION_KEY
 from pveforensics.model.dependencies import DefectKind, Resource, ResourceKind
 from pveforensics.resources import read_table
+from pveforensics.setup.service_table import SERVICES
 
 _INTERFACE_KINDS = ("bridge", "bond", "vlan", "nic", "card", "tag")
 _WORD = re.compile(r"[\w./:-]+")

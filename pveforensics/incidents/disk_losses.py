@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests import GuestRecord
+from pveforensics.history.guests.records import GuestRecord
 from pveforensics.model import LAPSED_AT, ClosedBy, Course, Finding, Interval
 from pveforensics.timebase import SECOND, Instant
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from msgspec import Struct
 
 from pveforensics.common.span_index import SpanIndex, span_of_times
-from pveforensics.history.guests import GuestRecord, overlaps
+from pveforensics.history.guests.records import GuestRecord, overlaps
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import IncidentView

@@ -4,13 +4,13 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
-from pveforensics.history.dependencies.service_table import ServiceRole, units_with
-from pveforensics.history.guests import GuestRecord, overlaps
+from pveforensics.history.guests.records import GuestRecord, overlaps
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.exposed_guests import find_node_outages
 from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.linking.links import reach_all
 from pveforensics.model import Course, Criticality, Finding, Interval
+from pveforensics.setup.service_table import ServiceRole, units_with
 from pveforensics.timebase import Instant
 
 _IMPAIR_GUESTS = ("ha_failure", "ha_replication_mismatch", "resource_exhaustion", "storage_failure")

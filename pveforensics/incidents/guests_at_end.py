@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable
 
 from msgspec.structs import replace
 
-from pveforensics.history.guests import EndOfLogs, GuestRecord
+from pveforensics.history.guests.records import EndOfLogs, GuestRecord
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disk_losses import DiskLoss
 from pveforensics.incidents.failures import is_failed_start, is_failure, withholds_quorum

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
-from pveforensics.history.by_node import sort_times_by_name
+from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     AtEnd,

@@ -2,9 +2,9 @@
 
 from pveforensics import model
 from pveforensics.case import schema
-from pveforensics.history.changes.settings import LINE_SEPARATOR
 from pveforensics.model.changes import SECTION_KEY
 from pveforensics.redaction.collect import KIND_OF_RESOURCE, Collector
+from pveforensics.setup.versions.settings import LINE_SEPARATOR
 
 
 def collect_from_change(change: model.Change | schema.Change, collector: Collector) -> None:

@@ -13,12 +13,12 @@ from pveforensics.compare.document import make_comparison
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.errors import PveForensicsError, UsageError
 from pveforensics.findings.accept_file import load_entries
-from pveforensics.history.changes.baselines import files_to_store
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.compare.html import compare_html
 from pveforensics.report.html import report_html
 from pveforensics.rulepack import load_pack
+from pveforensics.setup.versions.baselines import files_to_store
 from pveforensics.timebase import SECOND
 from pveforensics.unattended.accept_warnings import collect_accept_warnings
 from pveforensics.unattended.baseline_store import DIRECTORY, store_baseline

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import Finding
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.outcome import GuestOutcome, HarmKind, ScenarioOutcome, harms_to_guest
 

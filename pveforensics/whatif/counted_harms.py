@@ -5,8 +5,8 @@ from collections.abc import Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import Finding
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.accepted_risks import without_accepted_risks
 from pveforensics.whatif.outcome import ScenarioOutcome
 from pveforensics.whatif.scenario import ScenarioWriter

@@ -7,9 +7,9 @@ from msgspec.structs import replace
 from pveforensics.case.cited_lines import CitedLines, sorted_evidence
 from pveforensics.case.document import make_document
 from pveforensics.common.masking import collect_secrets, mask_texts
-from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import Case, Finding
 from pveforensics.model.wording import sort_names
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.counted_harms import CountedOutcome, count_outcome
 from pveforensics.whatif.failures import Failure, parse_failures, single_failures
 from pveforensics.whatif.not_known import describe_unchecked_memory, summarize_not_known

@@ -6,8 +6,8 @@ from enum import StrEnum
 from msgspec import Struct
 
 from pveforensics.errors import UsageError
-from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import join_names
+from pveforensics.outlook.cluster_state import ClusterState
 
 
 class FailureKind(StrEnum):

@@ -3,11 +3,11 @@
 from collections.abc import Iterable, Iterator
 
 from pveforensics.case.cited_lines import CitedLines
-from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.placement.checks import PlacementRow
-from pveforensics.history.placement.selection import ChoiceReason, NodeChoice
 from pveforensics.model import Evidence, join_names
 from pveforensics.model.wording import list_guests
+from pveforensics.outlook.cluster_state import ClusterState
+from pveforensics.outlook.placement.checks import PlacementRow
+from pveforensics.outlook.placement.selection import ChoiceReason, NodeChoice
 from pveforensics.whatif.engine.timing import DELAY_S, WATCHDOG_S
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.outcome import (

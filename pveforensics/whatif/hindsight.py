@@ -4,9 +4,9 @@ from collections.abc import Collection, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import LIKELY, AdvisedStep, Case, Finding, join_names
 from pveforensics.model.wording import sort_names
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.failures import Failure, FailureKind, link_numbers
 from pveforensics.whatif.fixes.cluster_changes import LinkAddition, QDeviceSetup, VoterReturn
 from pveforensics.whatif.fixes.draft import ConfigurationChange, apply_changes

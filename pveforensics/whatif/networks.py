@@ -6,10 +6,10 @@ from enum import Enum, auto
 from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster_config.interfaces import Subnet
-from pveforensics.history.cluster_state import ClusterNode, ClusterState, NetworkAddress
-from pveforensics.history.evidence import distinct_lines
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.model import Evidence
+from pveforensics.outlook.cluster_state import ClusterNode, ClusterState, NetworkAddress
+from pveforensics.setup.collected.interfaces import Subnet
 from pveforensics.whatif.failures import Failure, FailureKind
 
 FailedLinks = Mapping[str, Sequence[int]]

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import Finding, NextFailure, join_names
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.accepted_risks import without_accepted_risks
 from pveforensics.whatif.failures import FailureKind, single_failures
 from pveforensics.whatif.not_known import describe_unchecked_memory

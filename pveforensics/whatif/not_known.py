@@ -5,10 +5,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.placement.checks import PlacementRow
 from pveforensics.model import NodeState
 from pveforensics.model.wording import list_nodes
+from pveforensics.outlook.cluster_state import ClusterState
+from pveforensics.outlook.placement.checks import PlacementRow
 from pveforensics.whatif.connectivity import ConnectivityDoubt, ConnectivityDoubtKind
 from pveforensics.whatif.outcome import GuestOutcome, ScenarioOutcome, Uncertainty, UncertaintyKind
 from pveforensics.whatif.phrases import inflect, label_guests

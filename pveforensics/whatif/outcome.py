@@ -6,9 +6,9 @@ from functools import cached_property
 
 from msgspec import Struct, field
 
-from pveforensics.history.placement.checks import PlacementCheck
-from pveforensics.history.placement.selection import NodeChoice
 from pveforensics.model import Evidence
+from pveforensics.outlook.placement.checks import PlacementCheck
+from pveforensics.outlook.placement.selection import NodeChoice
 from pveforensics.whatif.connectivity import Connectivity
 from pveforensics.whatif.failures import Failure
 

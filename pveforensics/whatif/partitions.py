@@ -5,15 +5,10 @@ from collections.abc import Collection, Iterable, Sequence
 from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.quorum_votes import (
-    after_last_man_standing,
-    as_corosync_runs,
-    is_quorate_after_split,
-    votes_of,
-)
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.model import Cluster, Evidence
+from pveforensics.outlook.cluster_state import ClusterState
+from pveforensics.setup.quorum_votes import after_last_man_standing, as_corosync_runs, is_quorate_after_split, votes_of
 from pveforensics.whatif.connectivity import ClusterPartition, Connectivity, ConnectivityDoubt, ConnectivityDoubtKind
 from pveforensics.whatif.failures import Failure, FailureKind
 from pveforensics.whatif.networks import FailedLinks, NodeMesh, failed_links, find_meshes

@@ -3,10 +3,10 @@
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.placement.checks import PlacementCheck, PlacementRow
 from pveforensics.model import join_names
 from pveforensics.model.wording import count_words, guest_label, list_guests, list_nodes, sort_names
+from pveforensics.outlook.cluster_state import ClusterState
+from pveforensics.outlook.placement.checks import PlacementCheck, PlacementRow
 from pveforensics.timebase import duration_words
 from pveforensics.whatif.failures import Failure, FailureKind
 from pveforensics.whatif.outcome import (

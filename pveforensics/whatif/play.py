@@ -4,8 +4,8 @@ from collections.abc import Hashable, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.quorum_votes import options_that_stop_corosync
+from pveforensics.outlook.cluster_state import ClusterState
+from pveforensics.setup.quorum_votes import options_that_stop_corosync
 from pveforensics.whatif.engine.alternatives import first_assumptions, is_same_result, merge, open_questions
 from pveforensics.whatif.engine.fates import guest_outcomes
 from pveforensics.whatif.engine.index import ClusterIndex

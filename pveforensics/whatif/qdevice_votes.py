@@ -4,9 +4,9 @@ from collections.abc import Collection, Mapping, Sequence
 
 from msgspec import Struct
 
-from pveforensics.history.cluster_state import ClusterState, QDeviceSettings
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.quorum_votes import QDeviceVote, choose_qdevice_vote
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.outlook.cluster_state import ClusterState, QDeviceSettings
+from pveforensics.setup.quorum_votes import QDeviceVote, choose_qdevice_vote
 from pveforensics.whatif.connectivity import ConnectivityDoubt, ConnectivityDoubtKind
 from pveforensics.whatif.failures import Failure, FailureKind
 from pveforensics.whatif.networks import FailedLinks, RouteStatus, ServerRoute, route_to_server

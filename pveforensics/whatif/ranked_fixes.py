@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from msgspec.structs import asdict, replace
 
-from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model.wording import sort_names
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.fixes import FoundFix, find_fixes
 from pveforensics.whatif.outcome import Fate, ScenarioOutcome
 from pveforensics.whatif.schema import RankedFix, Scenario, ScenarioFix

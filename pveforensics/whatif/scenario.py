@@ -4,9 +4,9 @@ from collections.abc import Sequence
 
 from pveforensics.case.cited_lines import CitedLines
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import join_names
 from pveforensics.model.wording import guest_label, sort_names
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.cluster_steps import ClusterStepWriter, count_votes
 from pveforensics.whatif.guest_steps import GuestStepWriter
 from pveforensics.whatif.not_known import list_not_known

@@ -1,6 +1,6 @@
 """Rates the outcome of a scenario and the fate of each guest, and orders them with the worst first."""
 
-from pveforensics.history.placement.checks import PlacementCheck
+from pveforensics.outlook.placement.checks import PlacementCheck
 from pveforensics.whatif.connectivity import ConnectivityDoubtKind
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.outcome import (

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model import NodeState, join_names
 from pveforensics.model.wording import list_nodes, sort_names
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.phrases import inflect, label_guests
 
 

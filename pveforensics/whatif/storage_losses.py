@@ -4,8 +4,8 @@ from collections.abc import Collection, Mapping
 
 from msgspec import Struct
 
-from pveforensics.history.cluster_state import ClusterState, SharedStorage
-from pveforensics.history.evidence import distinct_lines
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.outlook.cluster_state import ClusterState, SharedStorage
 from pveforensics.whatif.connectivity import ConnectivityDoubt, ConnectivityDoubtKind, StorageLoss, StorageLossCause
 from pveforensics.whatif.networks import FailedLinks, RouteStatus, ServerRoute, route_to_server
 

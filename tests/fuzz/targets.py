@@ -35,7 +35,7 @@ from pveforensics.clocks.dating.window import parse_incident_time
 from pveforensics.clocks.sample_times import make_metric_store
 from pveforensics.common.raw_lines import shown_line, shown_part
 from pveforensics.errors import InputError, UsageError
-from pveforensics.history.tracker_runs import STRICT
+from pveforensics.index.tracker_runs import STRICT
 from pveforensics.model import BundleInfo, WallClock, cite_sample
 from pveforensics.pipeline import make_case
 from pveforensics.report.html import report_html

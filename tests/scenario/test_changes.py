@@ -14,11 +14,11 @@ from invariants import find_contradictions
 from pveforensics.case.document import document_json, make_document
 from pveforensics.compare.baselines import read_configuration
 from pveforensics.errors import UsageError
-from pveforensics.history.changes.baselines import files_to_store
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.html import report_html
 from pveforensics.rulepack import load_pack
+from pveforensics.setup.versions.baselines import files_to_store
 from pveforensics.unattended.baseline_store import MOST_BASELINES, store_baseline
 from pveforensics.unattended.nightly_memory import CheckMemory
 from pveforensics.unattended.nightly_news import find_news

@@ -5,9 +5,9 @@ import pytest
 
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.clocks.dating import date_stamps
-from pveforensics.history import reconstruct_boots
 from pveforensics.model import Options
 from pveforensics.pipeline import make_inventory_of
+from pveforensics.reconstruction import reconstruct_boots
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import read_sources

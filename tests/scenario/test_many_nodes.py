@@ -7,8 +7,9 @@ from cluster_simulation import write_tree
 from executed_lines import count_lines, find_superlinear
 from growing_nodes import nodes_with_guests
 
-from pveforensics.history import from_configuration, placement
+from pveforensics.outlook import placement
 from pveforensics.pipeline import analyze
+from pveforensics.reconstruction import from_configuration
 from pveforensics.rulepack import load_pack
 from pveforensics.whatif import next_failure
 from pveforensics.whatif.play import ScenarioPlayer
@@ -22,7 +23,7 @@ def test_guests_are_judged_and_peers_are_asked_once_for_nodes_that_are_alike(tmp
         return count_lines(lambda: analyze([str(tmp_path / str(count))], PACK))
 
     superlinear = find_superlinear(lines_for(5), lines_for(20), 4)
-    watched = ("history/node", "history/placement/checks", "history/configuration/diverged")
+    watched = ("history/node", "outlook/placement/checks", "checks/diverged")
     assert [function for function in superlinear if function.startswith(watched)] == []
 
 

@@ -12,14 +12,15 @@ from pveforensics.advice.plan.checker import UnsavedData
 from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.same_steps import ANY_NODE
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.history.cluster_config import Configuration, HaResource
-from pveforensics.history.cluster_config.build import configuration_of_view
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Ending, Finding, NodeState, RepairStage, Status
 from pveforensics.model.plan_conditions import PlanCondition
 from pveforensics.model.wording import guest_label, sort_names
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.parts import HaResource
 
 PMXCFS_DOWN = ("pmxcfs-stopped", "pmxcfs-not-running", "pmxcfs-database-not-loaded")
 PMXCFS_HUNG = ("pmxcfs-hangs", "pmxcfs-blocked", "pmxcfs-offline-by-status")

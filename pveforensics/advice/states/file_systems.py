@@ -12,9 +12,9 @@ from pveforensics.advice.states.storage_facts import (
     unguarded_storages,
     users_of_mount,
 )
-from pveforensics.history.dependencies.disks import disk_resource
 from pveforensics.model import StepMatch
 from pveforensics.model.dependencies import ResourceKind
+from pveforensics.setup.dependencies.disks import disk_resource
 
 _SYSTEM_MOUNTS = frozenset({"/", "/usr", "/var", "/var/log"})
 

@@ -5,11 +5,11 @@ from collections.abc import Iterator, Sequence
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.storage_facts import guest_records, last_rows, name_on_node, open_faults
+from pveforensics.checks.full_backup_storages import NEARLY_FULL
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.configuration.full_backup_storages import NEARLY_FULL
-from pveforensics.history.dependencies.disks import name_thin_pool, parse_mib
 from pveforensics.model import Finding, StepMatch
+from pveforensics.setup.dependencies.disks import name_thin_pool, parse_mib
 
 _CONTAINER_DATASET = LazyPattern(r"subvol-(?P<vmid>\d+)-disk-\d+$")
 _THIN_POOL_USAGE = LazyPattern(r"\s*\d+[.,]\d+\s+(?P<metadata>\d{1,3})[.,]")

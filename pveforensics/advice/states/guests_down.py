@@ -4,11 +4,11 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.history.options import is_set
 from pveforensics.incidents.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
+from pveforensics.setup.options import is_set
 
 GUEST_DOWN = "guest-down"
 GUEST_IN_DOUBT = "guest-state-unknown"

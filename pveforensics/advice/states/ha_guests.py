@@ -8,12 +8,12 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.pve_versions import VERSIONS_WITH_HA_GROUPS
-from pveforensics.history.cluster_config import ALWAYS_SHARED, Disk, HaResource
-from pveforensics.history.cluster_state.ha_manager import find_ha_manager
-from pveforensics.history.placement.checks import PlacementRow, check_guest
 from pveforensics.history.trackers.guest.guest_changes import GuestChangeKind, guest_changes
 from pveforensics.model import Finding, GuestState
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
+from pveforensics.outlook.cluster_state.ha_manager import find_ha_manager
+from pveforensics.outlook.placement.checks import PlacementRow, check_guest
+from pveforensics.setup.parts import ALWAYS_SHARED, Disk, HaResource
 
 _RECOVERY_RULE = "started-without-its-disk"
 _DISK_RULES = (_RECOVERY_RULE, "ha-start-without-disk")

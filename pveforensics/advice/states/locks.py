@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.checks.node_tasks import MIGRATED_AWAY
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster_config import Guest
-from pveforensics.history.configuration.node_tasks import MIGRATED_AWAY
 from pveforensics.model import Finding, GuestState, Interval
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
+from pveforensics.setup.parts import Guest
 
 _RULES = ("lock-without-task", "lock-blocks-recovery", "guest-locked")
 _REFUSED_TASKS = ("guest-start-failed", "guest-action-refused", "migration-failed", "task-failed")

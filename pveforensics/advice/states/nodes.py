@@ -8,10 +8,10 @@ from pveforensics.advice.states.rejoining import rejoin_facts
 from pveforensics.advice.states.replicas import find_replica_needs
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.history.cluster_config.interfaces import network_of
 from pveforensics.incidents.failures import is_failure
 from pveforensics.model import NODE_ENDING_CLASSES, Cluster, Finding, GuestState, NodeAtEnd, NodeState
 from pveforensics.model.wording import sort_names
+from pveforensics.setup.collected.interfaces import network_of
 
 _LOSES_A_NODE = NODE_ENDING_CLASSES | {"hardware_error", "network_failure", "planned_shutdown"}
 _QUORUM_RULES = ("lost-quorum", "start-without-quorum", "etc-pve-read-only")

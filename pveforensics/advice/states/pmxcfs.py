@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 
 from pveforensics.advice.states.context import StateContext
-from pveforensics.history.dependencies.node_name import management_address
-from pveforensics.history.dependencies.units import listed_service
 from pveforensics.model import Event, Finding, NodeState
+from pveforensics.setup.dependencies.node_name import management_address
+from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.timebase import MINUTE
 
 _OBSTACLES = {

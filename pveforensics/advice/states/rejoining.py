@@ -5,9 +5,9 @@ from functools import partial
 from pveforensics.advice.pacemaker import is_pacemaker_cluster
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
-from pveforensics.history.cluster_config import ReplicationJob
-from pveforensics.history.rings import ring_memberships
+from pveforensics.index.rings import ring_memberships
 from pveforensics.model import NodeState
+from pveforensics.setup.parts import ReplicationJob
 
 
 def rejoin_facts(context: StateContext, node: str) -> RepairFacts:

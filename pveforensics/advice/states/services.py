@@ -8,7 +8,9 @@ from pveforensics.advice.states.file_systems import find_read_only_file_systems
 from pveforensics.advice.states.pmxcfs import pmxcfs_facts
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
-from pveforensics.history.dependencies.service_table import (
+from pveforensics.model import Finding, GuestState, Remedy, RepairStage
+from pveforensics.setup.dependencies.units import listed_service
+from pveforensics.setup.service_table import (
     AUTOSTART,
     PMXCFS,
     PROXMOX_UNITS,
@@ -17,8 +19,6 @@ from pveforensics.history.dependencies.service_table import (
     unit_of,
     units_with,
 )
-from pveforensics.history.dependencies.units import listed_service
-from pveforensics.model import Finding, GuestState, Remedy, RepairStage
 
 _LRM = "pve-ha-lrm"
 _HA_UNITS = frozenset(units_with(ServiceRole.HA))

@@ -13,11 +13,11 @@ from pveforensics.advice.states.storage_facts import (
     users_of_mount,
 )
 from pveforensics.findings.matched_facts import matches_of
-from pveforensics.history.cluster_config import Storage, split_words
-from pveforensics.history.configuration.storage_servers import server_of
+from pveforensics.history.storage.storage_servers import server_of
 from pveforensics.incidents.failures import REQUIREMENT_RULE
 from pveforensics.model import Finding, StepMatch, join_names
 from pveforensics.model.dependencies import ResourceKind
+from pveforensics.setup.parts import Storage, split_words
 
 _PROTOCOLS = {"nfs": "NFS", "cifs": "SMB", "glusterfs": "GlusterFS"}
 _SHARE_LAYERS = frozenset({"nfs", "cifs", "cephfs", "fuse"})

@@ -5,9 +5,10 @@ from typing import NamedTuple
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
-from pveforensics.history.cluster_config import Configuration, Disk, Guest
 from pveforensics.model.wording import sort_names
 from pveforensics.rulepack.errors import look_up_error
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.parts import Disk, Guest
 
 
 class _RefusedTransfer(NamedTuple):

@@ -6,8 +6,8 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.transfer_errors import correction_facts
 from pveforensics.findings.matched_facts import matches_of
-from pveforensics.history.cluster_config import Guest
 from pveforensics.model import Finding, GuestState, StepMatch
+from pveforensics.setup.parts import Guest
 from pveforensics.timebase import DAY
 
 _CLOSED = "node-closed-to-transfers"

@@ -7,15 +7,15 @@ from msgspec.structs import replace
 
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.checks.validity import find_missing, resources_in
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.changes.collected_versions import current_versions
-from pveforensics.history.changes.settings import LINE_SEPARATOR, UNSET, FileId
-from pveforensics.history.changes.validity import find_missing, resources_in
 from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.relevant_changes import list_relevant_changes
 from pveforensics.model import Change
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.dependencies import ResourceKind
+from pveforensics.setup.versions.collected_versions import current_versions
+from pveforensics.setup.versions.settings import LINE_SEPARATOR, UNSET, FileId
 
 GUEST_OPTION = "undo-guest-option"
 _INTERFACE = "undo-interface"

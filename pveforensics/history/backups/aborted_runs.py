@@ -4,16 +4,16 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.history.backups.good_backups import good_backups_of
 from pveforensics.history.backups.runs import BackupRun, runs_of_node
-from pveforensics.history.by_node import first_lines
-from pveforensics.history.cluster_config import Configuration
-from pveforensics.history.dependencies.backup_jobs import BackupScope
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.task_ends import killed_at
 from pveforensics.history.trackers.guest.tasks import NO_RESULT, is_outside_window
+from pveforensics.index.by_node import first_lines
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.model.wording import count_words, list_guests
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dependencies.backup_jobs import BackupScope
 from pveforensics.timebase import Instant, Meaning
 
 _RESULTS = ("backup.guest_end", "backup.guest_failed")

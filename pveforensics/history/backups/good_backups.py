@@ -4,12 +4,12 @@ from collections.abc import Iterator, Mapping
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.backups.guest_lives import created_us
-from pveforensics.history.by_node import remembered
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.row_times import row_time
-from pveforensics.history.sorted_times import SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.tasks import storage_of_backup_job, tasks_of_node
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import GoodBackup
 from pveforensics.sources.documents.dumps.task_text import step_after_backup
 from pveforensics.timebase import MINUTE, Instant

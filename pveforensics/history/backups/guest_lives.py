@@ -3,10 +3,10 @@
 from collections.abc import Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.by_node import remembered
-from pveforensics.history.cluster_config import Guest
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.tasks import NodeTask, tasks_of_node
+from pveforensics.index.by_node import remembered
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.setup.parts import Guest
 from pveforensics.timebase import Instant
 
 _CREATIONS = ("qmcreate", "vzcreate")

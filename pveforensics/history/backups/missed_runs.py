@@ -7,14 +7,15 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.backups.good_backups import good_backups_of
 from pveforensics.history.backups.guest_lives import first_sign_on_node
 from pveforensics.history.backups.runs import START_DELAY_S, BackupRun, due_times, runs_of_node, start_of_task_index
-from pveforensics.history.cluster_config import Configuration, Guest
-from pveforensics.history.dependencies.backup_jobs import BackupJob, BackupScope, backup_jobs, scope_of_command
-from pveforensics.history.dependencies.listings import last_change_of, option_line
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.task_ends import why_ended
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import GoodBackup, Interval, NodeClock
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dependencies.backup_jobs import BackupJob, BackupScope, backup_jobs, scope_of_command
+from pveforensics.setup.dependencies.listings import last_change_of, option_line
+from pveforensics.setup.parts import Guest
 from pveforensics.timebase import DAY, Instant, Meaning, duration_words, load_zone
 
 _MOST_RUNS = 1000

@@ -7,7 +7,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.backups.good_backups import good_backups_of
 from pveforensics.history.backups.guest_lives import last_removal
 from pveforensics.history.backups.runs import runs_of_node
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval
 from pveforensics.timebase import SECOND, Instant
 

@@ -5,14 +5,14 @@ from datetime import UTC, datetime
 from functools import cached_property
 
 from pveforensics.history.backups.guest_lives import node_at
-from pveforensics.history.by_node import remembered
-from pveforensics.history.cluster_config.build import configuration_of_view
-from pveforensics.history.cluster_config.schedules import next_scheduled
-from pveforensics.history.dependencies.backup_jobs import BackupJob, BackupScope, backup_jobs, scope_of_command
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.tasks import NodeTask, lines_of_backup, tasks_of_node
+from pveforensics.index.by_node import remembered
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, NodeClock
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dependencies.backup_jobs import BackupJob, BackupScope, backup_jobs, scope_of_command
+from pveforensics.setup.schedules import next_scheduled
 from pveforensics.timebase import SECOND, Instant, load_zone
 
 START_DELAY_S = 50

@@ -7,16 +7,16 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actors import actor_of
-from pveforensics.history.dependencies.service_table import ServiceRole, units_with
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.row_times import row_time
-from pveforensics.history.sorted_times import SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.tasks import CHANGES, NodeTask, tasks_of_node
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Change, Event, Snapshot
 from pveforensics.model.changes import ValueSource
 from pveforensics.model.wording import guest_label
+from pveforensics.setup.service_table import ServiceRole, units_with
 from pveforensics.timebase import DAY, MINUTE, Instant
 
 _TOPICS_OF_TASKS = {

@@ -9,16 +9,16 @@ from msgspec.structs import replace
 
 from pveforensics.history.changes.actions import find_actions, without_side_effects
 from pveforensics.history.changes.authors import add_authors
-from pveforensics.history.changes.baselines import baseline_versions
 from pveforensics.history.changes.boots import find_boot_changes
-from pveforensics.history.changes.collected_versions import current_versions
 from pveforensics.history.changes.edits import find_edits
-from pveforensics.history.changes.file_times import find_modified_files
 from pveforensics.history.changes.packages import find_package_changes
 from pveforensics.history.changes.running_state import has_other_nics_than_configured
-from pveforensics.history.changes.settings import INTERFACES, FileId
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, Interval
+from pveforensics.setup.versions.baselines import baseline_versions
+from pveforensics.setup.versions.collected_versions import current_versions
+from pveforensics.setup.versions.file_times import find_modified_files
+from pveforensics.setup.versions.settings import INTERFACES, FileId
 
 MOST = 2_000
 

@@ -6,12 +6,12 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex
-from pveforensics.history.by_node import remembered
-from pveforensics.history.changes.settings import CLUSTER_FIREWALL, HOSTS, INTERFACES, STORAGE_CFG
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.by_node import remembered
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.change_wording import name_subject
 from pveforensics.model.changes import Change
+from pveforensics.setup.versions.settings import CLUSTER_FIREWALL, HOSTS, INTERFACES, STORAGE_CFG
 from pveforensics.timebase import SECOND
 
 _API_PREFIX = re.compile(r"^/api2/\w+/+")

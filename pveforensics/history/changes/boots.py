@@ -7,8 +7,8 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.configuration import versions
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history import versions
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, Evidence, Interval
 from pveforensics.model.changes import ValueSource
 from pveforensics.timebase import Instant

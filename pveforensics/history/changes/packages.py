@@ -6,16 +6,16 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.configuration import versions
-from pveforensics.history.dependencies.service_table import SERVICES
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.meanings import meaning_of
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.history import versions
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.meanings import meaning_of
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, Snapshot
 from pveforensics.model.changes import ValueSource
 from pveforensics.model.wording import count_words
 from pveforensics.rulepack.package_versions import compare, is_version
+from pveforensics.setup.service_table import SERVICES
 from pveforensics.timebase import SECOND, parse_local
 
 KERNEL = re.compile(r"(?:pve|proxmox)-kernel-(?P<version>\d\S*?)-pve(?:-signed)?$")

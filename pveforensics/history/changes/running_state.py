@@ -3,15 +3,15 @@
 from collections.abc import Iterator, Mapping
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import remembered
-from pveforensics.history.changes.differences import FileVersion
-from pveforensics.history.changes.settings import FileId, SettingKey, Settings, SettingValue
-from pveforensics.history.cluster_config.interfaces import GUEST_PORT, network_of
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_listings import guests_listed_as_running
 from pveforensics.history.trackers.guest.tasks import tasks_of_node
+from pveforensics.index.by_node import remembered
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.model.changes import SECTION_KEY, ValueSource
+from pveforensics.setup.collected.interfaces import GUEST_PORT, network_of
+from pveforensics.setup.versions.differences import FileVersion
+from pveforensics.setup.versions.settings import FileId, SettingKey, Settings, SettingValue
 
 # A baseline stores these states like files.
 RUNNING_GUESTS = "running guests"

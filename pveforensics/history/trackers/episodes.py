@@ -6,10 +6,10 @@ from msgspec import Struct, field
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import Span, SpanIndex
-from pveforensics.history.by_node import remembered
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.node.boot_ends import REQUEST_US
+from pveforensics.index.by_node import remembered
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, BootManner, ClosedBy, Event, Evidence, Interval
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, longest_pause_us
 

@@ -2,15 +2,15 @@
 
 from collections.abc import Iterator, Mapping
 
-from pveforensics.history.dependencies.service_table import ServiceRole, unit_of, units_with
-from pveforensics.history.dependencies.services import is_retired
-from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.outdated_copies import is_outdated_status
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.ha_dumps import DEAD, DEAD_AFTER_S
 from pveforensics.history.trackers.cluster.lrm_modes import is_outdated_mode
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval, NodeClock, Snapshot
+from pveforensics.setup.dependencies.services import is_retired
+from pveforensics.setup.service_table import ServiceRole, unit_of, units_with
 from pveforensics.timebase import Instant
 
 _DRIFT = "detected time drift"

@@ -6,9 +6,9 @@ from itertools import pairwise
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import open_span
-from pveforensics.history.by_node import remembered
-from pveforensics.history.sorted_times import line_time_on_common_clock
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.by_node import remembered
+from pveforensics.index.sorted_times import line_time_on_common_clock
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Coverage, Event, Evidence, Interval
 from pveforensics.sources.logs.coverage import comparable_time, time_between
 from pveforensics.sources.logs.formats.line_reader import LineReader

@@ -6,14 +6,14 @@ from typing import TypeAlias
 from msgspec import Struct
 
 from pveforensics.findings.matched_facts import agreed_fields, matches_of, read_part
-from pveforensics.history.cluster_config import Configuration
-from pveforensics.history.cluster_config.build import configuration_of_view
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Finding, StepMatch
 from pveforensics.model.wording import list_nodes
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.summary.stories.guests import label_guests
 from pveforensics.summary.stories.statements import lines_of
 from pveforensics.timebase import Instant

@@ -6,12 +6,12 @@ from functools import cached_property
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.tracker_runs import attempt
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import doubt_about
 from pveforensics.incidents.failures import role_of_requirement
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Finding, NarrativeRole, NarrativeSentence
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
 from pveforensics.summary.stories import background, plot

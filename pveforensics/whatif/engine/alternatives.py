@@ -7,7 +7,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.placement.selection import ChoiceReason
+from pveforensics.outlook.placement.selection import ChoiceReason
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.engine.run import ScenarioRun
 from pveforensics.whatif.engine.scheduler import COUNTS_ALL_GUESTS_SINCE, Assumptions

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.placement.checks import PlacementRow
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.outlook.placement.checks import PlacementRow
 from pveforensics.whatif.connectivity import ConnectivityDoubtKind
 from pveforensics.whatif.engine.run import ScenarioRun
 from pveforensics.whatif.engine.service import ManagedService, ServiceState

@@ -5,10 +5,10 @@ from collections.abc import Hashable, Iterable, Mapping, Sequence
 from functools import cached_property
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster_config import AffinityRule
-from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.placement.checks import PlacementCheck, check_guest, first_nodes_alike, is_portable
-from pveforensics.history.placement.selection import NodeChoice
+from pveforensics.outlook.cluster_state import ClusterState
+from pveforensics.outlook.placement.checks import PlacementCheck, check_guest, first_nodes_alike, is_portable
+from pveforensics.outlook.placement.selection import NodeChoice
+from pveforensics.setup.parts import AffinityRule
 from pveforensics.whatif.engine.service import ManagedService, ServiceState
 from pveforensics.whatif.outcome import StartAttempt
 

@@ -5,7 +5,7 @@ Only the resources that a scenario touches take part, together with those that r
 
 from collections.abc import Collection, Iterable
 
-from pveforensics.history.placement.selection import NodeChoice
+from pveforensics.outlook.placement.selection import NodeChoice
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.engine.scheduler import Assumptions, NodeScheduler
 from pveforensics.whatif.engine.service import LrmResult, ManagedService, ServiceState

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.evidence import distinct_lines
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.outcome import Fate, GuestOutcome, Overcommitment
 

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from enum import Enum, auto
 
-from pveforensics.history.cluster_state import ClusterState
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.engine.manager import HaStack
 from pveforensics.whatif.engine.service import ServiceState
 from pveforensics.whatif.failures import Failure, FailureKind

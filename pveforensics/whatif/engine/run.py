@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from pveforensics.history.totem_timeouts import totem_timeouts
+from pveforensics.setup.totem_timeouts import totem_timeouts
 from pveforensics.whatif.connectivity import Connectivity
 from pveforensics.whatif.engine.fencing import has_armed_watchdog
 from pveforensics.whatif.engine.index import ClusterIndex

@@ -6,14 +6,14 @@ from collections.abc import Collection, Hashable, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.cluster_config.affinity import node_priorities
-from pveforensics.history.placement.selection import (
+from pveforensics.outlook.placement.selection import (
     ChoiceReason,
     NodeChoice,
     RelatedGuests,
     choose_by_count,
     choose_by_rules,
 )
+from pveforensics.setup.collected.affinity import node_priorities
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.engine.service import ManagedService
 

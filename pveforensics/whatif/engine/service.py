@@ -4,8 +4,8 @@ from enum import Enum, auto
 
 from msgspec import Struct, field
 
-from pveforensics.history.cluster_config import AffinityRule, HaResource
-from pveforensics.history.placement.checks import PlacementCheck
+from pveforensics.outlook.placement.checks import PlacementCheck
+from pveforensics.setup.parts import AffinityRule, HaResource
 from pveforensics.whatif.outcome import GuestMove, StartAttempt
 
 

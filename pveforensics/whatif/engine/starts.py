@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
-from pveforensics.history.placement.checks import PlacementCheck, PlacementRow, overall_check
+from pveforensics.outlook.placement.checks import PlacementCheck, PlacementRow, overall_check
 from pveforensics.whatif.connectivity import StorageLoss
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.engine.service import ManagedService

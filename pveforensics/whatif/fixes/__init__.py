@@ -7,8 +7,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster_state import ClusterState
 from pveforensics.model.wording import sort_names
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep
 from pveforensics.whatif.fixes.guest_changes import DiskMove, NodeBinding, StorageExtension
 from pveforensics.whatif.fixes.proof import Failures, ScenarioHarm

@@ -5,15 +5,15 @@ from ipaddress import IPv6Network
 
 from msgspec.structs import replace
 
-from pveforensics.history.cluster_state import ClusterState, LinkAddress, NetworkAddress, QDeviceSettings
-from pveforensics.history.quorum_votes import (
+from pveforensics.model import join_names
+from pveforensics.model.wording import sort_names
+from pveforensics.outlook.cluster_state import ClusterState, LinkAddress, NetworkAddress, QDeviceSettings
+from pveforensics.setup.quorum_votes import (
     options_against_qdevice,
     options_that_stop_corosync,
     without_options_against_qdevice,
 )
-from pveforensics.history.totem_timeouts import NEW_COEFFICIENT_MS, totem_timeouts
-from pveforensics.model import join_names
-from pveforensics.model.wording import sort_names
+from pveforensics.setup.totem_timeouts import NEW_COEFFICIENT_MS, totem_timeouts
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep, StateDraft
 from pveforensics.whatif.outcome import HarmKind, ScenarioOutcome

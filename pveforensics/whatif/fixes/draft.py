@@ -6,10 +6,10 @@ from collections.abc import Iterable, Mapping
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.cluster_config import NodeDatasets
-from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.quorum_votes import with_votes_counted
 from pveforensics.model import Cluster
+from pveforensics.outlook.cluster_state import ClusterState
+from pveforensics.setup.parts import NodeDatasets
+from pveforensics.setup.quorum_votes import with_votes_counted
 
 
 class FixStep(Struct, frozen=True):

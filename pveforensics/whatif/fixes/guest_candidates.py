@@ -7,15 +7,11 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster_config import AffinityRule, Guest, Storage, bridge_of, split_words
-from pveforensics.history.cluster_config.affinity import affinity_of
-from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.dependencies.references import option_references
-from pveforensics.history.placement.checks import (
-    PlacementCheck,
-    PlacementRow,
-    check_guest,
-)
+from pveforensics.outlook.cluster_state import ClusterState
+from pveforensics.outlook.placement.checks import PlacementCheck, PlacementRow, check_guest
+from pveforensics.setup.collected.affinity import affinity_of
+from pveforensics.setup.parts import AffinityRule, Guest, Storage, bridge_of, split_words
+from pveforensics.setup.references import option_references
 from pveforensics.whatif.fixes.draft import ConfigurationChange
 from pveforensics.whatif.fixes.guest_changes import (
     BridgeAddition,

@@ -2,18 +2,11 @@
 
 from msgspec.structs import replace
 
-from pveforensics.history.cluster_config import (
-    AffinityRule,
-    Disk,
-    Guest,
-    NodeDatasets,
-    ReplicationJob,
-    ReplicationState,
-)
-from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.configuration.replica_names import name_aside
+from pveforensics.checks.replica_names import name_aside
 from pveforensics.model import join_names
 from pveforensics.model.wording import sort_names
+from pveforensics.outlook.cluster_state import ClusterState
+from pveforensics.setup.parts import AffinityRule, Disk, Guest, NodeDatasets, ReplicationJob, ReplicationState
 from pveforensics.timebase import SECOND, Instant
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep, StateDraft
 from pveforensics.whatif.outcome import OLD_REPLICA_S

@@ -12,7 +12,7 @@ from functools import cached_property
 
 from msgspec import Struct
 
-from pveforensics.history.cluster_state import ClusterState
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.failures import Failure, FailureKind, single_failures
 from pveforensics.whatif.fixes.draft import ConfigurationChange, apply_changes
 from pveforensics.whatif.outcome import (

@@ -8,7 +8,7 @@ from itertools import combinations
 from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster_state import ClusterState
+from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.fixes.cluster_changes import CHANGES_BY_INTRUSIVENESS, GIB, MemoryAddition, cluster_changes
 from pveforensics.whatif.fixes.guest_candidates import Changes, GuestCandidates, GuestTrouble

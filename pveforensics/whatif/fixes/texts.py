@@ -10,11 +10,11 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster_config import Configuration
 from pveforensics.model import join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack.yamlfile import load_yaml
+from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.whatif.fixes.draft import FixStep
 
 ANY_NODE = "any node"

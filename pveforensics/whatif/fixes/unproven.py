@@ -1,8 +1,8 @@
 """Says what it would take to cure a harm for which no change could be proven."""
 
-from pveforensics.history.cluster_state import ClusterState
-from pveforensics.history.placement.checks import PlacementRow
-from pveforensics.history.placement.selection import ChoiceReason
+from pveforensics.outlook.cluster_state import ClusterState
+from pveforensics.outlook.placement.checks import PlacementRow
+from pveforensics.outlook.placement.selection import ChoiceReason
 from pveforensics.whatif.connectivity import StorageLossCause
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.fixes.cluster_changes import QuorumOptionRemoval, TimeoutReduction

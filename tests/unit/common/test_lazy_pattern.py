@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.meanings import MEANINGS
+from pveforensics.index.meanings import MEANINGS
 from pveforensics.sources.logs.formats.shapes import STRICT, WEAK
 
 

@@ -2,7 +2,7 @@
 
 import re
 
-from pveforensics.history.timeline_index import TimelineIndex, index_timeline
+from pveforensics.index.timeline_index import TimelineIndex, index_timeline
 from pveforensics.model import Boot, Cluster, Coverage, Event, Evidence, Interval, Member, Snapshot, Timeline
 from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import SECOND, Instant

@@ -5,7 +5,7 @@ Times are seconds after a fixed hour, and the shipped signatures match the lines
 
 from factory import HOUR, at, boot, naming
 
-from pveforensics.history.timeline_index import index_timeline
+from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Coverage, Event, Evidence, Interval, NodeClock, Snapshot, Timeline
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack.load import load_signatures

@@ -12,8 +12,8 @@ from typing import NamedTuple
 import pytest
 from pve import EPOCH, fired, job, rows, state, tree, vm
 
-from pveforensics.history.configuration.diverged_replicas import DivergenceRule
-from pveforensics.history.placement.checks import PlacementRow
+from pveforensics.checks.diverged_replicas import DivergenceRule
+from pveforensics.outlook.placement.checks import PlacementRow
 
 
 class Row(NamedTuple):

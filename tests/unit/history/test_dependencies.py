@@ -6,7 +6,6 @@ from query_outputs import query_output
 
 from pveforensics.authoring.run_examples import MemoryBundle
 from pveforensics.clocks import date_events
-from pveforensics.history import reconstruct
 from pveforensics.model import Options
 from pveforensics.model.dependencies import (
     Dependencies,
@@ -16,6 +15,7 @@ from pveforensics.model.dependencies import (
     ResourceKind,
     ResourceState,
 )
+from pveforensics.reconstruction import reconstruct
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import read_sources
 from pveforensics.timebase import Instant

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from pve import EPOCH, case, job, state, tree, vm
 
-from pveforensics.history.cluster_config.schedules import longest_interval
+from pveforensics.setup.schedules import longest_interval
 
 ZFS = "local-zfs:vm-100-disk-0,size=32G"
 DISK, SECOND = "rpool/data/vm-100-disk-0", "rpool/data/vm-100-disk-1"

@@ -3,8 +3,8 @@
 import pytest
 
 from pveforensics.history.backups.good_backups import find_good_backups
-from pveforensics.history.timeline_index import index_timeline
 from pveforensics.incidents.linking.impact import backups_by_guest, last_backups
+from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Event, Evidence, Finding, GoodBackup, GuestImpact, Incident, Snapshot, Timeline
 from pveforensics.sources.documents import read_document
 from pveforensics.sources.readings import NodeNames

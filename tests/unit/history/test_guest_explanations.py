@@ -5,7 +5,7 @@ from command_line import run
 from lived_in import lived_in_case
 
 from pveforensics.history.actors import actor_of
-from pveforensics.history.guests import guest_records
+from pveforensics.history.guests.records import guest_records
 from pveforensics.model import Evidence
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack

@@ -5,10 +5,10 @@ from factory import HOUR
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from pveforensics.history import reconstruct
-from pveforensics.history.timeline_index import index_timeline
 from pveforensics.history.trackers.guest import guests
+from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Boot, Event, Evidence, Snapshot, Timeline
+from pveforensics.reconstruction import reconstruct
 from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import SECOND, Instant
 

@@ -7,9 +7,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from pve import findings_of
 
-from pveforensics.history.timeline_index import index_timeline
 from pveforensics.history.trackers.cluster import ha_dumps
 from pveforensics.history.trackers.node import end_records
+from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Evidence, Snapshot, Timeline
 from pveforensics.sources.documents import read_document
 from pveforensics.sources.readings import NodeNames

@@ -2,9 +2,9 @@ import pytest
 from factory import NAMES, event, isolation, naming, quiet_start, spans, timeline, view
 from msgspec.structs import replace
 
-from pveforensics.history.rings import orderly_leaves, ring_memberships
-from pveforensics.history.timeline_index import index_timeline
 from pveforensics.history.trackers.cluster import membership
+from pveforensics.index.rings import orderly_leaves, ring_memberships
+from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Event
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from msgspec.structs import replace
 
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster import membership
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Cluster, Member, Snapshot, Timeline
 from pveforensics.sources.readings import NodeNames
 

@@ -7,9 +7,9 @@ from lives import WORDS, at, boots, ended, made, seconds, spans, view_of_logs, w
 from msgspec.structs import replace
 from pve import case
 
-from pveforensics.history.timeline_index import index_timeline
 from pveforensics.history.trackers.node import boot_marks, node_life
 from pveforensics.history.trackers.node.boot_records import wtmp_records
+from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import NO_FIELDS, Event, Evidence, Snapshot
 from pveforensics.timebase import Instant, parse_local
 

@@ -1,10 +1,10 @@
 from nodelog import boot, dump, event, log, told
 
-from pveforensics.history.meanings import replication_cause
 from pveforensics.history.trackers.guest import tasks
 from pveforensics.history.trackers.network import network_cards
 from pveforensics.history.trackers.node import resources
 from pveforensics.history.trackers.storage import disks, replication
+from pveforensics.index.meanings import replication_cause
 
 UPID = "UPID:alpha:00003CEF:01EB9DE4:6A1AA280:{}:206:root@pam:"
 

@@ -6,10 +6,10 @@ from nodelog import event
 
 from pveforensics.history.node_periods import record_node_periods
 from pveforensics.history.nodes import corosync_at, find_node_deaths, is_off_on_purpose, state_at, went_down
-from pveforensics.history.timeline_index import index_timeline
 from pveforensics.history.trackers.cluster import lost_votes, membership, quorum
 from pveforensics.history.trackers.guest import guest_changes, guests
 from pveforensics.history.trackers.node.node_life import find_boots
+from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Cluster, Coverage, Member, Timeline
 
 CLUSTER = Cluster(members=tuple(Member(name, number) for number, name in enumerate(("alpha", "beta", "gamma"), 1)))

@@ -7,10 +7,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from pveforensics import history as state
-from pveforensics.history import reconstruct
-from pveforensics.history.quorum_votes import choose_cluster_configuration, quorum_by_votes, with_votes_counted
 from pveforensics.history.trackers.registry import TRACKERS
 from pveforensics.model import Cluster, Event, Member, Timeline
+from pveforensics.reconstruction import reconstruct
+from pveforensics.setup.quorum_votes import choose_cluster_configuration, quorum_by_votes, with_votes_counted
 
 LOGS = isolation(3)
 

@@ -3,7 +3,7 @@
 import pytest
 from pve import findings_of, tree
 
-from pveforensics.history.meanings import replication_cause
+from pveforensics.index.meanings import replication_cause
 
 
 @pytest.mark.parametrize(

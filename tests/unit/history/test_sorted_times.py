@@ -4,7 +4,7 @@ from itertools import product
 
 import pytest
 
-from pveforensics.history.sorted_times import TimeSequence
+from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.timebase import Instant
 
 

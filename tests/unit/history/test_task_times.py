@@ -4,8 +4,8 @@ import pytest
 from msgspec.structs import replace
 from nodelog import NODE, event
 
-from pveforensics.history.timeline_index import index_timeline
 from pveforensics.history.trackers.guest import tasks
+from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Timeline
 from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import SECOND, TimeBasis

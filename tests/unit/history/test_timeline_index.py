@@ -1,6 +1,6 @@
 """The index returns the dumps of a kind or a node in the order of the timeline."""
 
-from pveforensics.history.timeline_index import index_timeline
+from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Snapshot, Timeline
 from pveforensics.sources.readings import NodeNames
 

@@ -5,8 +5,8 @@ from factory import event, quiet_start, spans, view
 from msgspec.structs import replace
 from pve import case, findings_of
 
-from pveforensics.history.timeline_index import index_timeline
 from pveforensics.history.trackers.cluster import undated_losses
+from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Ending
 
 

@@ -10,8 +10,8 @@ from pveforensics.advice.adapt import give_advice
 from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.case.document import document_json, make_document
 from pveforensics.errors import UsageError
-from pveforensics.history.timeline_index import index_timeline
 from pveforensics.incidents.assess import assess_case
+from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import (
     Cluster,
     Course,

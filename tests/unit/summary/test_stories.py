@@ -9,8 +9,8 @@ from small_cases import NIC_HANG, account, at, finding, line
 from pveforensics.authoring.run_examples import compare_narrative
 from pveforensics.authoring.story_lint import story_problems
 from pveforensics.errors import RulePackError
-from pveforensics.history.timeline_index import index_timeline
-from pveforensics.history.tracker_runs import STRICT
+from pveforensics.index.timeline_index import index_timeline
+from pveforensics.index.tracker_runs import STRICT
 from pveforensics.model import Cause, Cluster, Course, NarrativeRole, Timeline
 from pveforensics.rulepack.stories import StoryExample
 from pveforensics.rulepack.story_files import load_stories

@@ -6,7 +6,7 @@ import pytest
 from whatif_clusters import STORAGE_CFG, SampleCluster, SampleGuest
 
 import pveforensics
-from pveforensics.history.cluster_config import Configuration
+from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.whatif.failures import parse_failures, single_failures
 from pveforensics.whatif.fixes import find_fixes, proof
 from pveforensics.whatif.fixes.draft import FixStep

@@ -3,8 +3,8 @@
 import pytest
 from whatif_clusters import STORAGE_CFG, SampleCluster, SampleGuest
 
-from pveforensics.history.placement.checks import PlacementRow
-from pveforensics.history.placement.selection import ChoiceReason
+from pveforensics.outlook.placement.checks import PlacementRow
+from pveforensics.outlook.placement.selection import ChoiceReason
 from pveforensics.whatif.failures import parse_failures
 from pveforensics.whatif.outcome import Harm, HarmKind, MoveReason, ScenarioOutcome, UncertaintyKind
 from pveforensics.whatif.play import play

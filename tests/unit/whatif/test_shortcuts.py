@@ -5,7 +5,7 @@ import itertools
 import pytest
 from whatif_clusters import STORAGE_CFG, SampleCluster, SampleGuest
 
-from pveforensics.history.placement.checks import check_guest, is_portable, node_traits
+from pveforensics.outlook.placement.checks import check_guest, is_portable, node_traits
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.failures import parse_failures, single_failures
 from pveforensics.whatif.play import ScenarioPlayer, play

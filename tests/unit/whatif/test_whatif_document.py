@@ -8,8 +8,8 @@ from msgspec.structs import replace
 from whatif_clusters import SampleCluster, SampleGuest
 
 import pveforensics as pf
-from pveforensics.history.placement.checks import PlacementRow
-from pveforensics.history.tracker_runs import STRICT
+from pveforensics.index.tracker_runs import STRICT
+from pveforensics.outlook.placement.checks import PlacementRow
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.report.whatif.terminal import whatif_terminal
 from pveforensics.whatif.outcome import Fate, GuestOutcome, StartAttempt

@@ -1,7 +1,7 @@
 """Planned stops of corosync, which every member logs with the ID of the node that stops."""
 
-from pveforensics.history.corosync_runs import ANNOUNCED
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.corosync_runs import ANNOUNCED
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 
 

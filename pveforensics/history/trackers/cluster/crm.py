@@ -6,13 +6,13 @@ from msgspec import Struct, field
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.by_node import first_lines, for_every_node
-from pveforensics.history.evidence import distinct_lines, evidence_of_row
 from pveforensics.history.nodes import NodeCondition, state_at, unproven_fence
-from pveforensics.history.rings import leaves_by_node
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.disarmed_ha import times_disarmed
 from pveforensics.history.trackers.cluster.ha_daemons import DaemonStates, events_and_boot_ends
+from pveforensics.index.by_node import first_lines, for_every_node
+from pveforensics.index.evidence import distinct_lines, evidence_of_row
+from pveforensics.index.rings import leaves_by_node
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 

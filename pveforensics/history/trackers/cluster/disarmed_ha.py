@@ -3,11 +3,11 @@
 import re
 from collections.abc import Iterator
 
-from pveforensics.history.by_node import remembered
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.row_times import row_time
-from pveforensics.history.sorted_times import SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.timebase import Instant, Meaning
 

@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from pveforensics.history.by_node import first_lines, group_neighbours
-from pveforensics.history.rings import RingMembership, ring_memberships, rings_by_time
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.by_node import first_lines, group_neighbours
+from pveforensics.index.rings import RingMembership, ring_memberships, rings_by_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import MINUTE, SECOND, Instant

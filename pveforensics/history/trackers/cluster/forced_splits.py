@@ -14,12 +14,12 @@ from collections.abc import Iterator
 
 from msgspec import Struct
 
-from pveforensics.history.by_node import remembered
-from pveforensics.history.rings import ring_memberships
-from pveforensics.history.sorted_times import SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.membership import unreachable_nodes
 from pveforensics.history.trackers.cluster.quorum import LOST, forced_quorums, is_short_of_votes
+from pveforensics.index.by_node import remembered
+from pveforensics.index.rings import ring_memberships
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.timebase import SECOND, Instant
 

@@ -4,9 +4,9 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct, field
 
-from pveforensics.history.by_node import first_lines, for_every_node, group_neighbours, remembered
-from pveforensics.history.sorted_times import TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.by_node import first_lines, for_every_node, group_neighbours, remembered
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 

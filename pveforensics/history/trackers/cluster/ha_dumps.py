@@ -4,13 +4,8 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.copies_of_etc_pve import copy_of_file
-from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.nodes import NodeDeath, find_node_deaths
 from pveforensics.history.outdated_copies import has_ended_without_quorum, is_outdated_status
-from pveforensics.history.row_times import row_time
-from pveforensics.history.sorted_times import SortedSpans
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.disarmed_ha import resource_mode, still_disarmed, times_disarmed
 from pveforensics.history.trackers.cluster.ha_daemons import watchdog_armed_at
 from pveforensics.history.trackers.cluster.membership import unreachable_nodes
@@ -21,6 +16,11 @@ from pveforensics.history.trackers.guest.guest_changes import (
     guest_changes,
 )
 from pveforensics.history.trackers.guest.guests import configured_guests
+from pveforensics.index.copies_of_etc_pve import copy_of_file
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import SortedSpans
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot
 from pveforensics.timebase import MINUTE, Instant, Meaning
 

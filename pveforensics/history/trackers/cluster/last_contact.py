@@ -2,8 +2,8 @@
 
 from msgspec import Struct
 
-from pveforensics.history.rings import RingMembership, leaves_by_node, rings_by_time
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.rings import RingMembership, leaves_by_node, rings_by_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.columns import HEARTBEAT_S
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import Evidence, cite_sample

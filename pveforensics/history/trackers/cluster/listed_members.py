@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Mapping
 
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.lrm_modes import UNFLAGGED_MODES, is_outdated_mode
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval, Snapshot
 
 _LIVE_LRM = ("active", "idle", *UNFLAGGED_MODES)

@@ -32,16 +32,16 @@ from collections.abc import Callable, Iterator, Sequence
 
 from msgspec import Struct
 
-from pveforensics.history.by_node import first_lines, for_every_node, remembered
-from pveforensics.history.corosync_runs import CorosyncRun, corosync_runs
-from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.nodes import losses_by_start
-from pveforensics.history.sorted_times import TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.totem_timeouts import logged_membership_us
 from pveforensics.history.trackers.cluster.ha_daemons import watchdog_armed_at
 from pveforensics.history.trackers.cluster.quorum import windows_by_span
+from pveforensics.index.by_node import first_lines, for_every_node, remembered
+from pveforensics.index.corosync_runs import CorosyncRun, corosync_runs
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, BootManner, Event, Evidence, Interval
+from pveforensics.setup.totem_timeouts import logged_membership_us
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _FINAL_EXPIRIES = ("watchdog_expired", "watchdog_client_died")

@@ -3,17 +3,17 @@
 from collections.abc import Iterator
 
 from pveforensics.common.span_index import SpanIndex, index_intervals, span_of_times
-from pveforensics.history.by_node import first_lines, for_every_node, remembered
-from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.nodes import losses_by_start, state_at, went_down
-from pveforensics.history.quorum_votes import quorum_by_votes
-from pveforensics.history.rings import RingMembership, ring_memberships
-from pveforensics.history.sorted_times import TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.membership import unreachable_nodes
 from pveforensics.history.trackers.cluster.quorum import windows_without_quorum
 from pveforensics.history.trackers.node.node_life import lives_with_ends
+from pveforensics.index.by_node import first_lines, for_every_node, remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.rings import RingMembership, ring_memberships
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Event, Interval
+from pveforensics.setup.quorum_votes import quorum_by_votes
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _SLACK_US = 3 * SECOND

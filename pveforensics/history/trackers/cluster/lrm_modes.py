@@ -5,8 +5,8 @@ It prints the last mode that a node wrote, however long ago (pve-ha-manager:src/
 
 from collections.abc import Mapping
 
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Snapshot
 
 UNFLAGGED_MODES = ("maintenance mode", "disarm mode")

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator
 
-from pveforensics.history.evidence import distinct_lines, lines_of_rows
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.ha_daemons import is_lrm_line
 from pveforensics.history.trackers.cluster.ha_dumps import nodes_of_services
 from pveforensics.history.trackers.guest.guest_changes import GuestChange, guest_changes
+from pveforensics.index.evidence import distinct_lines, lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 

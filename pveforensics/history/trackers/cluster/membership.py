@@ -6,17 +6,17 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.history.by_node import last_end, remembered, sort_times_by_name
-from pveforensics.history.corosync_runs import corosync_runs
-from pveforensics.history.evidence import distinct_lines, line_of_field, lines_of_rows, whole_number
-from pveforensics.history.rings import RingMembership, leaves_by_node, losses_by_ring, ring_memberships
-from pveforensics.history.row_times import row_time
-from pveforensics.history.sorted_times import SortedSpans, SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.lrm_modes import is_outdated_mode
 from pveforensics.history.trackers.cluster.pmxcfs_departures import pmxcfs_departures
 from pveforensics.history.trackers.cluster.quorum import GAINED, LOST, windows_without_quorum
 from pveforensics.history.trackers.node.boot_records import runs_by_uptime
+from pveforensics.index.by_node import last_end, remembered, sort_times_by_name
+from pveforensics.index.corosync_runs import corosync_runs
+from pveforensics.index.evidence import distinct_lines, line_of_field, lines_of_rows, whole_number
+from pveforensics.index.rings import RingMembership, leaves_by_node, losses_by_ring, ring_memberships
+from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import SortedSpans, SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant

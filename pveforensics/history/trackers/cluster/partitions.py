@@ -7,15 +7,15 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.history.by_node import group_neighbours, remembered
-from pveforensics.history.corosync_runs import corosync_runs
-from pveforensics.history.quorum_votes import needed_votes, number_in_dump, quorum_by_votes, tie_breakers, votes_of
-from pveforensics.history.rings import RingMembership, ring_memberships, rings_by_time
-from pveforensics.history.sorted_times import SortedSpans, SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.totem_timeouts import totem_timeouts
 from pveforensics.history.trackers.cluster.quorum import GAINED, LOST, dumps_that_contradict, quorum_in_dump
+from pveforensics.index.by_node import group_neighbours, remembered
+from pveforensics.index.corosync_runs import corosync_runs
+from pveforensics.index.rings import RingMembership, ring_memberships, rings_by_time
+from pveforensics.index.sorted_times import SortedSpans, SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Belief, Cluster, Evidence, Group, Interval, Partition
+from pveforensics.setup.quorum_votes import needed_votes, number_in_dump, quorum_by_votes, tie_breakers, votes_of
+from pveforensics.setup.totem_timeouts import totem_timeouts
 from pveforensics.timebase import SECOND, Instant
 
 

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable, Iterator
 
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.rings import names_in, ring_memberships
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.listed_members import member_rows
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.rings import names_in, ring_memberships
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval
 from pveforensics.timebase import SECOND, Instant
 

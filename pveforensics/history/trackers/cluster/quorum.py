@@ -8,16 +8,16 @@ from msgspec import Struct, field
 from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex, index_intervals
-from pveforensics.history.by_node import first_lines, for_every_node, group_neighbours, remembered
-from pveforensics.history.corosync_runs import DISCONNECTED, corosync_of, corosync_runs
-from pveforensics.history.evidence import whole_number
-from pveforensics.history.quorum_votes import needed_votes, quorum_by_votes, votes_of
-from pveforensics.history.rings import RingMembership, ring_memberships
-from pveforensics.history.row_times import row_time
-from pveforensics.history.sorted_times import SortedTimes, TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.added_nodes import with_added_node
+from pveforensics.index.by_node import first_lines, for_every_node, group_neighbours, remembered
+from pveforensics.index.corosync_runs import DISCONNECTED, corosync_of, corosync_runs
+from pveforensics.index.evidence import whole_number
+from pveforensics.index.rings import RingMembership, ring_memberships
+from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import SortedTimes, TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval, Snapshot, join_names
+from pveforensics.setup.quorum_votes import needed_votes, quorum_by_votes, votes_of
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 LOST = ("corosync_quorum_lost", "pmxcfs_quorum_lost")

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.rings import ring_memberships
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.rings import ring_memberships
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 
 

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 
-from pveforensics.history.by_node import for_every_node
-from pveforensics.history.dependencies.service_table import unit_of
-from pveforensics.history.evidence import distinct_lines, lines_of_rows
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import boot_end_after, is_stopping
 from pveforensics.history.trackers.node.services import HEALED, blocked_pmxcfs
+from pveforensics.index.by_node import for_every_node
+from pveforensics.index.evidence import distinct_lines, lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
+from pveforensics.setup.service_table import unit_of
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _LONGEST_RESTART_S = 30

@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 from itertools import groupby, pairwise
 
-from pveforensics.history.by_node import first_field, first_lines, for_every_node
-from pveforensics.history.corosync_runs import DISCONNECTED, corosync_of
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.quorum import GAINED, LOST, windows_without_quorum
 from pveforensics.history.trackers.network.network_cards import network_trouble
 from pveforensics.history.trackers.node.boot_ends import FINAL
+from pveforensics.index.by_node import first_field, first_lines, for_every_node
+from pveforensics.index.corosync_runs import DISCONNECTED, corosync_of
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval, join_names
 
 _LOSSES = ("totem_token_lost", "totem_leave_not_received", "knet_link_down")

@@ -2,11 +2,11 @@
 
 from itertools import pairwise, takewhile
 
-from pveforensics.history.by_node import remembered
-from pveforensics.history.cluster_config.build import configuration_of_view
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_listings import guests_listed_as_running
 from pveforensics.history.trackers.guest.guest_requests import GuestRequest, guest_requests, requests_between
+from pveforensics.index.by_node import remembered
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 

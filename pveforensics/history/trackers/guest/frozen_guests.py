@@ -1,10 +1,10 @@
 """Finds the guests that HA froze, usually for the reboot of their node, and did not unfreeze afterward."""
 
-from pveforensics.history.evidence import lines_of_rows
 from pveforensics.history.nodes import losses_of_node
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.disarmed_ha import still_disarmed
 from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot
 from pveforensics.timebase import MINUTE, Instant
 

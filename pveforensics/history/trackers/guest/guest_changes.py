@@ -10,11 +10,11 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import remembered
 from pveforensics.history.nodes import state_at, unproven_fence, was_up_when_lost, went_down
-from pveforensics.history.sorted_times import SortedTimes, TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.vm_processes import simultaneous_processes
+from pveforensics.index.by_node import remembered
+from pveforensics.index.sorted_times import SortedTimes, TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
 from pveforensics.sources.task_types import CONSOLE_TASKS, MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant

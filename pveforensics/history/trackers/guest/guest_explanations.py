@@ -6,10 +6,6 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.history.actors import HA, actor_of
-from pveforensics.history.by_node import remembered
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.sorted_times import TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import is_stopping
 from pveforensics.history.trackers.guest.automated_guests import is_scheduled_run, is_swapped_out
 from pveforensics.history.trackers.guest.guest_changes import ORDER_HOLDS_US, STOPS
@@ -18,6 +14,10 @@ from pveforensics.history.trackers.guest.guest_requests import (
     is_stop_for_unlogged_reboot,
     requests_between,
 )
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.sources.task_types import REBOOTING_TASKS, STARTING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant

@@ -6,8 +6,6 @@ from itertools import zip_longest
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.by_node import sort_times_by_name
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import is_stopping
 from pveforensics.history.trackers.guest.guest_changes import ORDER_HOLDS_US, GuestChange, GuestChangeKind
 from pveforensics.history.trackers.guest.guest_listings import listed_as_stopped
@@ -17,6 +15,8 @@ from pveforensics.history.trackers.guest.guest_requests import (
     is_stop_for_unlogged_reboot,
     requests_between,
 )
+from pveforensics.index.by_node import sort_times_by_name
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 

@@ -5,8 +5,8 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind, guest_changes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
 from pveforensics.timebase import SECOND, Instant
 

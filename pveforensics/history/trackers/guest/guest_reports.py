@@ -6,16 +6,16 @@ from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import remembered
-from pveforensics.history.changes.baselines import baseline_versions
 from pveforensics.history.changes.running_state import RUNNING_GUESTS
-from pveforensics.history.evidence import distinct_lines, lines_of_rows, whole_number
-from pveforensics.history.row_times import row_time
-from pveforensics.history.sorted_times import TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.guest_requests import guest_requests
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
+from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
+from pveforensics.setup.versions.baselines import baseline_versions
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import FOREVER_US, Instant
 

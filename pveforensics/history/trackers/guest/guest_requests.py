@@ -7,11 +7,11 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actors import actor_of
-from pveforensics.history.by_node import remembered
-from pveforensics.history.sorted_times import TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import ORDER_HOLDS_US, name_guest
 from pveforensics.history.trackers.guest.tasks import tasks_of_node, upid_of
+from pveforensics.index.by_node import remembered
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Evidence
 from pveforensics.sources.task_types import CONSOLE_TASKS, STOPPING_TASKS
 from pveforensics.timebase import SECOND, Instant

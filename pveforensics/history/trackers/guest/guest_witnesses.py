@@ -4,11 +4,11 @@ from collections.abc import Container, Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.nodes import NodeDeath
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import STOPS
 from pveforensics.history.trackers.guest.guest_listings import listed_as_stopped
 from pveforensics.history.trackers.guest.guest_reports import GuestReport, last_report
 from pveforensics.history.trackers.guest.guest_requests import requests_between
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import Interval, cite_sample
 from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS

@@ -10,7 +10,6 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
-from pveforensics.history.by_node import remembered
 from pveforensics.history.nodes import (
     LOCK_HOLDS_US,
     WATCHDOG_S,
@@ -20,8 +19,6 @@ from pveforensics.history.nodes import (
     nodes_missed_by_crm,
 )
 from pveforensics.history.outdated_copies import is_from_outdated_copy
-from pveforensics.history.sorted_times import TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.quorum import windows_by_span
 from pveforensics.history.trackers.episodes import is_stopping
 from pveforensics.history.trackers.guest.frozen_guests import (
@@ -63,6 +60,9 @@ from pveforensics.history.trackers.guest.running_guests import (
 from pveforensics.history.trackers.guest.sampled_guests import SampledGuest
 from pveforensics.history.trackers.guest.second_copies import remaining_starts, without_second_copies
 from pveforensics.history.trackers.guest.unstarted_guests import find_unstarted
+from pveforensics.index.by_node import remembered
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy, Evidence, Interval, Snapshot, join_names
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 

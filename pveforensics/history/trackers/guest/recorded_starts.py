@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind, outcome_of_task
 from pveforensics.history.trackers.guest.tasks import tasks_of_node
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 
 _SAME_TASK_S = 60.0

@@ -8,9 +8,9 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.nodes import may_have_gone_down
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import DOWN, GuestChange, GuestChangeKind
 from pveforensics.history.trackers.guest.guest_listings import listed_as_stopped, undated_listings
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 
 _MOVING_STATES = ("migrate", "relocate")

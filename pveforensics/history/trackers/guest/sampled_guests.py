@@ -9,10 +9,10 @@ from collections.abc import Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.nodes import NodeDeath, losses_by_start, may_have_gone_down
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_explanations import end_of_logs_us
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.columns import HEARTBEAT_S
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity, SampleRun
 from pveforensics.model import BootManner, ClosedBy, Evidence, Interval, cite_sample

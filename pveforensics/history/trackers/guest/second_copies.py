@@ -6,10 +6,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.by_node import remembered
 from pveforensics.history.nodes import WATCHDOG_S, ends_of_node, losses_of_node, state_at, unproven_fence
-from pveforensics.history.rings import ring_memberships
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.forced_splits import MERGE_US, ForcedSplit, forced_splits
 from pveforensics.history.trackers.guest.guest_changes import (
     GuestChange,
@@ -17,6 +14,9 @@ from pveforensics.history.trackers.guest.guest_changes import (
     guest_changes,
     start_after_recovery,
 )
+from pveforensics.index.by_node import remembered
+from pveforensics.index.rings import ring_memberships
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, join_names
 from pveforensics.timebase import SECOND, Instant, duration_words
 

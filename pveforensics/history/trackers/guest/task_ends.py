@@ -1,8 +1,8 @@
 """Decides whether a task without a recorded end can still be running."""
 
-from pveforensics.history.by_node import remembered
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.tasks import NodeTask, tasks_of_node, when_overtaken
+from pveforensics.index.by_node import remembered
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 

@@ -13,20 +13,20 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import first_lines, for_every_node, remembered
-from pveforensics.history.cluster_config.build import configuration_of_view
-from pveforensics.history.evidence import distinct_lines, lines_of_rows
-from pveforensics.history.options import is_set
-from pveforensics.history.row_times import row_time
-from pveforensics.history.sorted_times import TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.guest.guest_changes import name_guest, settle_guest_types
 from pveforensics.history.trackers.guest.logged_successes import unlocked_guest
+from pveforensics.index.by_node import first_lines, for_every_node, remembered
+from pveforensics.index.evidence import distinct_lines, lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, NodeClock, Snapshot
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error, what_error_means
 from pveforensics.rulepack.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.options import is_set
 from pveforensics.sources.documents.dumps.failed_starts import START_DETAILS
 from pveforensics.sources.documents.dumps.task_files import upid_of_file
 from pveforensics.sources.documents.dumps.task_text import step_after_backup

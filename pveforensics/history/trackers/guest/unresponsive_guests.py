@@ -6,10 +6,10 @@ from itertools import pairwise
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import for_every_node
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes
 from pveforensics.history.trackers.storage.storages import guest_in_backup
+from pveforensics.index.by_node import for_every_node
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval
 from pveforensics.timebase import MINUTE
 

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from pveforensics.history.by_node import remembered
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.history.trackers.guest.guest_listings import guests_listed_as_running
 from pveforensics.history.trackers.guest.guest_requests import GuestRequest, requests_between
+from pveforensics.index.by_node import remembered
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, Interval
 from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, Instant

@@ -29,15 +29,15 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.by_node import remembered
 from pveforensics.history.nodes import state_at
-from pveforensics.history.rings import RingMembership, ring_memberships
-from pveforensics.history.sorted_times import SortedTimes, TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.network import links
 from pveforensics.history.trackers.network.network_outages import EpisodeEnd, sign_ends_us
 from pveforensics.history.trackers.network.network_signs import NetworkSign, Pair, node_pair
 from pveforensics.history.trackers.network.stuck_messages import find_stuck_message, probe_path_mtu
+from pveforensics.index.by_node import remembered
+from pveforensics.index.rings import RingMembership, ring_memberships
+from pveforensics.index.sorted_times import SortedTimes, TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Evidence, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import MINUTE, SECOND

@@ -6,10 +6,10 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import first_field, for_every_node
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import is_stopping
 from pveforensics.history.trackers.network.network_cards import BACK, LOST, explain_lost_link
+from pveforensics.index.by_node import first_field, for_every_node
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.timebase import MINUTE, Instant
 

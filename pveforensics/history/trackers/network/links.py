@@ -5,11 +5,11 @@ from collections.abc import Iterable
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from pveforensics.history.by_node import for_every_node, remembered
-from pveforensics.history.corosync_runs import corosync_runs
-from pveforensics.history.rings import RingMembership, ring_memberships
-from pveforensics.history.sorted_times import TimeSequence
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.by_node import for_every_node, remembered
+from pveforensics.index.corosync_runs import corosync_runs
+from pveforensics.index.rings import RingMembership, ring_memberships
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
 

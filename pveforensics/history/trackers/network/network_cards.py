@@ -5,17 +5,6 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, open_span
-from pveforensics.history.by_node import (
-    first_field,
-    first_lines,
-    for_every_node,
-    group_neighbours,
-    remembered,
-    sort_times_by_name,
-)
-from pveforensics.history.dependencies.network_users import is_spare_interface
-from pveforensics.history.sorted_times import SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import (
     Episode,
     NodeEpisodes,
@@ -25,8 +14,19 @@ from pveforensics.history.trackers.episodes import (
     is_stopping,
 )
 from pveforensics.history.trackers.undated_lines import uptime_us
+from pveforensics.index.by_node import (
+    first_field,
+    first_lines,
+    for_every_node,
+    group_neighbours,
+    remembered,
+    sort_times_by_name,
+)
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Boot, BootManner, ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.resources import read_table
+from pveforensics.setup.dependencies.network_users import is_spare_interface
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 HANGS: dict[str, str] = read_table(__file__, "network_signs.toml")["hangs"]

@@ -13,14 +13,8 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
-from pveforensics.history.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
-from pveforensics.history.dependencies.network_users import networks_above
 from pveforensics.history.nodes import NodeCondition, corosync_at, state_at
 from pveforensics.history.power_states import powered_off
-from pveforensics.history.rings import ring_memberships
-from pveforensics.history.sorted_times import SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
-from pveforensics.history.totem_timeouts import logged_membership_us
 from pveforensics.history.trackers.cluster.quorum import track as quorum_windows
 from pveforensics.history.trackers.network.connectivity import (
     NetworkFault,
@@ -33,8 +27,14 @@ from pveforensics.history.trackers.network.mirrored_losses import mark_mirrors
 from pveforensics.history.trackers.network.network_cards import HANGS, LOST
 from pveforensics.history.trackers.network.network_outages import count_outages, find_end, links_that_failed_apart
 from pveforensics.history.trackers.network.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
+from pveforensics.index.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
+from pveforensics.index.rings import ring_memberships
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Evidence, Interval, is_id_name, join_names
 from pveforensics.model.wording import sort_names
+from pveforensics.setup.dependencies.network_users import networks_above
+from pveforensics.setup.totem_timeouts import logged_membership_us
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _TOO_SHORT_FOR_A_REBOOT_US = 30 * SECOND

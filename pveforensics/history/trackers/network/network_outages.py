@@ -4,11 +4,11 @@ import math
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from pveforensics.history.by_node import last_end, sort_times_by_name
-from pveforensics.history.sorted_times import SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.network.network_cards import returns_by_card
 from pveforensics.history.trackers.network.network_signs import NetworkSign
+from pveforensics.index.by_node import last_end, sort_times_by_name
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 

@@ -8,14 +8,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec import Struct
 
 from pveforensics.common.span_index import SpanIndex, open_span
-from pveforensics.history.by_node import first_field, first_lines, group_neighbours, remembered, sort_times_by_name
-from pveforensics.history.corosync_runs import corosync_runs
-from pveforensics.history.rings import losses_by_ring, orderly_leaves, ring_memberships
-from pveforensics.history.sorted_times import SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.membership import nodes_never_back, return_after_log_end
 from pveforensics.history.trackers.network import links
 from pveforensics.history.trackers.network.network_cards import HANGS, UNBOUND, explain_lost_link
+from pveforensics.index.by_node import first_field, first_lines, group_neighbours, remembered, sort_times_by_name
+from pveforensics.index.corosync_runs import corosync_runs
+from pveforensics.index.rings import losses_by_ring, orderly_leaves, ring_memberships
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, BootManner, Event, Evidence, Interval
 from pveforensics.resources import read_table
 from pveforensics.timebase import MINUTE, SECOND, Instant

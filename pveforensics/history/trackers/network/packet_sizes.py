@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from pveforensics.history.by_node import first_lines, for_every_node, group_neighbours
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import boot_end_after
+from pveforensics.index.by_node import first_lines, for_every_node, group_neighbours
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval
 from pveforensics.timebase import Instant
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.by_node import first_lines, group_neighbours
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.by_node import first_lines, group_neighbours
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.timebase import HOUR, Instant
 

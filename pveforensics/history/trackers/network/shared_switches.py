@@ -3,10 +3,10 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
-from pveforensics.history.by_node import first_field, first_lines, group_neighbours
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.network.links import link_outages
 from pveforensics.history.trackers.network.network_cards import LOST, explain_lost_link, returns_by_card
+from pveforensics.index.by_node import first_field, first_lines, group_neighbours
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval, join_names
 from pveforensics.timebase import SECOND, Instant
 

@@ -3,10 +3,10 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from pveforensics.history.by_node import first_lines, last_end
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.network import links
 from pveforensics.history.trackers.network.network_signs import NetworkSign
+from pveforensics.index.by_node import first_lines, last_end
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence
 from pveforensics.timebase import MINUTE, SECOND, Instant
 

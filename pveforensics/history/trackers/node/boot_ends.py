@@ -12,14 +12,14 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, span_of_times
-from pveforensics.history.by_node import first_lines, remembered
-from pveforensics.history.meanings import meaning_of
-from pveforensics.history.row_times import stated_moment
-from pveforensics.history.sorted_times import line_times_of
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.last_contact import has_left_cleanly
 from pveforensics.history.trackers.node.boot_marks import NODE_SHUTDOWN
 from pveforensics.history.trackers.node.boot_records import BootRecord, BootStart, end_in_wtmp
+from pveforensics.index.by_node import first_lines, remembered
+from pveforensics.index.meanings import meaning_of
+from pveforensics.index.row_times import stated_moment
+from pveforensics.index.sorted_times import line_times_of
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Coverage, Event, Evidence
 from pveforensics.resources import read_table
 from pveforensics.sources.logfiles import rotations_between

@@ -13,9 +13,6 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex, span_of_times
-from pveforensics.history.by_node import first_lines, group_neighbours
-from pveforensics.history.sorted_times import line_time_on_common_clock
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.node.boot_records import BootRecord, BootStart, listed_boots, recorded_boots
 from pveforensics.history.trackers.node.uptime_restarts import restarts_by_uptime
 from pveforensics.history.trackers.undated_lines import (
@@ -24,6 +21,9 @@ from pveforensics.history.trackers.undated_lines import (
     time_of_separator,
     times_around_separator,
 )
+from pveforensics.index.by_node import first_lines, group_neighbours
+from pveforensics.index.sorted_times import line_time_on_common_clock
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 

@@ -7,11 +7,11 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import remembered
-from pveforensics.history.evidence import lines_of_rows, whole_number
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.node.task_boots import find_listed_reboots
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import lines_of_rows, whole_number
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.sources.documents.dumps.boot_list import start_of_journal
 from pveforensics.sources.documents.dumps.last import date_in_year

@@ -5,8 +5,6 @@ from collections.abc import Iterator, Mapping
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.by_node import first_field, first_lines, for_every_node
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import (
     NodeEpisodes,
     boot_end_after,
@@ -14,6 +12,8 @@ from pveforensics.history.trackers.episodes import (
     is_starting,
     is_stopping,
 )
+from pveforensics.index.by_node import first_field, first_lines, for_every_node
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.timebase import HOUR, SECOND, Instant
 

@@ -5,17 +5,17 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.evidence import distinct_lines, lines_of_rows
-from pveforensics.history.meanings import meaning_of
 from pveforensics.history.power_states import powered_off
-from pveforensics.history.rings import ring_memberships, rings_by_time
-from pveforensics.history.row_times import row_time
-from pveforensics.history.sorted_times import SortedSpans
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.membership import unreachable_nodes
 from pveforensics.history.trackers.cluster.quorum import windows_without_quorum
 from pveforensics.history.trackers.node.boot_ends import FINAL, BootEnd
 from pveforensics.history.trackers.node.node_life import lives_with_ends
+from pveforensics.index.evidence import distinct_lines, lines_of_rows
+from pveforensics.index.meanings import meaning_of
+from pveforensics.index.rings import ring_memberships, rings_by_time
+from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import SortedSpans
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Event, Evidence, Interval, Snapshot
 from pveforensics.timebase import MINUTE, SECOND, Instant
 

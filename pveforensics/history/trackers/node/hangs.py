@@ -8,14 +8,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import for_every_node, remembered
-from pveforensics.history.cluster_config.build import configuration_of_view
-from pveforensics.history.dependencies.service_table import ServiceRole, units_with
-from pveforensics.history.evidence import distinct_lines, lines_of_rows
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.storage.storages import guest_in_backup
+from pveforensics.index.by_node import for_every_node, remembered
+from pveforensics.index.evidence import distinct_lines, lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.service_table import ServiceRole, units_with
 from pveforensics.timebase import Instant
 
 _ETC_PVE_PROGRAMS = frozenset({"pvecm", "ha-manager", "pvesr", "pvesh", "qm", "pct"})

@@ -2,8 +2,6 @@
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.node.metric_samples import (
     MAX_SAMPLE_AGE_US,
     Recording,
@@ -13,6 +11,8 @@ from pveforensics.history.trackers.node.metric_samples import (
 )
 from pveforensics.history.trackers.node.node_life import lives_with_ends
 from pveforensics.history.trackers.node.overloads import find_overloads
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import BootManner, Interval
 from pveforensics.timebase import HOUR, SECOND, Instant

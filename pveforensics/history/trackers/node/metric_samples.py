@@ -5,11 +5,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from pveforensics.history.evidence import evidence_of_row
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.node.boot_ends import NodeLife
 from pveforensics.history.trackers.node.node_life import lives_with_ends
+from pveforensics.index.evidence import evidence_of_row
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.node_load import LOAD_QUANTITIES, node_load
 from pveforensics.metrics.samples import MetricSample, Quantity
 from pveforensics.model import BootManner, Evidence, Snapshot, cite_sample

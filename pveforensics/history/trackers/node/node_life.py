@@ -8,10 +8,6 @@ from operator import attrgetter
 from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex, span_of_times
-from pveforensics.history.by_node import first_field, remembered
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.sorted_times import line_times_of
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.ha_daemons import read_watchdog_state, watchdog_armed_at
 from pveforensics.history.trackers.cluster.last_contact import (
     LastContact,
@@ -30,6 +26,10 @@ from pveforensics.history.trackers.node.boot_records import (
 )
 from pveforensics.history.trackers.node.shutdown_orders import CRON, SCHEDULE, UPDATES, name_order
 from pveforensics.history.trackers.undated_lines import uptime_us
+from pveforensics.index.by_node import first_field, remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.sorted_times import line_times_of
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, BootManner, Interval, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.sources.logs.coverage import HOLE_US

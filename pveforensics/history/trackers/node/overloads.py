@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 
-from pveforensics.history.evidence import distinct_lines
 from pveforensics.history.trackers.node.metric_samples import Sample
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.model import Interval
 from pveforensics.timebase import SECOND, Instant
 

@@ -6,13 +6,13 @@ from collections.abc import Callable, Iterable, Mapping
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import for_every_node
-from pveforensics.history.cluster_config.build import configuration_of_view
-from pveforensics.history.sorted_times import line_times_of
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.guest.tasks import PURPOSES, tasks_of_node
+from pveforensics.index.by_node import for_every_node
+from pveforensics.index.sorted_times import line_times_of
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
+from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 PRESSURE_US = 15 * MINUTE

@@ -9,11 +9,6 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import for_every_node, remembered, sort_times_by_name
-from pveforensics.history.corosync_runs import corosync_runs
-from pveforensics.history.dependencies.service_table import PROXMOX_UNITS, unit_of, unit_of_process
-from pveforensics.history.sorted_times import SortedSpans, SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.cluster.quorum import windows_without_quorum
 from pveforensics.history.trackers.episodes import (
     Episode,
@@ -23,8 +18,13 @@ from pveforensics.history.trackers.episodes import (
     is_starting,
     is_stopping,
 )
+from pveforensics.index.by_node import for_every_node, remembered, sort_times_by_name
+from pveforensics.index.corosync_runs import corosync_runs
+from pveforensics.index.sorted_times import SortedSpans, SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.rulepack.reasons import find_last_error, find_reason_around
+from pveforensics.setup.service_table import PROXMOX_UNITS, unit_of, unit_of_process
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _PROGRAM = LazyPattern(r"^/usr/s?bin/([\w-]+)$")

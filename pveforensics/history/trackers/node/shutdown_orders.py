@@ -2,10 +2,10 @@
 
 from msgspec.structs import replace
 
-from pveforensics.history.by_node import remembered
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.node.boot_ends import BootEnd, NodeLife
+from pveforensics.index.by_node import remembered
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Event
 from pveforensics.timebase import MINUTE, SECOND, Instant
 

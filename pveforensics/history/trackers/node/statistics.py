@@ -3,8 +3,8 @@
 import re
 from collections.abc import Iterator
 
-from pveforensics.history.by_node import first_lines, for_every_node
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.by_node import first_lines, for_every_node
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.timebase import lower_bound_words
 

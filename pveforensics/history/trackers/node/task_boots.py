@@ -6,8 +6,8 @@ The unit pve-guests runs the task `startall` at every boot and `stopall` at ever
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 
 _TICKS_PER_SECOND = 100

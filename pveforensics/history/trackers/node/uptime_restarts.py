@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.node.boot_records import BootStart
 from pveforensics.history.trackers.undated_lines import uptime_us
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.timebase import SECOND, Instant
 

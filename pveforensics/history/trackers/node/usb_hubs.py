@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.by_node import first_lines, for_every_node, group_neighbours, remembered, sort_times_by_name
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import is_starting, is_stopping
+from pveforensics.index.by_node import first_lines, for_every_node, group_neighbours, remembered, sort_times_by_name
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval, join_names
 from pveforensics.timebase import SECOND, Instant
 

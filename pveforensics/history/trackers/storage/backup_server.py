@@ -7,9 +7,6 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.backup_servers import find_backup_servers
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.storage.backup_tasks import (
     BACKUP,
     GC,
@@ -21,6 +18,9 @@ from pveforensics.history.trackers.storage.backup_tasks import (
     find_server_tasks,
     guest_of,
 )
+from pveforensics.index.backup_servers import find_backup_servers
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.sources.documents.dumps.backup_server_tasks import LIST
 from pveforensics.sources.identity import UNKNOWN

@@ -9,9 +9,9 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.row_times import row_time
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Snapshot
 from pveforensics.sources.documents.dumps.backup_server_tasks import LIST, LOG
 from pveforensics.timebase import HOUR, SECOND, Instant

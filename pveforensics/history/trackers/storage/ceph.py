@@ -7,11 +7,6 @@ from functools import partial
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import group_neighbours
-from pveforensics.history.cluster_config.build import configuration_of_view
-from pveforensics.history.evidence import distinct_lines, evidence_of_row, lines_of_rows
-from pveforensics.history.meanings import meaning_of
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.storage.ceph_absences import (
     MOST_DAEMONS,
@@ -21,7 +16,12 @@ from pveforensics.history.trackers.storage.ceph_absences import (
 from pveforensics.history.trackers.storage.ceph_accounts import WORST_FIRST, HealthAccount, reconcile_accounts
 from pveforensics.history.trackers.storage.ceph_flags import find_noout_holders
 from pveforensics.history.trackers.storage.ceph_maintenance import find_maintenance
+from pveforensics.index.by_node import group_neighbours
+from pveforensics.index.evidence import distinct_lines, evidence_of_row, lines_of_rows
+from pveforensics.index.meanings import meaning_of
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot, join_names
+from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _CLOCKS = LazyPattern(r"clock skew")

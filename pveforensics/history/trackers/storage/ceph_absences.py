@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from pveforensics.history.ceph_daemons import daemon_of_unit
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant

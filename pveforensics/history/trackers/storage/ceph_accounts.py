@@ -5,9 +5,9 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.history.by_node import group_neighbours
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.meanings import MEANINGS
+from pveforensics.index.by_node import group_neighbours
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.meanings import MEANINGS
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.timebase import FOREVER_US
 

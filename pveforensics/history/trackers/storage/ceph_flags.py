@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.evidence import evidence_of_row
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.evidence import evidence_of_row
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.timebase import FOREVER_US
 

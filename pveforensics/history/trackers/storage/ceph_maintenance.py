@@ -1,6 +1,6 @@
 """Decides whether Ceph's OSDs were down because of planned work."""
 
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Event, Interval
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 

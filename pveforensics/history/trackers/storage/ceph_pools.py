@@ -1,8 +1,8 @@
 """Finds the Ceph pools that block I/O as soon as one replica is missing."""
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 
 _INACTIVE_GROUP = LazyPattern(r"\bpg (\d+)\.[0-9a-f]+ is stuck inactive")

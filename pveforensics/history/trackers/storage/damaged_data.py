@@ -6,11 +6,11 @@ from itertools import dropwhile
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import first_lines, for_every_node, remembered
-from pveforensics.history.evidence import distinct_lines, evidence_of_row, line_of_field
-from pveforensics.history.meanings import meaning_of
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
+from pveforensics.index.by_node import first_lines, for_every_node, remembered
+from pveforensics.index.evidence import distinct_lines, evidence_of_row, line_of_field
+from pveforensics.index.meanings import meaning_of
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, Snapshot
 from pveforensics.timebase import DAY, SECOND, Instant
 

@@ -7,12 +7,6 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import first_lines, for_every_node, group_neighbours, last_end, remembered
-from pveforensics.history.dependencies.build import dependencies_of_view
-from pveforensics.history.evidence import lines_of_rows
-from pveforensics.history.meanings import meaning_of
-from pveforensics.history.sorted_times import SortedTimes
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import (
     NodeEpisodes,
     boot_end_after,
@@ -23,8 +17,14 @@ from pveforensics.history.trackers.episodes import (
 from pveforensics.history.trackers.node.usb_hubs import losses_by_hub
 from pveforensics.history.trackers.storage.damaged_data import damage_of_all_copies
 from pveforensics.history.trackers.undated_lines import uptime_us
+from pveforensics.index.by_node import first_lines, for_every_node, group_neighbours, last_end, remembered
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.meanings import meaning_of
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval, Snapshot, join_names
 from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 KINDS = (

@@ -4,9 +4,9 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import remembered
-from pveforensics.history.evidence import whole_number
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import whole_number
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
 from pveforensics.timebase import SECOND, Instant
 

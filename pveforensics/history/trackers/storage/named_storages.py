@@ -3,14 +3,14 @@
 import re
 from collections.abc import Sequence
 
-from pveforensics.history.by_node import remembered
-from pveforensics.history.cluster_config import Storage
-from pveforensics.history.cluster_config.build import configuration_of_view
-from pveforensics.history.cluster_config.interfaces import without_port
-from pveforensics.history.dependencies.build import dependencies_of_view
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.storage.storage_signs import WINDOWS_SHARE, StorageSign
+from pveforensics.index.by_node import remembered
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.collected.interfaces import without_port
+from pveforensics.setup.dependencies.build import dependencies_of_view
+from pveforensics.setup.parts import Storage
 
 _TARGETS = ("iscsi", "iscsidirect")
 

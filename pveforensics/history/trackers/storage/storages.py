@@ -11,12 +11,6 @@ from itertools import filterfalse, islice
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import for_every_node, remembered
-from pveforensics.history.cluster_config import Storage
-from pveforensics.history.cluster_config.build import configuration_of_view
-from pveforensics.history.dependencies.mounts import is_unmounted, mount_table
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.timeline_index import TimelineIndex
 from pveforensics.history.trackers.episodes import (
     Episode,
     NodeEpisodes,
@@ -38,7 +32,13 @@ from pveforensics.history.trackers.storage.storage_signs import (
     read_storage_reports,
     read_storage_sign,
 )
+from pveforensics.index.by_node import for_every_node, remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, join_names
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dependencies.mounts import is_unmounted, mount_table
+from pveforensics.setup.parts import Storage
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 QUIET_US = 5 * MINUTE

@@ -7,9 +7,9 @@ from msgspec import Struct, field
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.by_node import for_every_node
-from pveforensics.history.evidence import distinct_lines
-from pveforensics.history.timeline_index import TimelineIndex
+from pveforensics.index.by_node import for_every_node
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.rulepack.reasons import find_reason_around
 from pveforensics.rulepack.unknown_names import KINDS_WITH_SENDER

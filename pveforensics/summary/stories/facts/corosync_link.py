@@ -1,8 +1,8 @@
 """The facts about nodes that lost their corosync connection."""
 
-from pveforensics.history.cluster_state.network import links_of_member
-from pveforensics.history.cluster_state.settings import corosync_settings
 from pveforensics.incidents.certainty import claimed_causes
+from pveforensics.outlook.cluster_state.network import links_of_member
+from pveforensics.outlook.cluster_state.settings import corosync_settings
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.summary.stories.statements import lines_of
 

@@ -1,7 +1,7 @@
 """The facts about a node name that pmxcfs could not resolve."""
 
-from pveforensics.history.dependencies.node_name import management_address
-from pveforensics.history.evidence import lines_of_rows
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.setup.dependencies.node_name import management_address
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {

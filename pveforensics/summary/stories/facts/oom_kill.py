@@ -1,7 +1,7 @@
 """The facts of a process that the OOM killer terminated because its node ran out of memory."""
 
 from pveforensics.bundle.limits import KIB, size_words
-from pveforensics.history.evidence import line_of_field, whole_number
+from pveforensics.index.evidence import line_of_field, whole_number
 from pveforensics.summary.stories.cited import cited_events, only_node
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 

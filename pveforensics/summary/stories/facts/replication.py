@@ -1,6 +1,6 @@
 """The facts of a replication job that cannot update its replica."""
 
-from pveforensics.history.evidence import distinct_lines
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.summary.stories.cited import cited_events, first_event
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 

@@ -5,10 +5,10 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from pveforensics.bundle.limits import MIB, size_words
-from pveforensics.history.dependencies.disks import name_thin_pool, parse_mib
-from pveforensics.history.evidence import lines_of_rows
+from pveforensics.index.evidence import lines_of_rows
 from pveforensics.model import Snapshot
 from pveforensics.model.wording import count_words
+from pveforensics.setup.dependencies.disks import name_thin_pool, parse_mib
 from pveforensics.summary.stories.cited import cited_events, first_event, only_node
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from pveforensics.history.meanings import meaning_of
+from pveforensics.index.meanings import meaning_of
 from pveforensics.sources.documents import read_document
 
 RACADM = """\

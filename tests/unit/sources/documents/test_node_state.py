@@ -7,9 +7,9 @@ import base64
 import pytest
 from nodelog import NODE, boot, dump, log, told
 
-from pveforensics.history.cluster_config import Configuration
-from pveforensics.history.configuration import dumped_states
-from pveforensics.history.configuration.dumped_states import expired_certificates, failed_units
+from pveforensics.checks import dumped_states
+from pveforensics.checks.dumped_states import expired_certificates, failed_units
+from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.sources.documents import read_document
 
 KNOWN = Configuration(nodes=(NODE,))

@@ -1,0 +1,1 @@
+"""What one collection shows to be broken or working."""

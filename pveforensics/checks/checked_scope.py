@@ -1,0 +1,131 @@
+"""Finds what the collected state shows to be working, and what it leaves open. An all-clear states both."""
+
+from collections.abc import Callable, Iterator, Mapping
+
+from pveforensics.index.evidence import distinct_lines, whole_number
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model.scope import CheckedArea, CheckedScope, ClosedSshPort, FirewallLimit, UnloggedLinkLoss
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.collected.interfaces import network_of
+from pveforensics.setup.dependencies.build import dependencies_of_view
+from pveforensics.setup.dependencies.filtered_access import find_ssh_drop
+from pveforensics.setup.dependencies.network_users import is_spare_interface
+from pveforensics.setup.dependencies.node_defects import listed_status, newest_rows
+from pveforensics.setup.dependencies.node_network import is_gateway_responding
+from pveforensics.setup.dependencies.remote_access import host_firewall
+from pveforensics.setup.dependencies.units import listed_service
+from pveforensics.setup.dependencies.web_clients import last_web_clients
+from pveforensics.setup.dependencies.web_proxy import is_responding
+from pveforensics.setup.options import is_set
+from pveforensics.setup.parts import Guest
+from pveforensics.setup.service_table import WEB_PORT, ServiceRole, units_with
+
+
+def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScope:
+    """Return the areas that work on every node of the bundle, and those that some node does not show."""
+    results = {area: {check(view, node) for node in view.nodes} or {None} for area, check in _CHECKS.items()}
+    statuses = [listed_status(view, guest) for guest in _guests_that_should_run(configuration)]
+    results[CheckedArea.GUESTS] = {status == "running" if status else None for status in statuses}
+    if not configuration.whole and not configuration.guests:
+        results[CheckedArea.GUESTS] = {None}
+    return CheckedScope(
+        working=tuple(area for area in CheckedArea if results[area] == {True}),
+        unchecked=tuple(area for area in CheckedArea if None in results[area]),
+        running_guests=statuses.count("running"),
+        modified_files=_modified_files(view),
+        firewall=next(_firewall_limits(view), None),
+        closed_ssh=next(_closed_ssh_ports(view), None),
+        link_loss=next(_unlogged_link_losses(view), None),
+    )
+
+
+def _guests_that_should_run(configuration: Configuration) -> Iterator[Guest]:
+    for guest in configuration.guests.values():
+        starts_at_boot = is_set(guest.options, "onboot") and not configuration.is_under_ha(guest.sid)
+        if not guest.template and (starts_at_boot or guest.sid in configuration.sids_to_keep_running):
+            yield guest
+
+
+def _modified_files(view: TimelineIndex) -> tuple[str, ...]:
+    rows = (row for dump in view.dumps("package_files") for row in dump.rows)
+    return tuple(sorted({row["path"] for row in rows if _is_program_file(row)}))
+
+
+def _are_storages_active(view: TimelineIndex, node: str) -> bool | None:
+    configuration = configuration_of_view(view)
+    enabled = (
+        each for each in (configuration.storages or {}).values() if each.is_usable_on(node) and not each.disabled
+    )
+    statuses = {configuration.status_of(node, storage.id)[0] for storage in enabled}
+    return statuses == {"active"} if statuses and "" not in statuses else None
+
+
+def _are_bridges_connected(view: TimelineIndex, node: str) -> bool | None:
+    network = network_of(view, node)
+    if network.listing is None or not network.stanzas or not network.bridges:
+        return None
+    dependencies = dependencies_of_view(view)
+    bridges = map(network.resource, network.bridges)
+    return not any(dependencies.state_of(bridge).defect or dependencies.unmet(bridge) for bridge in bridges)
+
+
+def _are_services_running(view: TimelineIndex, node: str) -> bool | None:
+    states = {listed_service(view, node, unit).active for unit in units_with(ServiceRole.ESSENTIAL)}
+    return None if "" in states else states == {"active"}
+
+
+def _is_login_page_served(view: TimelineIndex, node: str) -> bool | None:
+    """Return True or None. A request that timed out leaves the page unchecked."""
+    return is_responding(view, node) or None
+
+
+def _is_time_source_responding(view: TimelineIndex, node: str) -> bool | None:
+    dumps = view.snapshots_of(node, "chrony_sources")
+    return dumps[-1].fields["responding"] == "some" if dumps else None
+
+
+def _are_files_intact(view: TimelineIndex, node: str) -> bool | None:
+    dumps = [dump for dump in view.snapshots_of(node, "package_files") if "is_cut" not in dump.fields]
+    return not any(map(_is_program_file, dumps[-1].rows)) if dumps else None
+
+
+def _is_program_file(row: Mapping[str, str]) -> bool:
+    return row["path"].startswith("/usr/") and not row["path"].startswith(("/usr/share/doc/", "/usr/share/man/"))
+
+
+_CHECKS: Mapping[CheckedArea, Callable[[TimelineIndex, str], bool | None]] = {
+    CheckedArea.STORAGES: _are_storages_active,
+    CheckedArea.BRIDGES: _are_bridges_connected,
+    CheckedArea.GATEWAY: is_gateway_responding,
+    CheckedArea.SERVICES: _are_services_running,
+    CheckedArea.WEB_INTERFACE: _is_login_page_served,
+    CheckedArea.TIME_SOURCE: _is_time_source_responding,
+    CheckedArea.PACKAGE_FILES: _are_files_intact,
+}
+
+
+def _firewall_limits(view: TimelineIndex) -> Iterator[FirewallLimit]:
+    """Yield the nodes whose web interface only the management networks can reach."""
+    for node in view.nodes:
+        firewall = host_firewall(view, node)
+        if firewall is not None and firewall.admits_only_management(WEB_PORT):
+            yield FirewallLimit(node, tuple(firewall.management_names), firewall.switch.evidence)
+
+
+def _closed_ssh_ports(view: TimelineIndex) -> Iterator[ClosedSshPort]:
+    for node in view.nodes:
+        clients = last_web_clients(view, node)
+        if clients is not None and (drop := find_ssh_drop(view, node, clients)):
+            source = drop.rule["client"] or str(clients.network)
+            yield ClosedSshPort(node, drop.owner, source, distinct_lines(drop.rule.line))
+
+
+def _unlogged_link_losses(view: TimelineIndex) -> Iterator[UnloggedLinkLoss]:
+    """Yield the losses that only a counter shows. Without a time, they cannot be told from those of a boot or reload."""
+    for node in view.nodes:
+        for row, lines in newest_rows(view, node, "link_returns"):
+            nic = row["iface"]
+            is_logged = bool(view.events_with(node, "ifname", nic, "nic_link_down", "nic_link_up"))
+            if not is_logged and not is_spare_interface(view, node, nic):
+                yield UnloggedLinkLoss(node, nic, whole_number(row["count"]), lines)

@@ -1,0 +1,41 @@
+"""Names the datasets that make up a replica, and the names under which they can be set aside."""
+
+import itertools
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.parts import Guest, NodeDatasets
+
+# Proxmox VE owns every volume with such a name (pve-storage:src/PVE/Storage/ZFSPoolPlugin.pm).
+_OWNED = LazyPattern(r"(?:vm|base|subvol|basevol)-(?P<vmid>\d+)-")
+
+
+def name_aside(listing: NodeDatasets, dataset: str) -> str:
+    """Return a new name for a dataset that Proxmox VE does not own and that the node does not list yet."""
+    pool, _, name = dataset.rpartition("/")
+    prefixes = itertools.chain(["old"], (f"old-{number}" for number in itertools.count(2)))
+    candidates = (f"{pool}/{prefix}-{name}" for prefix in prefixes)
+    return next(aside for aside in candidates if aside not in listing.datasets and aside not in listing.snapshots)
+
+
+def replaceable_datasets(configuration: Configuration, guest: Guest, job: str, source: str, target: str) -> list[str]:
+    """Return the sorted datasets of a guest's replica on `target` that a full sync from `source` would replace.
+
+    The result is empty if the storage of any disk is unknown, or if the source lacks a disk.
+    """
+    disks = [disk for disk in guest.disks if disk.replicated and _is_owned(disk.name, guest)]
+    data_disks = [disk for disk in disks if disk.kind not in ("cdrom", "cloudinit")]
+    for disk in data_disks:
+        if configuration.storage(disk.storage) is None or configuration.holds(source, disk) is False:
+            return []
+    configured = {configuration.dataset(disk) for disk in data_disks if configuration.holds(target, disk) is not False}
+    pools = {configuration.dataset(disk).rpartition("/")[0] for disk in disks}
+    # A run also replaces or deletes the job's other volumes, such as the memory image of a snapshot.
+    listed = configuration.listing(target).datasets_of_job(job)
+    others = {name for name in listed if name.rpartition("/")[0] in pools and _is_owned(name, guest)}
+    return sorted(filter(None, configured | others))
+
+
+def _is_owned(volume: str, guest: Guest) -> bool:
+    found = _OWNED.match(volume.rpartition("/")[2])
+    return found is not None and found["vmid"] == guest.vmid

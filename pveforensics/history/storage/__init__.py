@@ -1,0 +1,1 @@
+"""Who was affected when a storage failed."""

@@ -1,0 +1,276 @@
+"""Determines what a failed storage holds: guest disks, backups and their jobs, ISO images and templates."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.records import GuestRecord, location_records
+from pveforensics.history.trackers.episodes import boot_end_after
+from pveforensics.history.trackers.storage.disks import count_failed_writes
+from pveforensics.history.trackers.storage.storages import SURE_SOURCES
+from pveforensics.index.by_node import remembered
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Interval, join_names
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dependencies.build import dependencies_of_view
+from pveforensics.setup.dependencies.disks import disk_resource
+from pveforensics.setup.options import is_set
+from pveforensics.setup.parts import Guest, Storage, name_guests, split_words
+from pveforensics.timebase import HOUR, MINUTE
+
+_IO_OF_FILE_SYSTEM = {"readonly": "unwritable", "stopped": "blocked"}
+_BLOCKING_KINDS = frozenset({"nfs", "cifs", "iscsi", "multipath", "fc", "raid"})
+_MANY_FAILED_WRITES = 5
+_MAINTENANCE_US = 12 * HOUR  # An outage this soon after the last guest was shut down counts as maintenance.
+
+
+def find_uses(
+    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield additional fields for intervals, each with the index of its interval.
+
+    Storage outages, failing disks and damaged file systems get the affected guests and other content. Replication
+    jobs get the `sid` of their guest.
+    """
+    backup_targets = _backup_targets(view)
+    shutdowns = _planned_shutdowns(intervals)
+    homes = {guest.sid: guest.landed or guest.node for guest in configuration.guests.values()}
+    records = location_records(intervals, homes)
+    for index, each in enumerate(intervals):
+        if each.subject.startswith("job:") and (replicated := configuration.guest_of(each.fields.get("guest", ""))):
+            yield index, {"sid": replicated.sid}
+        elif each.subject.startswith("storage:"):
+            for fields in _impact_of_outage(view, configuration, each, records, shutdowns, backup_targets):
+                yield index, fields
+        elif (each.subject.partition(":")[0], each.state) in (("filesystem", "damaged"), ("disk", "failing")):
+            yield index, _impact_of_device(view, configuration, each, records)
+
+
+def _backup_targets(view: TimelineIndex) -> dict[str, str]:
+    """Return the target storage of each enabled backup job."""
+    jobs = [row for dump in view.uncut_dumps("jobs_cfg") for row in dump.rows if row["_type"] == "vzdump"]
+    return {job["_id"]: job.get("storage", "") for job in jobs if is_set({"enabled": "1", **job}, "enabled")}
+
+
+def _planned_shutdowns(intervals: Sequence[Interval]) -> Mapping[str, Sequence[Interval]]:
+    """Return the planned downtimes of each guest, by service ID."""
+    planned = (each for each in intervals if each.state == "down" and each.fields.get("planned") == "yes")
+    return group_by_key((each.subject[len("guest:") :], each) for each in planned)
+
+
+def _impact_of_outage(
+    view: TimelineIndex,
+    configuration: Configuration,
+    outage: Interval,
+    records: Mapping[str, GuestRecord],
+    shutdowns: Mapping[str, Sequence[Interval]],
+    backup_targets: Mapping[str, str],
+) -> Iterator[dict[str, str]]:
+    """Yield the fields that name the guests and other content on a failed storage, and the guest that serves it.
+
+    `shutdowns` maps each guest to its planned downtimes, and `backup_targets` maps each backup job to its storage.
+    Up to three sets of fields are yielded: the affected guests,
+    other content such as backups (`serves`), and the guest that provides the storage if its node was down.
+    """
+    names = outage.fields.get("ids", "").split() or [outage.fields.get("storage", "")]
+    defined = list(filter(None, map(configuration.storage, names)))
+    enabled = [storage for storage in defined if not storage.disabled]
+    # Without storage.cfg, the disks in the guest configurations still name their storage.
+    ids = (
+        sorted({storage.id for storage in enabled})
+        if defined
+        else [name for name in names if configuration.guests_on(name)]
+    )
+    if ids and configuration.guests:
+        guests = configuration.guests_on(*ids)
+        off = {sid: since for sid in guests if (since := _off_since(shutdowns.get(sid, ()), outage))}
+        yield _guests_on_storages(configuration, guests, records, outage, off) | {"guest_io": _io_on_storage(outage)}
+    if serves := _other_uses(enabled, backup_targets):
+        yield {"serves": serves}
+    yield _server_that_was_off(view, configuration, enabled, outage)
+
+
+def find_ceph_users(
+    _: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the guests of all nodes whose disks are on a slow or blocked Ceph cluster, with the index of its interval.
+
+    The field `guests` holds their service IDs for the rules, and `lying` names up to nine of them for the reader.
+    `storages` is set only if there is a single one, because a fault can spare some of several pools.
+    """
+    blocked_indexes = {
+        (interval.subject, interval.fields.get("episode")): index
+        for index, interval in enumerate(intervals)
+        if interval.state == "blocked"
+    }
+    for index, health in enumerate(intervals):
+        delays_io = health.fields.get("io") == "blocked" or health.fields.get("how") == "slow"
+        if health.subject.startswith("ceph:health@") and delays_io:
+            storages = filter(None, map(configuration.storage, health.fields["ids"].split()))
+            ids = {storage.id for storage in storages if _is_blocked_by(health, storage)}
+            users = list(configuration.guests_on(*sorted(ids)).values())
+            sids = " ".join(guest.sid for guest in users)
+            yield index, {"guests": sids, "lying": name_guests(users, 9), "storages": min(ids) if len(ids) == 1 else ""}
+            if _stops_all_writes(health, ids):
+                blocked_index = blocked_indexes[health.subject, health.fields["episode"]]
+                yield blocked_index, {"guests": sids, "guest_io": "unwritable"}
+
+
+def _stops_all_writes(health: Interval, storage_ids: set[str]) -> bool:
+    """Return whether no guest on these storages could write during one logged stretch of time.
+
+    A full OSD spares the pools that do not use it. Inactive placement groups and a lost monitor quorum spare some I/O.
+    """
+    return health.fields["how"] == "full" and health.fields["spells"] == "1" and len(storage_ids) == 1
+
+
+def _is_blocked_by(health: Interval, storage: Storage) -> bool:
+    """Return whether the blocked I/O that Ceph's health reports affects the storage.
+
+    A storage with monitors of its own may belong to another Ceph cluster, and a quota blocks only its pool.
+    """
+    is_external = bool(storage.options.get("monhost"))
+    return not is_external and health.fields["quota_pool"] in ("", storage.options.get("pool", "rbd"))
+
+
+def _server_that_was_off(
+    view: TimelineIndex, configuration: Configuration, storages: Sequence[Storage], outage: Interval
+) -> dict[str, str]:
+    """Return the `server` and `host` fields if a guest of this cluster serves the storage and its node was down.
+
+    The guest must have the server's address in its configuration. Its node must have gone down when the outage began
+    and booted before the outage ended.
+    """
+    servers = {storage.options.get("server", "") for storage in storages}
+    sids = {sid for server in servers for sid in _guests_by_address(view).get(server, ())}
+    guest = configuration.guests.get(sids.pop()) if len(sids) == 1 else None
+    # A guest with disks on the storage may mention the server's address, but it cannot be the server.
+    if (
+        guest is None
+        or outage.start is None
+        or {disk.storage for disk in guest.disks} & {storage.id for storage in storages}
+    ):
+        return {}
+    went_down = view.ends_of_boots(guest.node).any_between(outage.start.us - 10 * MINUTE, outage.start.us + 5 * MINUTE)
+    came_back = outage.end is None or view.starts_of_boots(guest.node).any_between(outage.start.us, outage.end.us)
+    return {"server": guest.sid, "host": guest.node} if went_down and came_back else {}
+
+
+@remembered
+def _guests_by_address(view: TimelineIndex) -> Mapping[str, list[str]]:
+    """Return the service IDs of the guests whose configuration mentions each IP address."""
+    guests = (dump.fields for dump in view.dumps("guest_config"))
+    return group_by_key(
+        (address, f"{guest['type']}:{guest['vmid']}") for guest in guests for address in guest["addresses"].split()
+    )
+
+
+def _impact_of_device(
+    view: TimelineIndex,
+    configuration: Configuration,
+    fault: Interval,
+    records: Mapping[str, GuestRecord],
+) -> dict[str, str]:
+    """Return the fields that name the mount point, storages and guests on a failing disk or damaged file system."""
+    device = fault.fields["dev"]
+    # Command output shows the names of the current boot. An earlier boot may have given them to other disks.
+    is_current = boot_end_after(view, fault.node, fault.start) is None
+    if not is_current and fault.fields.get("how") not in _IO_OF_FILE_SYSTEM:
+        return {}
+    users = dependencies_of_view(view).users_of(disk_resource(view, fault.node, device))
+    if any(user.kind is ResourceKind.POOL for user in users):
+        users = []  # ZFS reports the state of its pools itself.
+    ids = [user.name for user in users if user.kind is ResourceKind.STORAGE]
+    guests = _guests_of_node(configuration.guests_on(*ids), records, fault)
+    if not is_current:
+        return guests
+    mounts = [user.name for user in users if user.kind is ResourceKind.MOUNT]
+    return guests | {
+        "mount": min(mounts, key=len, default=""),
+        "storages": f"{'storage' if len(ids) == 1 else 'storages'} {join_names(sorted(ids), 3)}" if ids else "",
+        "guest_io": _io_on_device(view, fault),
+    }
+
+
+def _io_on_device(view: TimelineIndex, fault: Interval) -> str:
+    """Return what a device fault does to the I/O of guests. A bad sector or a retried command is no outage."""
+    if fault.state == "damaged":
+        return _IO_OF_FILE_SYSTEM.get(fault.fields["how"], "")
+    return "failing" if count_failed_writes(view, fault) >= _MANY_FAILED_WRITES else ""
+
+
+def _io_on_storage(outage: Interval) -> str:
+    """Return what an outage does to the I/O of guests. A failed status check of pvestatd does not show that."""
+    fields = outage.fields
+    is_in_use = not fields.get("refused") and not fields.get("phase")
+    if outage.state != "offline" or fields.get("source") not in SURE_SOURCES or not is_in_use:
+        return ""
+    if fields["kind"] == "lvmthin":
+        return "unwritable" if fields["how"] in ("full", "metadata", "readonly") else ""
+    return "blocked" if fields["kind"] in _BLOCKING_KINDS or fields["how"] == "suspended" else ""
+
+
+def _guests_of_node(users: Mapping[str, Guest], records: Mapping[str, GuestRecord], outage: Interval) -> dict[str, str]:
+    """Return the fields that list those of the guests that were on the node of the outage while it lasted.
+
+    `guests` holds the service IDs for the rules, and `lying` names the guests for the reader.
+    """
+    here = [guest for guest in users.values() if records[guest.sid].was_exposed_to(outage)]
+    return {"guests": " ".join(guest.sid for guest in here), "lying": name_guests(here, 9)}
+
+
+def _off_since(shutdowns: Iterable[Interval], outage: Interval) -> int:
+    """Return the start of a planned shutdown that was in effect when the outage began, or 0 if there was none."""
+    outage_start_us = outage.start.us if outage.start is not None else 0
+    starts_us = (
+        shutdown.start.us
+        for shutdown in shutdowns
+        if shutdown.start is not None and (shutdown.end is None or outage_start_us < shutdown.end.us)
+    )
+    return max((since for since in starts_us if since <= outage_start_us), default=0)
+
+
+def _guests_on_storages(
+    configuration: Configuration,
+    users: Mapping[str, Guest],
+    records: Mapping[str, GuestRecord],
+    outage: Interval,
+    off: Mapping[str, int],
+) -> dict[str, str]:
+    """Return the fields that list the guests affected by a storage outage and say what the storage `holds`.
+
+    `users` are the guests with disks on the storage. `off` maps those that had been shut down before the outage to the
+    time of their shutdown. They are not affected, so they are removed from `guests`.
+
+    `holds` is `guests`, or `resting` if all users were shut down for maintenance. If the storage allows guest disks
+    but has no known user, it is `nothing` with a complete copy of /etc/pve and `perhaps` without one.
+    """
+    fields = _guests_of_node(users, records, outage)
+    fields["guests"] = " ".join(sid for sid in fields["guests"].split() if sid not in off)
+    if users:
+        # An administrator shuts down the guests of a storage before doing maintenance on it.
+        is_maintenance = (
+            outage.start is not None
+            and off.keys() >= users.keys()
+            and outage.start.us - max(off.values()) <= _MAINTENANCE_US
+        )
+        fields["holds"] = "resting" if is_maintenance else "guests"
+    elif outage.fields.get("holds") == "guests":  # It allows disks, but no known guest has one there.
+        fields["holds"] = "nothing" if configuration.whole else "perhaps"
+    return fields
+
+
+def _other_uses(storages: Sequence[Storage], targets: Mapping[str, str]) -> str:
+    """Describe what the storages hold other than guest disks.
+
+    An example is `backups (storage nas, used by the backup job nightly) and ISO images (storage images)`.
+    """
+    uses = []
+    for content, label in (("backup", "backups"), ("iso", "ISO images"), ("vztmpl", "container templates")):
+        names = [each.id for each in storages if content in split_words(each.options.get("content", ""))]
+        jobs = [job for job, storage in targets.items() if content == "backup" and storage in names]
+        if names:
+            uses.append(
+                f"{label} (storage {join_names(names, 3)}{f', used by the backup job {join_names(jobs, 3)}' if jobs else ''})"
+            )
+    return join_names(uses, 3)

@@ -1,0 +1,68 @@
+"""Converts the times in command output to the common clock."""
+
+import re
+
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import NodeClock
+from pveforensics.timebase import (
+    QUARTER,
+    SECOND,
+    Instant,
+    TimeBasis,
+    load_zone,
+    offsets_at,
+    parse_local,
+    parse_moment,
+    parse_offset,
+)
+
+_EPOCH = re.compile(r"\d{9,11}(?:\.\d{1,6})?", re.ASCII)
+
+
+def row_time(view: TimelineIndex, node: str, text: str, boot_id: str = "") -> Instant | None:
+    """Return a time from command output on the common clock, or None if the text is not a time.
+
+    The text may be RFC 3339, seconds since the epoch, or a local time in the node's time zone.
+    """
+    word = text.strip()
+    clock = view.timeline.clocks.get(node, NodeClock())
+    if _EPOCH.fullmatch(word):
+        own: Instant | None = Instant(int(float(word) * SECOND))
+    else:
+        own = stated_moment(word) or _local_moment(word, clock.timezone or "")
+    if own is None:
+        return None
+    if node in view.timeline.misdated_boots:
+        own = _correct_boot_clock(view, node, own, boot_id)
+    return own.plus(-clock.offset_s) if clock.offset_s else own
+
+
+def _correct_boot_clock(view: TimelineIndex, node: str, at: Instant, boot_id: str) -> Instant:
+    """Return the true time for one that a wrong hardware clock showed, unless another boot may have shown it too."""
+    boots = [
+        boot for boot in view.timeline.misdated_boots[node] if boot.has_shown(at.us) and boot_id in ("", boot.boot_id)
+    ]
+    if len(boots) != 1 or (not boot_id and view.covered(node, at, at)):
+        return at
+    return at.plus(boots[0].step_us / SECOND)
+
+
+def _local_moment(text: str, zone_name: str) -> Instant | None:
+    """Return a local time by the offset that follows it, or else in the given time zone, or else in UTC."""
+    local = parse_local(text)
+    if local is None:
+        return None
+    offset = parse_offset(text.rsplit(" ", 1)[-1])
+    if offset is not None:
+        return Instant(local - offset)
+    zone = load_zone(zone_name)
+    shift = offsets_at(zone, local // QUARTER)[0] if zone is not None else parse_offset(zone_name) or 0
+    return Instant(local - shift, 0, TimeBasis.ZONE_INFERRED)
+
+
+def stated_moment(text: str) -> Instant | None:
+    """Return the time that a text states with its UTC offset, or None if it is not such a timestamp."""
+    try:
+        return parse_moment(text)
+    except (ValueError, OverflowError):
+        return None

@@ -1,0 +1,1 @@
+"""What would fail next, given the collected configuration and the last known state."""

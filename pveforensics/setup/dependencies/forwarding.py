@@ -1,0 +1,132 @@
+"""Whether the kernel of a node passes on the traffic of its guests: bridged, routed or with NAT."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.collected.interfaces import Stanza, Subnet, network_of, parse_ip, parse_subnets
+from pveforensics.setup.dependencies.firewall import parse_network
+from pveforensics.setup.dependencies.listings import ListedRow
+from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction, listed_status
+from pveforensics.setup.dependencies.node_network import default_routes
+from pveforensics.setup.dependencies.packet_filter import FirstPacket, filter_chains, find_drop, has_interface
+from pveforensics.setup.parts import Guest, bridge_of
+from pveforensics.setup.references import parse_properties
+from pveforensics.setup.service_table import WEB_PORT
+
+
+def build(view: TimelineIndex) -> Iterator[Requirement]:
+    """Yield an unmet requirement for each bridge whose running guests the node does not forward for."""
+    settings = {dump.node: ListedRow(row, dump) for dump in view.dumps("forwarding") for row in dump.rows}
+    guests = (guest for guest in configuration_of_view(view).guests.values() if guest.node in settings)
+    running = (guest for guest in guests if listed_status(view, guest) == "running")
+    attached = group_by_key(
+        ((guest.node, device["bridge"]), (guest.sid, device))
+        for guest in running
+        for device in _untagged_devices(guest)
+    )
+    for (node, bridge), devices in attached.items():
+        stanza = network_of(view, node).stanzas.get(bridge)
+        if stanza is None or "bridge-ports" not in stanza.options:
+            continue
+        if defect := _check_forwarding(view, settings[node], stanza, devices):
+            part = Resource(ResourceKind.FIREWALL, bridge, node)
+            yield Requirement(NodeFunction.FORWARDING.on(node), (part,), RequirementPurpose.REACH, defect=defect)
+
+
+def _check_forwarding(
+    view: TimelineIndex, settings: ListedRow, bridge: Stanza, devices: Sequence[tuple[str, Mapping[str, str]]]
+) -> NodeDefect | None:
+    """Return why the traffic of these network devices is not forwarded, with the guests that depend on them."""
+    if network_of(view, settings.source.node).live_ports(bridge.name):
+        sids = [sid for sid, _ in devices]
+        defect = _check_bridging(view, settings, bridge.name)
+    else:
+        sids = [sid for sid, device in devices if _is_only_way_out(view, sid, device)]
+        is_gateway = any(bridge.has_address(parse_ip(device.get("gw", ""))) for _, device in devices)
+        defect = _check_routing(view, settings, bridge, is_gateway=is_gateway)
+    if defect is None or not sids:
+        return None
+    return replace(defect, facts={**defect.facts, "bridge": bridge.name, "sids": " ".join(dict.fromkeys(sids))})
+
+
+def _untagged_devices(guest: Guest) -> Iterator[Mapping[str, str]]:
+    """Yield the network devices without a VLAN tag. By default, tagged frames bypass the packet filter."""
+    for key, value in guest.options.items():
+        device = parse_properties(value) if key.startswith("net") and bridge_of(value) else {}
+        if "bridge" in device and "tag" not in device:
+            yield device
+
+
+def _is_only_way_out(view: TimelineIndex, sid: str, device: Mapping[str, str]) -> bool:
+    """Return whether a guest has its gateway on an internal bridge, or no other bridge with an uplink."""
+    guest = configuration_of_view(view).guests[sid]
+    return "gw" in device or not any(map(network_of(view, guest.node).live_ports, guest.bridges))
+
+
+def _check_bridging(view: TimelineIndex, settings: ListedRow, bridge: str) -> NodeDefect | None:
+    if settings["bridge_filter"] != "1":
+        return None
+    return _find_filter_drop(view, settings, FirstPacket("forward", protocol="tcp", inbound=bridge, outbound=bridge))
+
+
+def _check_routing(view: TimelineIndex, settings: ListedRow, bridge: Stanza, *, is_gateway: bool) -> NodeDefect | None:
+    """Return why the guests of an internal bridge do not get out, if they are meant to."""
+    node = settings.source.node
+    subnet = next((subnet for subnet in bridge.subnets if subnet.version == 4), None)
+    uplink = next((route["dev"] for route in default_routes(view, node)), bridge.name)
+    if subnet is None or uplink == bridge.name or filter_chains(view, node) is None:
+        return None
+    has_nat = _has_nat(view, settings, subnet, uplink)
+    if has_nat is None and not is_gateway:
+        return None
+    lines = distinct_lines(settings.line, bridge.line_of("address"))
+    facts = {"subnet": str(subnet), "outbound": uplink, "lacks_nat": "yes" if subnet.is_private and not has_nat else ""}
+    # ifupdown2 enables forwarding on each bridge that has an address, but the replies need it on the uplink too.
+    if settings["ip_forward"] == "0" and not {bridge.name, uplink}.issubset(settings["interfaces"].split()):
+        return NodeDefect(DefectKind.DISABLED, "1", "0", evidence=lines, problem="disabled", facts=facts)
+    if has_nat is False:
+        return NodeDefect(DefectKind.MISSING, evidence=lines, problem="no_nat", facts={**facts, "lacks_nat": "yes"})
+    packet = FirstPacket("forward", subnet, protocol="tcp", inbound=bridge.name, outbound=uplink)
+    return _find_filter_drop(view, settings, packet)
+
+
+def _has_nat(view: TimelineIndex, settings: ListedRow, subnet: Subnet, uplink: str) -> bool | None:
+    """Return whether NAT can work for a subnet, or None if neither a rule nor a `post-up` line asks for it."""
+    chains = filter_chains(view, settings.source.node) or {}
+    translations = [rule for rules in chains.values() for rule in rules if rule["target"] in ("MASQUERADE", "SNAT")]
+    own = [rule for rule in translations if parse_network(rule["source"]) == subnet]
+    if not own and subnet not in parse_subnets(settings["configured_nat"].split()):
+        return None
+    return any(_may_translate(view, rule, uplink) for rule in own or translations)
+
+
+def _may_translate(view: TimelineIndex, rule: ListedRow, uplink: str) -> bool:
+    """Return whether a NAT rule is for the uplink, or for another interface with an address, such as a VPN."""
+    if not rule["out"] or rule["out"].startswith("!"):
+        return True
+    interfaces = {uplink, *network_of(view, rule.source.node).live_ips.values()}
+    return any(has_interface(rule["out"].split(","), name) is not False for name in interfaces)
+
+
+def _find_filter_drop(view: TimelineIndex, settings: ListedRow, packet: FirstPacket) -> NodeDefect | None:
+    """Return a policy or a general rule that drops the traffic. A rule for this very network isolates it on purpose."""
+    drop = find_drop(view, settings.source.node, packet)
+    if drop is None or drop.rule["in"] or drop.rule["source"]:
+        return None
+    # The common line joins both effects of one filter in one incident.
+    of_node = find_drop(view, settings.source.node, FirstPacket("input", protocol="tcp", port=WEB_PORT))
+    common_line = of_node.rule.line if of_node and of_node.owner == drop.owner else None
+    return NodeDefect(
+        DefectKind.RESTRICTED,
+        "ACCEPT",
+        drop.rule["target"],
+        evidence=distinct_lines(drop.rule.line, settings.line, common_line),
+        problem="filter" if packet.inbound == packet.outbound else "routed_filter",
+        facts={**drop.facts, "outbound": packet.outbound},
+    )

@@ -1,0 +1,119 @@
+"""What the network device of a guest needs from its bridge (pve-common:src/PVE/Network.pm)."""
+
+from collections.abc import Iterator
+
+from pveforensics.index.evidence import distinct_lines, whole_number
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model.dependencies import Defect, DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.setup.collected.interfaces import NodeNetwork, network_of
+from pveforensics.setup.dependencies.listings import listing_of, sections_of
+from pveforensics.setup.dependencies.network import guest_network
+from pveforensics.setup.dependencies.node_defects import listed_status
+from pveforensics.setup.options import is_set
+from pveforensics.setup.parts import Guest, bridge_of, split_words
+from pveforensics.setup.references import GuestReference, parse_properties
+
+
+def network_devices(guest: Guest) -> list[str]:
+    """Return the keys of the network devices that are attached to a bridge."""
+    return [key for key, value in guest.options.items() if key.startswith("net") and bridge_of(value)]
+
+
+def network_requirements(
+    view: TimelineIndex, guest: Guest, user: Resource, device: GuestReference
+) -> Iterator[Requirement]:
+    """Yield the need for a bridge, followed by an unmet requirement for each way in which it does not fit."""
+    bridge = guest_network(view, device.name, user.node)
+    yield Requirement(user, (bridge,), RequirementPurpose.START, device.evidence, device.key)
+    network = network_of(view, user.node)
+    properties = parse_properties(guest.options[device.key])
+    checks = []
+    if guest.sid.startswith("vm:"):
+        checks.append(
+            (bridge, RequirementPurpose.START, _small_mtu(network, bridge, whole_number(properties.get("mtu"))))
+        )
+    if not is_set(properties, "link_down"):
+        checks.append((bridge, RequirementPurpose.REACH, _unplugged_port(view, network, guest, device)))
+    if tag := whole_number(properties.get("tag")):
+        vlan = Resource(ResourceKind.VLAN_TAG, f"{bridge.name}.{tag}", user.node)
+        checks.append((vlan, RequirementPurpose.START, _refused_tag(view, network, bridge)))
+        checks.append((vlan, RequirementPurpose.REACH, _filtered_tag(view, network, bridge.name, tag)))
+    for resource, purpose, defect in checks:
+        if defect is not None:
+            yield Requirement(user, (resource,), purpose, device.evidence, device.key, defect)
+
+
+def _small_mtu(network: NodeNetwork, bridge: Resource, mtu: int) -> Defect | None:
+    live = network.live.get(bridge.name)
+    if live is None or not 0 < live.mtu < mtu:
+        return None
+    return Defect(DefectKind.INSUFFICIENT, f"MTU {mtu}", f"MTU {live.mtu}", evidence=distinct_lines(live.evidence))
+
+
+def _unplugged_port(view: TimelineIndex, network: NodeNetwork, guest: Guest, device: GuestReference) -> Defect | None:
+    """Return the defect of a running guest whose port is on no bridge, as after a restart of `networking`."""
+    if "ovs-netdev" in network.live:  # The ports of the userspace datapath of Open vSwitch have no master.
+        return None
+    number = device.key.removeprefix("net")
+    for name in (f"fwpr{guest.vmid}p{number}", f"tap{guest.vmid}i{number}", f"veth{guest.vmid}i{number}"):
+        port = network.live.get(name)
+        if port is None or port.master or not has_live_port(network, guest, device.key):
+            continue
+        # A stopped guest can leave a port behind, which is down. So is a port that ifupdown2 took off its bridge.
+        if "UP" in port.flags or listed_status(view, guest) == "running":
+            return Defect(DefectKind.DETACHED, device.name, name, evidence=distinct_lines(port.evidence))
+    return None
+
+
+def has_live_port(network: NodeNetwork, guest: Guest, key: str) -> bool:
+    """Return whether `ip` lists the interface of a network device, which exists only while its guest is running."""
+    prefix = "tap" if guest.sid.startswith("vm:") else "veth"
+    return f"{prefix}{guest.vmid}i{key.removeprefix('net')}" in network.live
+
+
+def _is_vlan_aware(network: NodeNetwork, bridge: str) -> bool:
+    live = network.live.get(bridge)
+    return (live is not None and live.is_vlan_aware) or network.option(bridge, "bridge-vlan-aware") in (
+        "yes",
+        "on",
+        "1",
+    )
+
+
+def _refused_tag(view: TimelineIndex, network: NodeNetwork, bridge: Resource) -> Defect | None:
+    """Return the defect of a network that takes no VLAN tag. Unless it is VLAN aware, it needs a physical port."""
+    if _is_vlan_aware(network, bridge.name):
+        return None
+    if bridge.kind is ResourceKind.VNET:
+        vnet = sections_of(view, "sdn_vnets").rows[bridge.name]
+        return None if is_set(vnet.values, "vlanaware") else vnet.defect(DefectKind.DISABLED, "vlanaware 1")
+    if network.option(bridge.name, "bridge-ports") != "none" or network.live_ports(bridge.name):
+        return None
+    line = network.stanzas[bridge.name].line_of("bridge-ports")
+    return Defect(DefectKind.DISABLED, "bridge-vlan-aware yes", evidence=distinct_lines(line))
+
+
+def _filtered_tag(view: TimelineIndex, network: NodeNetwork, bridge: str, tag: int) -> Defect | None:
+    """Return the defect of a VLAN that no uplink of a VLAN-aware bridge carries."""
+    ports = network.live_ports(bridge) or network.configured_ports(bridge)
+    if not ports or not _is_vlan_aware(network, bridge):
+        return None
+    listed = listing_of(view, network.node, "bridge_vlans", "port").rows
+    if all(port in listed for port in ports):
+        vlans = " ".join(listed[port]["vlans"] for port in ports)
+        lines = [listed[port].line for port in ports]
+    elif network.option(bridge, "bridge-vids") and str(tag) != (network.option(bridge, "bridge-pvid") or "1"):
+        vlans = " ".join(network.option(name, "bridge-vids") for name in (bridge, *ports)).strip()
+        lines = []
+    else:
+        return None
+    if _includes_vlan(vlans, tag):
+        return None
+    configured = network.stanzas[bridge].line_of("bridge-vids") if bridge in network.stanzas else None
+    return Defect(DefectKind.MISSING, str(tag), vlans, evidence=distinct_lines(configured, *lines))
+
+
+def _includes_vlan(vlans: str, tag: int) -> bool:
+    """Return whether a list such as `1 10-20` includes a VLAN."""
+    ranges = (part.split("-") for part in split_words(vlans))
+    return any(whole_number(bounds[0]) <= tag <= whole_number(bounds[-1]) for bounds in ranges)

@@ -1,0 +1,102 @@
+"""What backup jobs, replication jobs, HA resources and HA rules name."""
+
+from collections.abc import Iterable, Iterator
+
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Evidence
+from pveforensics.model.dependencies import Defect, DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.setup.collected.affinity import priorities
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dependencies.backup_jobs import scope_of_options
+from pveforensics.setup.dependencies.listings import ListedRow, option_line, sections_of
+from pveforensics.setup.dependencies.storage import content_defect
+from pveforensics.setup.options import is_set
+from pveforensics.setup.parts import ReplicationJob, split_words
+
+
+def build(view: TimelineIndex) -> Iterator[Requirement]:
+    """Yield the storages that enabled jobs need, and the guests and nodes that are named but do not exist."""
+    configuration = configuration_of_view(view)
+    for section in sections_of(view, "jobs_cfg").rows.values():
+        if section["_type"] == "vzdump" and section["enabled"] != "0":
+            yield from _backup_requirements(view, section)
+    for job in configuration.jobs or ():
+        if not job.disabled and not job.removing:
+            yield from _replication_requirements(view, job)
+    yield from _ha_requirements(view)
+
+
+def _missing_guests(
+    view: TimelineIndex, user: Resource, guests: Iterable[str], section: Evidence | None, key: str
+) -> Iterator[Requirement]:
+    """Yield an unmet requirement for each VMID or service ID that the guest list of pmxcfs lacks."""
+    for name in guests:
+        vmid = name.rpartition(":")[2]
+        defect = sections_of(view, "vmlist", "vmid").absence_of(vmid)
+        if defect is not None and configuration_of_view(view).guest_of(vmid) is None:
+            guest = Resource(ResourceKind.GUEST, name)
+            yield Requirement(user, (guest,), RequirementPurpose.RUN, option_line(view, section, key), key, defect)
+
+
+def _missing_nodes(
+    view: TimelineIndex, user: Resource, nodes: Iterable[str], section: Evidence | None, key: str
+) -> Iterator[Requirement]:
+    """Yield an unmet requirement for each node that the cluster configuration lacks."""
+    configuration = configuration_of_view(view)
+    for name in nodes:
+        if configuration.has_all_nodes and name and name not in configuration.nodes:
+            defect = Defect(
+                DefectKind.MISSING, name, ", ".join(configuration.nodes), evidence=view.cluster.evidence[:1]
+            )
+            node = Resource(ResourceKind.NODE, name)
+            yield Requirement(user, (node,), RequirementPurpose.RUN, option_line(view, section, key), key, defect)
+
+
+def _backup_requirements(view: TimelineIndex, job: ListedRow) -> Iterator[Requirement]:
+    user = Resource(ResourceKind.BACKUP_JOB, job["_id"])
+    yield from _missing_guests(view, user, split_words(job["vmid"]), job.line, "vmid")
+    yield from _missing_nodes(view, user, [job["node"]], job.line, "node")
+    for node in _nodes_of_backup(view, job):
+        if job["storage"]:
+            storage = Resource(ResourceKind.STORAGE, job["storage"], node)
+            line = option_line(view, job.line, "storage")
+            yield Requirement(
+                user, (storage,), RequirementPurpose.RUN, line, "storage", content_defect(view, storage.name, "backup")
+            )
+        if job["script"]:
+            script = Resource(ResourceKind.PATH, job["script"], node)
+            yield Requirement(
+                user, (script,), RequirementPurpose.START, option_line(view, job.line, "script"), "script"
+            )
+
+
+def _nodes_of_backup(view: TimelineIndex, job: ListedRow) -> list[str]:
+    """Return the nodes that have a guest of a backup job."""
+    scope = scope_of_options(job.values)
+    guests = configuration_of_view(view).guests.values()
+    return sorted({guest.node for guest in guests if scope.selects(view, guest.vmid, guest.node)})
+
+
+def _replication_requirements(view: TimelineIndex, job: ReplicationJob) -> Iterator[Requirement]:
+    configuration = configuration_of_view(view)
+    guest = configuration.guest_of(job.vmid)
+    user = Resource(ResourceKind.JOB, job.id, guest.node if guest else job.source)
+    yield from _missing_guests(view, user, [job.vmid], job.evidence, "")
+    yield from _missing_nodes(view, user, [job.target], job.evidence, "target")
+    if guest is None or job.target not in configuration.nodes:
+        return
+    for name in dict.fromkeys(disk.storage for disk in guest.disks if disk.replicated and configuration.dataset(disk)):
+        storage = Resource(ResourceKind.STORAGE, name, job.target)
+        yield Requirement(user, (storage,), RequirementPurpose.RUN, option_line(view, job.evidence, "target"), "target")
+
+
+def _ha_requirements(view: TimelineIndex) -> Iterator[Requirement]:
+    for resource in configuration_of_view(view).resources or ():
+        if resource.state != "ignored":
+            user = Resource(ResourceKind.HA_RESOURCE, resource.sid)
+            yield from _missing_guests(view, user, [resource.sid], resource.evidence, "")
+    for rule in (*sections_of(view, "ha_groups").rows.values(), *sections_of(view, "ha_rules").rows.values()):
+        if not is_set(rule.values, "disable"):
+            user = Resource(ResourceKind.HA_GROUP if rule["_type"] == "group" else ResourceKind.HA_RULE, rule["_id"])
+            yield from _missing_nodes(view, user, priorities(rule["nodes"]), rule.line, "nodes")
+            yield from _missing_guests(view, user, split_words(rule["resources"]), rule.line, "resources")

@@ -1,0 +1,157 @@
+"""What mount points and host paths are stored on, and whether they are mounted, present and writable."""
+
+from collections.abc import Mapping
+
+from msgspec.structs import replace
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Snapshot
+from pveforensics.model.dependencies import (
+    Defect,
+    DefectKind,
+    Requirement,
+    RequirementPurpose,
+    Resource,
+    ResourceKind,
+    ResourceState,
+)
+from pveforensics.setup.collected.interfaces import without_port
+from pveforensics.setup.dependencies.disks import disk_resource, last_boot
+from pveforensics.setup.dependencies.listings import ListedRow, listing_of
+from pveforensics.setup.dependencies.mount_failures import with_logged_reason
+
+_SHARE = LazyPattern(r"//(?P<smb>[^/]+)/|(?P<nfs>[^/,]+):/")
+_READ_ONLY = LazyPattern(r"[ ,](?:emergency_)?ro[, ]")
+
+
+@remembered
+def mount_table(view: TimelineIndex, node: str) -> Snapshot | None:
+    """Return the node's complete mount table. Neither fstab nor a pasted excerpt shows what is mounted."""
+    for dump in reversed(view.snapshots_of(node, "mounts")):
+        is_from_kernel = any(line.path.endswith("proc/self/mounts") for line in dump.evidence)
+        if is_from_kernel and "is_cut" not in dump.fields:
+            return dump
+    return None
+
+
+def _mount_point(row: Mapping[str, str]) -> str:
+    return row["mount"].replace("\\040", " ").rstrip("/") or "/"
+
+
+@remembered
+def _mounted(view: TimelineIndex, node: str) -> Mapping[str, ListedRow]:
+    """Return the rows of the kernel's mount table by mount point."""
+    table = mount_table(view, node)
+    return {_mount_point(row): ListedRow(row, table) for row in table.rows} if table else {}
+
+
+@remembered
+def known_mounts(view: TimelineIndex, node: str) -> Mapping[str, ListedRow]:
+    """Return what is mounted on a node, or should be according to fstab, by mount point."""
+    # The rows of `df` and of the kernel come last, because an entry of fstab may name its device by a UUID.
+    tables = (*view.snapshots_of(node, "mounts"), *view.snapshots_of(node, "df"))
+    rows = (ListedRow(row, table) for table in tables for row in table.rows if "noauto" not in row.get("text", ""))
+    by_mount_point = {_mount_point(row.values): row for row in sorted(rows, key=lambda row: "=" not in row["device"])}
+    return {**by_mount_point, **_mounted(view, node)}
+
+
+def mount_above(view: TimelineIndex, node: str, path: str) -> Resource | None:
+    """Return the mount point that holds a path or should hold it, or None if the bundle shows none."""
+    mounts = known_mounts(view, node)
+    directory = path.rstrip("/")
+    while directory and directory not in mounts:
+        directory = directory.rpartition("/")[0]
+    directory = directory or "/"
+    return Resource(ResourceKind.MOUNT, directory, node) if directory in mounts else None
+
+
+def is_unmounted(view: TimelineIndex, node: str, path: str) -> bool:
+    """Return whether a node lacks a mount point that another node has. Any other path may be a symbolic link."""
+    is_absent = mount_table(view, node) is not None and path not in _mounted(view, node)
+    return is_absent and any(path in _mounted(view, other) for other in view.nodes)
+
+
+def describe_mount(view: TimelineIndex, resource: Resource) -> ResourceState:
+    """Return the disk, dataset or server of a mount point, and whether it is mounted and writable."""
+    node = resource.node
+    row = known_mounts(view, node).get(resource.name)
+    line = row.line if row else None
+    source = _source_of(view, node, row) if row else None
+    table = mount_table(view, node)
+    is_mounted = resource.name in _mounted(view, node) or resource.name in listing_of(view, node, "df", "mount").rows
+    defect = _write_defect(view, resource)
+    if table is not None and not is_mounted:
+        defect = Defect(
+            DefectKind.INACTIVE, "mounted", "not mounted", evidence=distinct_lines(line, *table.evidence[:1])
+        )
+        defect = with_logged_reason(view, resource, _device_path(row) if row else "", defect)
+    return ResourceState(
+        requirements=(Requirement(resource, (source,), RequirementPurpose.RUN, line),) if source else (),
+        defect=defect,
+        is_seen=is_mounted,
+        is_complete=source is not None and table is not None,
+        since=last_boot(view, node),
+        # A name of the device mapper can look like a logical volume without being one.
+        is_working=is_mounted and source is not None and source.name.startswith("mapper/"),
+    )
+
+
+def _device_path(mount: ListedRow) -> str:
+    """Return the path of a mount's device, which fstab can name by a UUID or label. It is empty for a share."""
+    tag, _, value = mount["device"].replace('"', "").partition("=")
+    path = f"/dev/disk/by-{tag.lower()}/{value}" if value else tag
+    return path if path.startswith("/dev/") else ""
+
+
+def _source_of(view: TimelineIndex, node: str, mount: ListedRow) -> Resource | None:
+    device = mount["device"]
+    if mount["type"] == "zfs":
+        return Resource(ResourceKind.DATASET, device, node)
+    if share := _SHARE.match(device):
+        return Resource(ResourceKind.SERVER, without_port(share["smb"] or share["nfs"]), node)
+    if device.startswith(("UUID=", "LABEL=", "PARTUUID=", "PARTLABEL=")):
+        return Resource(ResourceKind.DEVICE, _device_path(mount), node)
+    return disk_resource(view, node, device) if device.startswith("/dev/") else None
+
+
+@remembered
+def _writable_devices(view: TimelineIndex, node: str) -> frozenset[str]:
+    """Return the devices with a writable mount. The sandbox of a service adds read-only views of them."""
+    return frozenset(row["device"] for row in _mounted(view, node).values() if not _READ_ONLY.search(row["text"]))
+
+
+def _write_defect(view: TimelineIndex, mount: Resource) -> Defect | None:
+    """Return why a file system accepts no writes. Reserved blocks keep the usage of a full one below 100%."""
+    mounted = _mounted(view, mount.node).get(mount.name)
+    if mounted and mounted["device"] not in _writable_devices(view, mount.node):
+        return mounted.defect(DefectKind.READ_ONLY, "rw", "ro")
+    space = listing_of(view, mount.node, "df", "mount").rows.get(mount.name)
+    if space and space["available"] == "0" and space["size"] != "0":
+        return space.defect(DefectKind.FULL, actual="0")
+    inodes = listing_of(view, mount.node, "inodes", "mount").rows.get(mount.name)
+    # Btrfs and FAT have no fixed number of inodes, and report a total of 0.
+    if inodes and inodes["available"] == "0" and inodes["total"] != "0":
+        return inodes.defect(DefectKind.NO_INODES, actual="0")
+    return None
+
+
+def describe_path(view: TimelineIndex, resource: Resource) -> ResourceState:
+    """Return whether a host directory, file or device node exists, and the mount point of a directory or file."""
+    paths = listing_of(view, resource.node, "referenced_paths", "path").rows
+    state = state_of_path(paths.get(resource.name) or paths.get(resource.name.rstrip("/")))
+    mount = mount_above(view, resource.node, resource.name)
+    if mount is None or resource.kind is ResourceKind.DEVICE:
+        return state
+    need = Requirement(resource, (mount,), RequirementPurpose.RUN)
+    return replace(state, requirements=(need,), is_complete=True, is_working=state.is_seen)
+
+
+def state_of_path(row: ListedRow | None) -> ResourceState:
+    """Return what the collector found at a path. For a missing one, `actual` is the nearest existing directory."""
+    if row is None or row["state"] != "missing":
+        return ResourceState(is_seen=row is not None and row["state"] == "present")
+    siblings = tuple(filter(None, row["siblings"].split("/")))
+    return ResourceState(defect=replace(row.defect(DefectKind.MISSING, row["path"], row["parent"]), similar=siblings))

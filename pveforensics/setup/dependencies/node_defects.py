@@ -1,0 +1,103 @@
+"""The records that the requirements of a node and of its management have in common."""
+
+from collections.abc import Iterator, Mapping
+from enum import StrEnum
+
+from pveforensics.index.evidence import lines_of_rows, whole_number
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import NO_FIELDS, Evidence
+from pveforensics.model.dependencies import Defect, Resource, ResourceKind
+from pveforensics.setup.collected.interfaces import Stanza
+from pveforensics.setup.dependencies.listings import listing_of
+from pveforensics.setup.parts import Guest
+from pveforensics.timebase import DAY, SECOND, Instant
+
+_LAST_EPOCH_S = 1 << 33
+_CURRENT_S = 120
+_RECENT_US = 7 * DAY
+
+
+class NodeFunction(StrEnum):
+    """What a node is expected to provide. Each is at the top of a chain of requirements."""
+
+    WEB_INTERFACE = "web_interface"
+    GUEST_AUTOSTART = "guest_autostart"
+    STATUS_UPDATES = "status_updates"
+    SCHEDULED_JOBS = "scheduled_jobs"
+    REMOTE_ACCESS = "remote_access"
+    SSH_ACCESS = "ssh_access"
+    DNS = "dns"
+    FORWARDING = "forwarding"
+    LOGIN = "login"
+    NETWORK = "network"
+    CLUSTER_MEMBERSHIP = "cluster_membership"
+    COROSYNC_SETUP = "corosync_setup"
+    COROSYNC_TRAFFIC = "corosync_traffic"
+    CLOCK = "clock"
+    NAME_RESOLUTION = "name_resolution"
+    GUEST_INVENTORY = "guest_inventory"
+
+    def on(self, node: str) -> Resource:
+        """Return this function of a node."""
+        return Resource(ResourceKind.FUNCTION, self.value, node)
+
+
+class NodeDefect(Defect, frozen=True, kw_only=True):
+    """A defect with the `facts` that its finding and its repair need. Rules select their wording by `problem`."""
+
+    problem: str
+    facts: Mapping[str, str] = NO_FIELDS
+    since: Instant | None = None
+
+    def __hash__(self) -> int:
+        return hash((self.problem, self.expected, self.actual))
+
+
+def newest_rows(view: TimelineIndex, node: str, kind: str) -> Iterator[tuple[Mapping[str, str], tuple[Evidence, ...]]]:
+    """Yield each row of a node's last output of a kind, with its line."""
+    for dump in view.snapshots_of(node, kind)[-1:]:
+        for row in dump.rows:
+            yield row, lines_of_rows(dump, row)
+
+
+def epoch_time(text: str) -> Instant | None:
+    """Return the time for a number of seconds since the epoch, or None for zero and for any other text."""
+    seconds = whole_number(text)
+    return Instant(seconds * SECOND, SECOND) if 0 < seconds < _LAST_EPOCH_S else None
+
+
+def last_boot_start(view: TimelineIndex, node: str) -> Instant | None:
+    """Return when the current boot of a node began, if that is known."""
+    boots = view.boots_of(node)
+    return boots[-1].start if boots and not boots[-1].has_ended else None
+
+
+def is_recent_edit(view: TimelineIndex, node: str, modified: Instant | None) -> bool:
+    """Return whether a file was changed in the last week. One that is older than the logs may be as installed."""
+    end = view.last_sign(node)
+    if modified is None or end is None or end.us - modified.us > _RECENT_US:
+        return False
+    return any(start.us < modified.us for start, _ in view.whole_coverage(node))
+
+
+def listed_status(view: TimelineIndex, guest: Guest) -> str:
+    """Return the status of a guest when its node was collected, or the empty text."""
+    kind = "pct_list" if guest.sid.startswith("ct:") else "qm_list"
+    row = listing_of(view, guest.node, kind, "vmid").rows.get(guest.vmid)
+    if row is not None:
+        return row["status"]
+    # On a busy node, the list can time out while pvestatd still reports.
+    row = listing_of(view, guest.node, "guest_states", "vmid").rows.get(guest.vmid)
+    reported = epoch_time(row["time"]) if row else None
+    if row is None or reported is None or row.source.at is None:
+        return ""
+    return row["status"] if row.source.at.seconds_since(reported) <= _CURRENT_S else ""
+
+
+def locate_option(stanza: Stanza, key: str) -> dict[str, str]:
+    """Return the facts `iface`, `file` and `number` of an option. Pasted text has other line numbers."""
+    line = stanza.line_of(key)
+    if line is None or "etc/network/" not in line.path:
+        return {"iface": stanza.name, "file": "/etc/network/interfaces"}
+    file = f"/etc/network/{line.path.rpartition('etc/network/')[2]}"
+    return {"iface": stanza.name, "file": file, "number": str(line.line)}

@@ -1,0 +1,241 @@
+"""Whether the firewalls, the settings of pveproxy and the address of a node suit the people who use its web interface."""
+
+from collections.abc import Iterator
+from ipaddress import ip_network
+
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import join_names
+from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_ip
+from pveforensics.setup.dependencies.filtered_access import describe_ports, find_filter_block
+from pveforensics.setup.dependencies.firewall import HostFirewall, covers, firewall_of, parse_network
+from pveforensics.setup.dependencies.listings import last_change_of
+from pveforensics.setup.dependencies.network import INTERFACES_FILE
+from pveforensics.setup.dependencies.node_defects import (
+    NodeDefect,
+    NodeFunction,
+    is_recent_edit,
+    locate_option,
+    newest_rows,
+)
+from pveforensics.setup.dependencies.node_name import (
+    check_hosts_entry,
+    hosts_entries,
+    management_address,
+    subnet_of_name,
+)
+from pveforensics.setup.dependencies.node_network import uplink_of
+from pveforensics.setup.dependencies.units import listed_service
+from pveforensics.setup.dependencies.web_clients import WebClients, is_unused_since_edit, last_web_clients
+from pveforensics.setup.service_table import PROXY, PROXY_DEFAULTS, SSH_PORT, WEB_PORT
+from pveforensics.timebase import DAY, MINUTE, Instant
+
+_REVERSE_PROXIES = ("nginx", "caddy", "haproxy", "traefik", "apache2", "cloudflared")
+_HTTPS_PORT = 443
+_EVERYBODY = ip_network("0.0.0.0/0")
+_TAILSCALE = ip_network("100.64.0.0/10")  # It puts its own rules before those of Proxmox VE.
+
+_OPEN_CONNECTION_US = 10 * MINUTE
+"""A browser can use its open connections for this long after a change. A later request shows that it is admitted."""
+_RECENT_US = 7 * DAY
+
+
+def build(view: TimelineIndex) -> Iterator[Requirement]:
+    """Yield an unmet requirement for each setting that shuts out the last users of a node's web interface."""
+    for node in view.nodes:
+        user = NodeFunction.REMOTE_ACCESS.on(node)
+        for defect in filter(None, _find_obstacles(view, node)):
+            if "file" in defect.facts:
+                part = Resource(ResourceKind.FILE, defect.facts["file"], node)
+            elif defect.problem == "front":
+                part = Resource(ResourceKind.UNIT, f"{defect.actual}.service", node)
+            else:
+                part = Resource(ResourceKind.FIREWALL, defect.facts["owner"], node)
+            yield Requirement(user, (part,), RequirementPurpose.REACH, defect=defect)
+
+
+def _find_obstacles(view: TimelineIndex, node: str) -> Iterator[NodeDefect | None]:
+    clients = last_web_clients(view, node)
+    # Behind a reverse proxy, the port of pveproxy is closed on purpose.
+    has_reverse_proxy = any(row["port"] == str(_HTTPS_PORT) for row, _ in newest_rows(view, node, "listening_ports"))
+    port = _HTTPS_PORT if has_reverse_proxy else WEB_PORT
+    yield _find_firewall_block(view, node, clients, port)
+    yield find_filter_block(view, node, port)
+    if clients is None:
+        return
+    if not has_reverse_proxy and (failed_proxy := _find_failed_reverse_proxy(view, node, clients)):
+        yield failed_proxy
+        return
+    if clients.is_local or not has_reverse_proxy:
+        yield _find_denial(view, node, clients) or _find_loopback_listener(view, node, clients)
+    if not clients.is_local:
+        yield _find_new_address(view, node, clients) or _find_new_lease(view, node, clients)
+        yield _find_narrow_subnet(view, node, clients)
+
+
+@remembered
+def host_firewall(view: TimelineIndex, node: str) -> HostFirewall | None:
+    """Return the firewall of a node if it is enabled."""
+    return firewall_of(view, node, subnet_of_name(view, node))
+
+
+def _find_firewall_block(view: TimelineIndex, node: str, clients: WebClients | None, port: int) -> NodeDefect | None:
+    """Return the line of a recently changed firewall that drops the last clients, or everybody if they are unknown."""
+    firewall = host_firewall(view, node)
+    if firewall is None:
+        return None
+    changed = max(filter(None, (last_change_of(view, node, path[1:]) for path in firewall.files)), default=None)
+    end = view.last_sign(node)
+    if changed is None or end is None or end.us - changed.us > _RECENT_US or _bypasses_firewall(clients, changed):
+        return None
+    sources = clients.network if clients else _EVERYBODY
+    block = firewall.find_block(sources, WEB_PORT)
+    if block is None or firewall.find_block(sources, port) is None:
+        return None
+    ports = describe_ports(port, has_ssh=firewall.find_block(sources, SSH_PORT) is block)
+    return NodeDefect(
+        DefectKind.RESTRICTED,
+        expected=str(clients.network) if clients else "",
+        actual=join_names(firewall.management_names) if block is firewall.switch else block.row["action"],
+        evidence=block.evidence + (clients.evidence if clients else ()),
+        problem="policy" if block is firewall.switch else "rule",
+        facts={"file": block.file, "number": block.row["line"], **ports},
+        since=changed,
+    )
+
+
+def _bypasses_firewall(clients: WebClients | None, changed: Instant) -> bool:
+    if clients is None:
+        return False
+    is_exempt = clients.is_local or covers([_TAILSCALE], clients.network)
+    return is_exempt or clients.last_request.us > changed.us + _OPEN_CONNECTION_US
+
+
+def _find_denial(view: TimelineIndex, node: str, clients: WebClients) -> NodeDefect | None:
+    """Return the access list that denies the last clients (pve-http-server, `check_host_access`)."""
+    dumps = view.snapshots_of(node, "pveproxy_defaults")
+    if not dumps:
+        return None
+    settings = dumps[-1].fields
+    is_allowed = _is_listed(settings.get("ALLOW_FROM", ""), clients.network)
+    is_denied = _is_listed(settings.get("DENY_FROM", ""), clients.network)
+    is_refused = settings.get("POLICY") == "deny" if is_allowed == is_denied else is_denied
+    if is_allowed is None or is_denied is None or not is_refused:
+        return None
+    return NodeDefect(
+        DefectKind.RESTRICTED,
+        expected=str(clients.network),
+        actual=settings.get("ALLOW_FROM", ""),
+        evidence=(*dumps[-1].evidence[:1], *clients.evidence),
+        problem="access_list",
+        facts={"file": PROXY_DEFAULTS},
+    )
+
+
+def _is_listed(entries: str, clients: Subnet) -> bool | None:
+    return covers(
+        [clients if entry == "all" else parse_network(entry) for entry in entries.split(",") if entry], clients
+    )
+
+
+def _find_failed_reverse_proxy(view: TimelineIndex, node: str, clients: WebClients) -> NodeDefect | None:
+    """Return a reverse proxy that has failed since the last request, which came from the node itself."""
+    for name in _REVERSE_PROXIES if clients.is_local else ():
+        unit = listed_service(view, node, name)
+        failures = view.events_with(node, "unit", f"{name}.service", "service.failed")
+        since = next((at for at, _ in failures if at.us >= clients.last_request.us), None)
+        if unit.active == "failed" and since is not None:
+            lines = (*unit.evidence, *clients.evidence)
+            return NodeDefect(DefectKind.FAILED, actual=name, evidence=lines, problem="front", since=since)
+    return None
+
+
+def _find_loopback_listener(view: TimelineIndex, node: str, clients: WebClients) -> NodeDefect | None:
+    """Return a pveproxy that accepts only local connections, although its users connect directly."""
+    listeners = [pair for pair in newest_rows(view, node, "listening_ports") if pair[0]["port"] == str(WEB_PORT)]
+    if len(listeners) != 1 or clients.is_local:
+        return None
+    # With PROXY_REAL_IP_HEADER, the requests through a tunnel are logged with the addresses of their clients.
+    started = listed_service(view, node, PROXY).since
+    edited = last_change_of(view, node, PROXY_DEFAULTS[1:])
+    if started and edited and edited.us <= started.us < clients.last_request.us:
+        return None
+    row, lines = listeners[0]
+    address = parse_ip(row["address"])
+    if address is None or not address.is_loopback or not row["process"].startswith("pveproxy"):
+        return None
+    return NodeDefect(
+        DefectKind.RESTRICTED,
+        expected=str(clients.network),
+        actual=str(address),
+        evidence=(*lines, *clients.evidence),
+        problem="listen",
+        facts={"file": PROXY_DEFAULTS},
+    )
+
+
+def _find_new_address(view: TimelineIndex, node: str, clients: WebClients) -> NodeDefect | None:
+    """Return an edit that took away the address in /etc/hosts, if nobody has used the web interface since."""
+    entry = check_hosts_entry(view, node)
+    edited = last_change_of(view, node, INTERFACES_FILE)
+    named = last_change_of(view, node, "etc/hosts")
+    if entry is None or entry.problem != "outdated" or edited is None or named is None:
+        return None
+    if named.us > edited.us or not is_unused_since_edit(view, node, edited):
+        return None
+    interface, _ = management_address(view, node)
+    stanza = network_of(view, node).stanzas[interface]
+    return NodeDefect(
+        DefectKind.MISMATCH,
+        actual=entry.expected,
+        evidence=distinct_lines(stanza.line_of("address"), *entry.evidence, *clients.evidence),
+        problem="new_address",
+        facts={**locate_option(stanza, "address"), "former": entry.actual},
+    )
+
+
+def _find_new_lease(view: TimelineIndex, node: str, clients: WebClients) -> NodeDefect | None:
+    """Return a lease that replaced the address in /etc/hosts, if nobody has used the web interface since."""
+    network = network_of(view, node)
+    uplink = uplink_of(network)
+    entry = next(iter(hosts_entries(view, node, node)), None)
+    if uplink is None or entry is None or parse_ip(entry["address"]) in network.live_ips:
+        return None
+    leases = list(view.dated_events(node, "net.dhcp_lease"))
+    was_leased = any(lease.fields["address"] == entry["address"] for _, lease in leases)
+    if not was_leased and not is_recent_edit(view, node, last_change_of(view, node, INTERFACES_FILE)):
+        return None
+    for at, lease in leases:
+        ip = parse_ip(lease.fields["address"])
+        if ip is None or network.live_ips.get(ip) != uplink.name:
+            continue
+        if at.us < clients.last_request.us:
+            return None
+        lines = distinct_lines(*lease.evidence[:1], entry.line, *clients.evidence)
+        facts = {**locate_option(uplink, ""), "former": entry["address"]}
+        return NodeDefect(
+            DefectKind.MISMATCH, actual=str(ip), evidence=lines, problem="new_lease", facts=facts, since=at
+        )
+    return None
+
+
+def _find_narrow_subnet(view: TimelineIndex, node: str, clients: WebClients) -> NodeDefect | None:
+    """Return a new prefix length that leaves out the gateway and the users on the same switch.
+
+    The replies then go through the router, which may or may not pass them on.
+    """
+    network = network_of(view, node)
+    uplink = uplink_of(network)
+    gateway = parse_ip(uplink.gateway) if uplink else None
+    subnet = subnet_of_name(view, node)
+    if uplink is None or gateway is None or subnet is None or gateway in subnet or "pointopoint" in uplink.options:
+        return None
+    is_one_network = gateway in clients.network and covers([clients.network], subnet)
+    if not is_one_network or not is_unused_since_edit(view, node, last_change_of(view, node, INTERFACES_FILE)):
+        return None
+    lines = distinct_lines(uplink.line_of("address"), *clients.evidence)
+    facts = locate_option(uplink, "address")
+    prefix = f"/{subnet.prefixlen}"
+    return NodeDefect(DefectKind.MISMATCH, str(clients.network), prefix, evidence=lines, problem="prefix", facts=facts)

@@ -1,0 +1,80 @@
+"""Finds IP and MAC addresses that a running guest shares with another, or with a node, in one network."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Evidence
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.collected.interfaces import network_of, parse_ip
+from pveforensics.setup.dependencies.node_defects import listed_status
+from pveforensics.setup.parts import Guest
+from pveforensics.setup.references import parse_properties
+
+_NIC_OPTION = LazyPattern(r"net\d+")
+_MAC = LazyPattern(r"(?i)\b(?:[0-9a-f]{2}:){5}[0-9a-f]{2}(?=,|$)")
+
+
+class _Segment(NamedTuple):
+    """A broadcast domain. `node` is set unless the bridge is known to have a port that joins it to other nodes."""
+
+    bridge: str
+    vlan: str
+    node: str
+
+
+class AddressUse(NamedTuple):
+    """An address of a guest in its option `key`, or of a node on its interface `key`. `family` is IP or MAC."""
+
+    address: str
+    family: str
+    segment: _Segment
+    node: str
+    guest: str
+    key: str
+    line: Evidence | None
+
+
+def find_conflicts(view: TimelineIndex) -> list[Sequence[AddressUse]]:
+    """Return the uses of each address that has several users. Stopped guests and separate VLANs do not count."""
+    guests = configuration_of_view(view).guests.values()
+    uses = [use for node in view.nodes for use in _addresses_of_node(view, node)]
+    for guest in guests:
+        if listed_status(view, guest) == "running":
+            uses += _addresses_of_guest(view, guest)
+    groups = group_by_key(((use.address, use.segment), use) for use in uses).values()
+    by_user = ({use.guest or use.node: use for use in group} for group in groups)
+    # Nodes can share an address on purpose, as an anycast gateway.
+    return [list(users.values()) for users in by_user if len(users) > 1 and any(use.guest for use in users.values())]
+
+
+def _segment(view: TimelineIndex, node: str, bridge: str, vlan: str) -> _Segment:
+    return _Segment(bridge, vlan, "" if network_of(view, node).configured_ports(bridge) else node)
+
+
+def _addresses_of_node(view: TimelineIndex, node: str) -> Iterator[AddressUse]:
+    network = network_of(view, node)
+    for ip, interface in network.live_ips.items():
+        stanza = network.stanzas.get(interface)
+        if stanza is not None and stanza.has_address(ip):
+            bridge, _, vlan = interface.partition(".")
+            segment = _segment(view, node, bridge, vlan)
+            yield AddressUse(str(ip), "IP", segment, node, "", interface, stanza.line_of("address"))
+
+
+def _addresses_of_guest(view: TimelineIndex, guest: Guest) -> Iterator[AddressUse]:
+    """Yield the addresses of a guest's connected NICs. Those of a VM are known only if cloud-init sets them."""
+    has_cloud_init = any(disk.kind == "cloudinit" for disk in guest.disks)
+    for key in filter(_NIC_OPTION.fullmatch, guest.options):
+        nic = parse_properties(guest.options[key])
+        if not nic.get("bridge") or nic.get("link_down") == "1":
+            continue
+        segment = _segment(view, guest.node, nic["bridge"], nic.get("tag", ""))
+        ip_key = key.replace("net", "ipconfig") if has_cloud_init else key
+        settings = parse_properties(guest.options.get(ip_key, ""))
+        for ip in filter(None, (parse_ip(settings.get(name, "").partition("/")[0]) for name in ("ip", "ip6"))):
+            yield AddressUse(str(ip), "IP", segment, guest.node, guest.sid, ip_key, guest.lines.get(ip_key))
+        if mac := _MAC.search(guest.options[key]):
+            yield AddressUse(mac[0].upper(), "MAC", segment, guest.node, guest.sid, key, guest.lines.get(key))

@@ -1,0 +1,1 @@
+"""The versions of each configuration file, and how they differ."""

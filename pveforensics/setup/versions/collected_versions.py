@@ -1,0 +1,176 @@
+"""The versions of the configuration that a node has anyway: its files, their copies, snapshots and logged requests."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.setting_values import is_listed_key
+from pveforensics.history.changes import running_state
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import whole_number
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Evidence, Snapshot
+from pveforensics.model.changes import ValueSource
+from pveforensics.setup.collected.build import copies_of_view
+from pveforensics.setup.versions.differences import FileVersion
+from pveforensics.setup.versions.file_times import modification_times
+from pveforensics.setup.versions.settings import (
+    COROSYNC_CONF,
+    FILE_KINDS,
+    SHARED_FILES,
+    UNSET,
+    FileId,
+    SettingLine,
+    Settings,
+    file_of_guest,
+    gather_settings,
+    guest_lines,
+    guest_of,
+    identify_file,
+    read_settings,
+)
+from pveforensics.timebase import SECOND, Instant
+
+VersionOfFile = tuple[FileId, FileVersion]
+
+_OPTION = LazyPattern(r"(?:^| )-([a-z][\w-]*) ")
+_KEY = LazyPattern(r"[a-z][\w-]*")
+
+
+@remembered
+def current_versions(view: TimelineIndex) -> Mapping[FileId, FileVersion]:
+    """Return each file with the content that the next start or boot will use."""
+    versions = {file: _current_version(view, dumps[0]) for file, dumps in _copies_by_file(view).items()}
+    for dump in _other_versions(view, is_pending=True):
+        if active := versions.get(identify_file(dump)):
+            pending = _version_of(view, dump, ValueSource.FILE)
+            in_effect = {**dict.fromkeys(pending.settings, UNSET), **active.settings}
+            versions[identify_file(dump)] = replace(pending, in_effect=in_effect)
+    if copies := _corosync_copies(view):
+        versions[FileId(COROSYNC_CONF)] = replace(copies[-1], source=ValueSource.FILE)
+    return dict(_absent_files(view)) | versions | dict(running_state.list_state(view))
+
+
+def earlier_versions(view: TimelineIndex) -> Iterator[VersionOfFile]:
+    """Yield what the files are shown to have contained before."""
+    for file, (best, *others) in _copies_by_file(view).items():
+        if best.kind == "guest_config":
+            yield from ((file, version) for version in _parent_snapshot(view, best))
+        saved = _modified(view, best)
+        by_time = {_modified(view, dump): dump for dump in others}
+        for modified, dump in by_time.items():
+            if saved and modified and modified.us < saved.us and dump.rows != best.rows:
+                yield file, _version_of(view, dump, ValueSource.OTHER_NODE)
+    for dump in _other_versions(view, is_pending=False):
+        yield identify_file(dump), _version_of(view, dump, ValueSource.PACKAGE_BACKUP)
+    for version in _corosync_copies(view)[:-1]:
+        yield FileId(COROSYNC_CONF), version
+    yield from _logged_requests(view)
+
+
+@remembered
+def _copies_by_file(view: TimelineIndex) -> Mapping[FileId, Sequence[Snapshot]]:
+    """Return the complete copies of each file, the most current first."""
+    dumps = (dump for kind in FILE_KINDS for dump in copies_of_view(view).uncut(kind) if dump.evidence)
+    return dict(group_by_key((identify_file(dump), dump) for dump in dumps))
+
+
+def _absent_files(view: TimelineIndex) -> Iterator[VersionOfFile]:
+    """Yield an empty version of each shared file that the collector did not find in a working /etc/pve."""
+    for manifest in view.uncut_dumps("collect_manifest"):
+        listed = {f"/{row['what']}" for row in manifest.rows}
+        is_complete = "/etc/pve/.members" in listed and "/etc/pve" not in listed and manifest.fields["ended"]
+        if is_complete and manifest.node not in view.outdated_nodes:
+            empty = FileVersion(ValueSource.FILE, {}, None)
+            yield from ((FileId(path), empty) for path in SHARED_FILES if path not in listed)
+            return
+
+
+def _other_versions(view: TimelineIndex, *, is_pending: bool) -> Iterator[Snapshot]:
+    for dump in view.uncut_dumps("other_version"):
+        if dump.fields["of_kind"] in FILE_KINDS and bool(dump.fields["is_pending"]) == is_pending:
+            yield replace(dump, kind=dump.fields["of_kind"])
+
+
+def _modified(view: TimelineIndex, dump: Snapshot) -> Instant | None:
+    return modification_times(view).get(dump.evidence[0].path)
+
+
+def _version_of(view: TimelineIndex, dump: Snapshot, source: ValueSource) -> FileVersion:
+    return FileVersion(source, read_settings(dump), _modified(view, dump), _modified(view, dump))
+
+
+def _current_version(view: TimelineIndex, dump: Snapshot) -> FileVersion:
+    version = _version_of(view, dump, ValueSource.FILE)
+    if dump.kind == "interfaces":
+        return replace(version, in_effect=running_state.find_live_network(view, dump.node, version))
+    if dump.kind != "guest_config":
+        return version
+    pending = _with_deletions(list(guest_lines(dump, "PENDING")))
+    in_effect = {key: version.settings.get(key, UNSET) for key in pending}
+    in_effect |= running_state.find_live_bridges(view, dump.node, guest_of(dump), version.settings)
+    return replace(version, settings={**version.settings, **pending}, in_effect=in_effect)
+
+
+def _with_deletions(lines: Sequence[SettingLine]) -> Settings:
+    """Return the settings of a request or a pending section. The keys that `delete` lists get an empty value."""
+    deletions = (
+        (subject, deleted, "", line)
+        for subject, key, value, line in lines
+        if key == "delete"
+        for deleted in _KEY.findall(value)
+    )
+    return gather_settings(deletions) | gather_settings(lines)
+
+
+def _parent_snapshot(view: TimelineIndex, dump: Snapshot) -> Iterator[FileVersion]:
+    """Yield the snapshot from which the current state descends. After a rollback, the newer ones are no ancestors."""
+    values = {(row["section"], row["key"]): row["value"] for row in dump.rows}
+    parent = values.get(("", "parent"), "")
+    taken = row_time(view, dump.node, values.get((parent, "snaptime"), "")) if parent else None
+    if taken:
+        yield FileVersion(ValueSource.SNAPSHOT, gather_settings(guest_lines(dump, parent)), taken, taken)
+
+
+def _logged_requests(view: TimelineIndex) -> Iterator[VersionOfFile]:
+    """Yield each `update VM` line once, although the cluster log of every node repeats it."""
+    seen = set()
+    for at, event in view.events_of_all("guest.updated"):
+        guest = f"{event.fields['type'].lower()}:{event.fields['vmid']}"
+        identity = (at.us // SECOND, guest, event.fields["options"])
+        if identity not in seen and event.evidence:
+            seen.add(identity)
+            settings = _with_deletions(list(_parse_options(guest, event.fields["options"], event.evidence[0])))
+            yield file_of_guest(guest), FileVersion(ValueSource.LOG, settings, at, at, event.fields["user"], event.node)
+
+
+def _parse_options(guest: str, options: str, line: Evidence) -> Iterator[SettingLine]:
+    """Yield the options of a request. They are sorted and unquoted, so nothing after the arguments of QEMU is certain."""
+    parts = _OPTION.split(options)[1:]
+    previous = ""
+    for key, value in zip(parts[::2], parts[1::2], strict=True):
+        if key > previous and is_listed_key(key):
+            yield f"guest:{guest}", key, value, line
+            previous = key
+        if key == "args":
+            return
+
+
+@remembered
+def _corosync_copies(view: TimelineIndex) -> Sequence[FileVersion]:
+    """Return one copy for each version of corosync.conf, the oldest first. A node that was cut off has an old one."""
+    settings = (setting for setting in view.timeline.settings if setting.evidence and "is_cut" not in setting.fields)
+    by_path = group_by_key((setting.evidence[0].path, setting) for setting in settings)
+    by_number = {}
+    for path in sorted(path for path in by_path if path.endswith("/corosync.conf")):
+        keyed = {setting.subject.partition("/")[2]: setting for setting in by_path[path]}
+        if number := keyed.pop("totem.config_version", None):
+            by_number[whole_number(number.state)] = (modification_times(view).get(path), keyed)
+    versions = []
+    for _, (modified, keyed) in sorted(by_number.items()):
+        lines = ((f"file:{COROSYNC_CONF}", key, setting.state, setting.evidence[0]) for key, setting in keyed.items())
+        versions.append(FileVersion(ValueSource.OTHER_NODE, gather_settings(lines), modified, modified))
+    return versions
