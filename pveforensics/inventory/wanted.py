@@ -24,6 +24,7 @@ _QUERY_PARTS = (
     "common",
     "backups",
     "paths",
+    "traces",
     "runs",
     "containers",
     "host",

@@ -19,6 +19,7 @@ class ValueSource(StrEnum):
     RUNNING_STATE = "running_state"
     OTHER_NODE = "other_node"
     PACKAGE_BACKUP = "package_backup"
+    IFUPDOWN_COPY = "ifupdown_copy"
     PREVIOUS_BOOT = "previous_boot"
 
 

@@ -32,6 +32,7 @@ _SOURCES = {
     ValueSource.RUNNING_STATE: "the running state",
     ValueSource.OTHER_NODE: "an older copy of the file in the cluster",
     ValueSource.PACKAGE_BACKUP: "the copy that the package upgrade left",
+    ValueSource.IFUPDOWN_COPY: "the copy that ifupdown2 saved",
 }
 
 _Dated = tuple[Instant, Change]

@@ -46,6 +46,13 @@ def test_a_running_container_shows_its_freezer_and_its_gateway(root):
     assert " ".join(query(root, "container_states")) == expected
 
 
+def test_an_image_below_an_automount_point_is_not_looked_up(root):
+    assert "vmid=200" in query(root, "container_disks")
+    (root / "proc/self").mkdir()
+    (root / "proc/self/mounts").write_text("systemd-1 /vz autofs rw 0 0\n")
+    assert query(root, "container_disks") == []
+
+
 @pytest.mark.skipif(not shutil.which("debugfs"), reason="e2fsprogs is not installed")
 @pytest.mark.parametrize(
     ("edit", "expected"),

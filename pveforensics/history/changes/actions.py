@@ -177,7 +177,7 @@ def _ha_commands(view: TimelineIndex, node: str) -> Iterator[Change]:
 def _zfs_commands(view: TimelineIndex, node: str) -> Iterator[Change]:
     """Yield the commands in `zpool history`. An earlier command shows the old value of a property."""
     for dump in view.snapshots_of(node, "zpool_history")[-1:]:
-        changes = [_zfs_command(view, dump, row) for row in dump.rows if row["arguments"].strip()]
+        changes = [_zfs_command(view, dump, row) for row in dump.rows if changes_zfs_setup(row)]
         last_of_key: dict[tuple[str, str], int] = {}
         for position, change in enumerate(changes):
             earlier = last_of_key.get((change.subject, change.key))
@@ -186,6 +186,12 @@ def _zfs_commands(view: TimelineIndex, node: str) -> Iterator[Change]:
                 changes[earlier] = replace(changes[earlier], reverted_at=change.at)
             last_of_key[change.subject, change.key] = position
         yield from changes
+
+
+def changes_zfs_setup(row: Mapping[str, str]) -> bool:
+    """Return whether a command changed a pool or dataset, unlike a snapshot or the import at each boot."""
+    is_operation = "@" in row["arguments"] or row["action"] in ("zpool import", "zpool clear")
+    return bool(row["arguments"].strip()) and not is_operation
 
 
 def _zfs_command(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> Change:

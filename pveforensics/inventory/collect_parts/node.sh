@@ -231,13 +231,15 @@ for_files() { xargs -r -d '\n' "$@"; }
 # The following filters edit the files that their input names.
 
 # Leave out whole settings that the analysis does not need and that can hold a secret of no known form: those named like one,
-# comments, and the arguments of QEMU and of hook commands other than the network tools.
+# comments, and the arguments of QEMU and of hook commands other than the network tools. Those lose the keys of tunnels.
 mask_settings() {
     for_files sed -i -E \
         -e 's/^([[:space:]]*[A-Za-z0-9_.-]*(pass|secret|token|credential|chap|sshkeys|psk|keyring|lxc\.environment)[A-Za-z0-9_.-]*[[:space:]:=]+).*/\1(masked)/I' \
         -e 's/^([[:space:]]*(env|args|[A-Za-z0-9_.-]*key)[[:space:]:=]+).*/\1(masked)/I' \
         -e 's/^([[:space:]]*(comment|notes-template)[[:space:]:=]+).*/\1(notes left out)/I' \
         -e 's/#.*(pass|secret|token|credential|key).*/#(notes left out)/I' \
+        -e 's/(\bip[[:space:]]+(-[^[:space:]]+[[:space:]]+)*(x|xf|xfr|xfrm|macsec|sr|l2tp)[[:space:]]+).*/\1(masked)/' \
+        -e '/^[[:space:]]*(pre-|post-)?(up|down)[[:space:]]/s/(\b([io]?key|psk|sopass)[[:space:]=]+).*/\1(masked)/' \
         -e '/^[[:space:]]*[a-z-]+[[:space:]]+([a-z/]*\/)?(ip|ip6?tables|ebtables|nft|bridge|brctl|ethtool|ifconfig|route|sysctl|tc|sleep|echo|ovs-vsctl)[[:space:]]/b' \
         -e 's/^([[:space:]]*((pre-|post-)?(up|down)|(hook)?script|lxc\.hook\.[a-z-]+|lxc\.init\.cmd|entrypoint)[[:space:]:=]+[^[:space:]:=]+[[:space:]]+)[^[:space:]].*/\1(masked)/'
 }
@@ -255,6 +257,11 @@ mask_frr() {
 
 # Remove the notes from a guest or datacenter configuration, which needs mask_settings too.
 mask_notes() { for_files sed -i -E -e 's/^#.*/#(notes left out)/' -e 's/^(description[[:space:]]*:[[:space:]]*).*/\1(notes left out)/'; }
+
+# Remove free text from the requests in the cluster log. Values are not quoted there, so the rest of the message is left out.
+mask_cluster_log() {
+    for_files sed -i -E '/"msg": *"update (VM|CT) /s/( --?(args|description|smbios1|sshkeys) )([^"\\]|\\.)*/\1(notes left out)/'
+}
 
 # keep DIRECTORY: Set the small text files of a temporary directory aside for masking, and remove it.
 # They are copied, because a hung command could otherwise write to them after they were searched for secrets.
@@ -282,6 +289,7 @@ remove_nul_bytes() {
 apply_filters() {
     while IFS= read -r path; do
         case $path in
+        commands/cluster-log.txt | etc/pve/.clusterlog) filters=mask_cluster_log ;;
         commands/*) filters='' ;;
         *corosync.conf*) filters=mask_corosync ;;
         etc/frr/*) filters=mask_frr ;;
@@ -290,7 +298,7 @@ apply_filters() {
         esac
         for filter in $filters; do printf '%s\n' "$path" >>"$work/$filter.list" || return; done
     done <"$work/gathered.list"
-    for filter in mask_corosync mask_frr mask_notes mask_settings; do
+    for filter in mask_cluster_log mask_corosync mask_frr mask_notes mask_settings; do
         [ ! -f "$work/$filter.list" ] || "$filter" <"$work/$filter.list" || return
     done
 }
@@ -569,7 +577,19 @@ logs() {
 
 # --- the node ------------------------------------------------------------------------------------
 
+# ifupdown2 copies the network configuration at each run. Take the last copy of each version that has since been replaced.
+earlier_network_files() {
+    [ -d var/log/ifupdown2 ] || return 0
+    bounded 5 "$work/found" /dev/null find etc/network var/log/ifupdown2 -xdev -type f -size -1024k \
+        -regex '[A-Za-z0-9/_.:-]*/interfaces\(\.d/[A-Za-z0-9_.-]*\)?' -printf '%p %Ts/%s/%f\n'
+    [ "$code" = 0 ] || note failed var/log/ifupdown2 "the copies could not be listed (exit status $code)"
+    sort -t _ -k 1,1 -k 4,4nr "$work/found" | awk '!seen[$2]++ && /^var/ { print $1 }' >"$work/earlier"
+    # shellcheck disable=SC2046  # the names have no spaces or wildcards
+    [ ! -s "$work/earlier" ] || take $(cat "$work/earlier")
+}
+
 files() {
+    earlier_network_files
     take etc/hostname etc/hosts etc/timezone etc/localtime etc/os-release etc/debian_version etc/fstab etc/resolv.conf \
         etc/corosync/corosync.conf etc/network/interfaces etc/network/interfaces.d/* etc/default/pve-ha-manager etc/modprobe.d/*.conf \
         etc/systemd/journald.conf etc/systemd/journald.conf.d/*.conf etc/systemd/timesyncd.conf etc/chrony/chrony.conf \
@@ -725,7 +745,7 @@ bmc_commands() {
 commands() {
     run processes 10 ps -eo pid,ppid,stat,etimes,wchan:32,comm # This runs before any of our own commands can hang.
     write_queries
-    together cluster_commands system_commands guest_and_storage_commands software_queries
+    together cluster_commands system_commands guest_and_storage_commands software_queries trace_queries
     # These run alone, so that they show no lock of our own commands, and whether /etc/pve still responds.
     run_pve cluster-locks 10 ls -l --time-style=full-iso etc/pve/priv/lock
     # Do not use lslocks, because it accesses the open files of each lock holder, which can be on a hung storage.

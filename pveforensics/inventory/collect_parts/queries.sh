@@ -1,6 +1,6 @@
 # --- queries -------------------------------------------------------------------------------------
 
-# Proxmox VE is written in Perl, so every node has it. The queries load none of its modules, and so work after a broken upgrade.
+# Proxmox VE is written in Perl, so every node has it. Only the cluster log needs one of its modules, so the rest survives a broken upgrade.
 write_queries() {
     cat >"$work/queries.pl" <<'END_OF_QUERIES'
 @QUERIES@
@@ -17,7 +17,7 @@ query() {
     kind=$2
     while [ "${kind#*-}" != "$kind" ]; do kind=${kind%%-*}_${kind#*-}; done
     title="query $kind"
-    "$1" "$2" "$3" perl "$work/queries.pl" "$kind" "$gathered"
+    "$1" "$2" "$3" perl "$work/queries.pl" "$kind" "$gathered" "$since"
     title=''
 }
 
@@ -50,6 +50,17 @@ software_queries() {
     query run file-times 10
     query run corosync-files 10
     query run last-backups 15
+}
+
+trace_queries() {
+    query run changed-files 10
+    [ ! -d var/log/pveproxy ] || query run web-changes 10
+    [ ! -d var/log/ifupdown2 ] || query run network-runs 10
+    [ ! -d etc/lvm/archive ] || query run lvm-commands 10
+    [ ! -d "$gathered/etc/pve/sdn" ] || query run_pve sdn-running 10
+    query run_pve notification-targets 10
+    # With fewer than 50 entries, the file already has the whole log.
+    if [ "$(grep -cs '"msg"' "$gathered/etc/pve/.clusterlog")" = 50 ]; then query run_pve cluster-log 10; fi
 }
 
 network_queries() {

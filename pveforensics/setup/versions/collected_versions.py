@@ -65,7 +65,7 @@ def earlier_versions(view: TimelineIndex) -> Iterator[VersionOfFile]:
             if saved and modified and modified.us < saved.us and dump.rows != best.rows:
                 yield file, _version_of(view, dump, ValueSource.OTHER_NODE)
     for dump in _other_versions(view, is_pending=False):
-        yield identify_file(dump), _version_of(view, dump, ValueSource.PACKAGE_BACKUP)
+        yield identify_file(dump), _saved_copy(view, dump)
     for version in _corosync_copies(view)[:-1]:
         yield FileId(COROSYNC_CONF), version
     yield from _logged_requests(view)
@@ -101,6 +101,13 @@ def _modified(view: TimelineIndex, dump: Snapshot) -> Instant | None:
 
 def _version_of(view: TimelineIndex, dump: Snapshot, source: ValueSource) -> FileVersion:
     return FileVersion(source, read_settings(dump), _modified(view, dump), _modified(view, dump))
+
+
+def _saved_copy(view: TimelineIndex, dump: Snapshot) -> FileVersion:
+    """Return the copy that a package upgrade left, or that ifupdown2 made while the file still had this content."""
+    if copied := row_time(view, dump.node, dump.fields["copied"]):
+        return replace(_version_of(view, dump, ValueSource.IFUPDOWN_COPY), until=copied)
+    return _version_of(view, dump, ValueSource.PACKAGE_BACKUP)
 
 
 def _current_version(view: TimelineIndex, dump: Snapshot) -> FileVersion:

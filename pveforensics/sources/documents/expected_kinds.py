@@ -7,6 +7,7 @@ _BY_COMMAND = {
     "pvesh get /cluster/resources --type storage": ("json_state", "storage_usage"),
     "pvesr list": ("pvesr_list",),
     "qm list": ("qm_list",),
+    "query cluster_log": ("clusterlog",),
     "zfs list": ("zfs_list",),
 }
 _JOB_LOG = re.compile(r"var/log/(?:vzdump/(?:qemu|lxc)-\d+\.log|pve/replicate/\d+-\d+)$")

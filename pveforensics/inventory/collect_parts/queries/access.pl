@@ -97,7 +97,7 @@ sub for_each_web_request {
     }
 }
 
-# Only the networks are printed. Addresses, names and URLs stay on the node without --access-logs.
+# Only the networks are printed. Addresses stay on the node without --access-logs.
 sub query_web_clients {
     my (%requests, %newest);
     for_each_web_request(sub {

@@ -1,6 +1,8 @@
 # --- traces of changes ---
 
-my $MOST_POOL_COMMANDS = 500;
+# Each kind of command has its own limit, so that the snapshots of jobs displace nothing else.
+my %MOST_POOL_COMMANDS = (setting => 500, snapshot => 200, job => 100);
+my $SNAPSHOT_OF_JOB = qr/\@(?:__\w+_|vzdump\b|rep_|autosnap_|syncoid_|zfs-auto-snap|zrepl_)/;
 my $ZFS_PROPERTY = qr/mountpoint|canmount|readonly|(?:ref)?quota|(?:ref)?reservation|volsize|volmode|acltype|sync|cachefile/;
 
 # The content of these files stays on the node.
@@ -21,19 +23,26 @@ sub query_boot_kernels {
     }
 }
 
-# Snapshots change with each replication, and other properties than the listed ones can hold secrets.
+# Return the arguments of a command that may leave the node. Other properties than the listed ones can hold secrets.
+sub shown_pool_arguments {
+    my ($action, $arguments) = @_;
+    return $arguments =~ /^($ZFS_PROPERTY=\S+) (?:.* )?(\S+)$/ if $action =~ / set$/;
+    return $arguments =~ /(?:^| )(\w[^\s=]*)$/ if $action =~ /^(?:zfs snap(?:shot)?|zpool import)$/;
+    return if $action !~ /^zfs (?:inherit|rename|destroy|rollback)$|^zpool (?:add|attach|detach|replace|remove|offline|online|export|upgrade|clear)$/;
+    return grep { !/^-/ } split ' ', $arguments;
+}
+
 sub query_zpool_history {
     local $ENV{TZ} = 'UTC';
+    my %rows_left = %MOST_POOL_COMMANDS;
     my @rows;
-    for my $line (grep { !/@/ } command(qw(zpool history -l))) {
+    for my $line (sort { substr($b, 0, 19) cmp substr($a, 0, 19) } reverse command(qw(zpool history -l))) {
+        my $kind = $line !~ /@/ ? 'setting' : $line =~ $SNAPSHOT_OF_JOB && $line !~ / zfs rollback / ? 'job' : 'snapshot';
+        next if !$rows_left{$kind};
         my ($day, $time, $action, $arguments, $user) = $line =~ /^([\d-]+)\.([\d:]+) (\w+ \w+) (.*?) \[user \d+ (?:\((\S+)\))?/ or next;
-        next if $action !~ /^zfs (?:set|inherit|rename|destroy)$|^zpool (?:set|add|attach|detach|replace|remove|offline|online|export|upgrade)$/;
-        my @words = grep { !/^-/ } split ' ', $arguments;
-        if ($action =~ / set$/) {
-            @words = $arguments =~ /^($ZFS_PROPERTY=\S+) (?:.* )?(\S+)$/ or next;
-        }
-        push @rows, [at => "$day $time UTC", action => $action, arguments => "@words", user => $user];
+        my @words = shown_pool_arguments($action, $arguments) or next;
+        $rows_left{$kind}--;
+        unshift @rows, [at => "$day $time UTC", action => $action, arguments => "@words", user => $user, of_job => $kind eq 'job' && 'yes'];
     }
-    @rows = sort { $b->[1] cmp $a->[1] } reverse @rows;
-    row(@$_) for reverse splice(@rows, 0, $MOST_POOL_COMMANDS);
+    row(@$_) for @rows;
 }

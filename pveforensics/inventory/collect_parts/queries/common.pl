@@ -1,9 +1,10 @@
 # These queries print only the facts that the analysis needs, because their sources can hold secrets.
-# Usage: perl queries.pl NAME COPIES, in the root directory. COPIES holds the copy of etc/pve, which cannot hang.
+# Usage: perl queries.pl NAME COPIES [SINCE], in the root directory. COPIES holds the copy of etc/pve, which cannot hang.
 use strict;
 use warnings;
 
-my ($query_name, $copies) = @ARGV;
+my ($query_name, $copies, $since) = @ARGV;
+$since //= 0;
 
 # Print one row as NAME=VALUE pairs that tabs separate. Empty values are left out.
 sub row {

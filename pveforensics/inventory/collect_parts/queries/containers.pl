@@ -129,12 +129,13 @@ sub state_of_image {
 # Print the state of the volumes of each container whose last start failed. Its pre-start hook does not log why.
 sub query_container_disks {
     my %inits = container_inits();
+    my %mounts = mount_types();
     my @failed = grep { $_->{type} eq 'ct' && !exists $inits{ $_->{vmid} } && -s "run/pve/ct-$_->{vmid}.stderr" } guests();
     for my $guest (splice @failed, 0, $MOST_FAILED_CONTAINERS) {
         my ($ostype) = map { /^ostype:\s*(\w+)/ } @{ $guest->{lines} };
         for my $line (@{ $guest->{lines} }) {
             my ($key, $volume) = $line =~ /^(rootfs|mp\d+):\s*(?:volume=)?([\w.-]+:[^,]+)/ or next;
-            my ($path) = grep { $_ && -e ".$_" } location_of_volume($volume) or next;
+            my ($path) = grep { $_ && is_present($_, \%mounts) } location_of_volume($volume) or next;
             my $state = -d ".$path" ? 'directory' : state_of_image(".$path");
             my @root = $key eq 'rootfs' && $state =~ /^(?:directory|clean|errors)$/ ? describe_root(".$path", $ostype) : ();
             row(vmid => $guest->{vmid}, option => $key, path => $path, state => $state, @root);

@@ -118,3 +118,20 @@ sub query_link_returns {
         row(iface => $nic, count => $count - 1) if $count > 1;
     }
 }
+
+# Guests use the configuration that was last applied, not the files beside it. Its controllers and fabrics can hold secrets.
+sub query_sdn_running {
+    -d 'etc/pve/local' or die "/etc/pve/local does not exist\n";
+    my $path = 'etc/pve/sdn/.running-config';
+    my $text = join("\n", lines_of($path)) or return;
+    require JSON::PP;
+    my $applied = eval { JSON::PP::decode_json($text) } or die "/$path is damaged\n";
+    for my $section ('zone', 'vnet') {
+        my $entries = $applied->{"${section}s"}{ids} // {};
+        for my $name (sort keys %$entries) {
+            my %entry = %{ $entries->{$name} };
+            $entry{nodes} = join ',', sort keys %{ $entry{nodes} } if ref $entry{nodes};
+            row(section => $section, name => $name, %entry{qw(type zone bridge tag mtu vlanaware nodes)}, modified => modified($path));
+        }
+    }
+}

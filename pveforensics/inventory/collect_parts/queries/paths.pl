@@ -72,11 +72,11 @@ sub siblings {
 }
 
 sub describe_file {
-    my (undef, undef, $mode, undef, $uid, $gid, $device, $size, undef, $time) = lstat $_[0] or return (state => 'unchecked');
+    my (undef, undef, $mode, undef, $uid, $gid, $device, $size, undef, $time, $changed) = lstat $_[0] or return (state => 'unchecked');
     my $type = -d _ ? 'directory' : -f _ ? 'file' : -b _ ? 'block' : -c _ ? 'char' : 'other';
     my $numbers = $device ? sprintf('%d:%d', $device >> 8 & 0xfff, $device & 0xff | $device >> 12 & 0xfff00) : '';
     my @owner = (mode => sprintf('%04o', $mode & 07777), uid => $uid, gid => $gid);
-    return (state => 'present', type => $type, @owner, size => $size, device => $numbers, modified => $time);
+    return (state => 'present', type => $type, @owner, size => $size, device => $numbers, modified => $time, changed => $changed);
 }
 
 # A systemd unit with PrivateTmp, such as the nightly check, does not see the temporary directories of the node.
@@ -109,6 +109,11 @@ sub follow_path {
         }
     }
     return ($reached, describe_file(".$reached"), resolved => $links ? $reached : '');
+}
+
+sub is_present {
+    my (undef, %facts) = follow_path(@_);
+    return $facts{state} eq 'present';
 }
 
 # Start a process that prints a row for each reference, and return its ID and its output.
