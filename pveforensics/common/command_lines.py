@@ -29,7 +29,10 @@ _ARGUMENTS = {
     for program in programs.split()
 }
 _HOOK_ARGUMENTS = _ARGUMENTS.pop("*")
-KNOWN_PROGRAMS = frozenset(_ARGUMENTS)
+_FILE_PROGRAMS = frozenset(_TABLE["file_programs"].split())
+KNOWN_PROGRAMS = _FILE_PROGRAMS.union(_ARGUMENTS)
+_SYSTEM_FILE = _argument_pattern("{system_file}")
+_STORAGE_DIRECTORY = LazyPattern(r"/mnt/pve/[\w.-]+/")
 _COMPOSED = LazyPattern(_TABLE["composed"])
 
 
@@ -56,7 +59,8 @@ def _shown_parts(command: str, *, is_first: bool) -> Iterator[str]:
     if program is None:
         yield WITHHELD
         return
-    known_arguments = _ARGUMENTS.get(program[0].rpartition("/")[2])
+    name = program[0].rpartition("/")[2]
+    known_arguments = _ARGUMENTS.get(name)
     # An operator can be part of an argument, so a word is certain to be a program only at the start of the line.
     is_certain = is_first and (not assignments or program[0].startswith(_PROGRAM_DIRECTORIES))
     if known_arguments is None and not is_certain:
@@ -67,5 +71,16 @@ def _shown_parts(command: str, *, is_first: bool) -> Iterator[str]:
     arguments = (known_arguments or _HOOK_ARGUMENTS).match(command, program.end())
     end = (arguments or program).end()
     yield command[program.start() : end]
-    if rest := command[end:].strip():
+    yield from _shown_rest(name, command[end:].strip())
+
+
+def _shown_rest(program: str, rest: str) -> Iterator[str]:
+    """Yield a mark for the arguments that are not known, and the system file or storage that the last one names."""
+    others, _, last = rest.rpartition(" ")
+    directory = _STORAGE_DIRECTORY.match(last)
+    if program in _FILE_PROGRAMS and (directory or _SYSTEM_FILE.match(last)):
+        if others:
+            yield WITHHELD
+        yield directory[0] + WITHHELD if directory else last
+    elif rest:
         yield rest if rest in (MASK, "…") else WITHHELD

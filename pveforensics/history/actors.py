@@ -4,9 +4,7 @@ import re
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Evidence
-
-HA = "HA"
-SCHEDULER = "a scheduled job"
+from pveforensics.model.actions import HA, SCHEDULER
 
 _USER_OF_TASK = re.compile(r"UPID:[\w.-]+:(?:[0-9A-Fa-f]{8,9}:){3}[^:\s]+:[^:\s]*:(?P<user>[^:\s]+@[^:\s]+):")
 _USER_OF_REQUEST = re.compile(r"\]: <(?P<user>[^>\s]+@[^>\s]+)> ")

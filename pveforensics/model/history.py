@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from msgspec import Struct, field
 
 from pveforensics.metrics.store import MetricStore
+from pveforensics.model.actions import Action, Login, Notification
 from pveforensics.model.backups import GuestBackup
 from pveforensics.model.basics import (
     NO_FIELDS,
@@ -357,6 +358,10 @@ class History(Struct, frozen=True):
     notes: tuple[str, ...] = ()
     placement: tuple[Placement, ...] = ()
     changes: tuple[Change, ...] = ()
+    actions: tuple[Action, ...] = ()
+    """What was done, in order of time. A restored or redacted case has neither actions nor logins."""
+    logins: tuple[Login, ...] = ()
+    notifications: tuple[Notification, ...] = ()
     backups: tuple[GoodBackup, ...] = ()
     guest_names: Mapping[str, str] = NO_FIELDS
     last_output: Instant | None = None

@@ -23,6 +23,9 @@ from pveforensics.checks.checked_scope import find_scope
 from pveforensics.checks.diagnosis import backup_freezes, disconnected_guests, ended_pauses, storages_and_jobs
 from pveforensics.checks.diagnosis import guests as guest_diagnosis
 from pveforensics.checks.last_backups import find_guest_backups, find_outdated_backups
+from pveforensics.history.actions.assemble import find_actions
+from pveforensics.history.actions.logins import find_logins
+from pveforensics.history.actions.notifications import find_notifications
 from pveforensics.history.backups import aborted_runs, missed_runs
 from pveforensics.history.backups.good_backups import find_good_backups
 from pveforensics.history.backups.repeats import find_repeated_backups
@@ -167,6 +170,9 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         intervals=(*intervals, *new_intervals),
         placement=rows,
         changes=changed,
+        actions=attempt(notes, history.actions, find_actions, view, every_change, loss="the actions are missing"),
+        notifications=attempt(notes, history.notifications, find_notifications, view),
+        logins=attempt(notes, history.logins, find_logins, view, loss="the logins are missing"),
         guest_starts_us=attempt(notes, history.guest_starts_us, find_guest_starts_us, view),
         backups=backups,
         guest_backups=guest_backups,

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Purpose
 from pveforensics.report.phrases import as_sentence
-from pveforensics.report.what_to_do import Action, ActionGroup
+from pveforensics.report.what_to_do import ActionGroup, AdvisedAction
 
 _EVERY_NODE = "every node"
 _PROCEDURES = {
@@ -19,9 +19,9 @@ class ActionItem(NamedTuple):
     """One piece of work. It is either the single `action`, which `steps` prepare, or a `title` for all its `steps`."""
 
     title: str
-    action: Action | None
-    steps: Sequence[Action]
-    cautions: Sequence[Action] = ()
+    action: AdvisedAction | None
+    steps: Sequence[AdvisedAction]
+    cautions: Sequence[AdvisedAction] = ()
 
 
 def plan_action_items(group: ActionGroup) -> list[ActionItem]:
@@ -39,7 +39,7 @@ def plan_action_items(group: ActionGroup) -> list[ActionItem]:
     return [ActionItem(_PROCEDURES[group.purpose], None, steps, group.cautions)]
 
 
-def _plan_changes(steps: Sequence[Action]) -> list[ActionItem]:
+def _plan_changes(steps: Sequence[AdvisedAction]) -> list[ActionItem]:
     """Return an item for each change. A check prepares the first change for the same rule."""
     checks = dict(group_by_key((_rule_of(step), step) for step in steps if step.is_check))
     items = [ActionItem("", step, checks.pop(_rule_of(step), ())) for step in steps if not step.is_check]
@@ -50,7 +50,7 @@ def _plan_changes(steps: Sequence[Action]) -> list[ActionItem]:
     return items
 
 
-def _add_cautions(items: Sequence[ActionItem], cautions: Sequence[Action]) -> list[ActionItem]:
+def _add_cautions(items: Sequence[ActionItem], cautions: Sequence[AdvisedAction]) -> list[ActionItem]:
     """Return the items with each caution on the first one for the same rule, or else on the very first."""
     rules = [_rule_of(item.action or item.steps[0]) for item in items]
     positions = (rules.index(_rule_of(caution)) if _rule_of(caution) in rules else 0 for caution in cautions)
@@ -58,19 +58,19 @@ def _add_cautions(items: Sequence[ActionItem], cautions: Sequence[Action]) -> li
     return [item._replace(cautions=by_position.get(position, ())) for position, item in enumerate(items)]
 
 
-def _rule_of(action: Action) -> str:
+def _rule_of(action: AdvisedAction) -> str:
     return action.finding.rule if action.finding else ""
 
 
-def _without_covered_checks(checks: Sequence[Action]) -> list[Action]:
+def _without_covered_checks(checks: Sequence[AdvisedAction]) -> list[AdvisedAction]:
     """Return the checks, except those that repeat for some nodes what another one does on every node."""
     everywhere = {(check.command, check.expected) for check in checks if check.node == _EVERY_NODE and check.command}
     return [check for check in checks if check.node == _EVERY_NODE or (check.command, check.expected) not in everywhere]
 
 
-def _without_repeats(steps: Sequence[Action]) -> list[Action]:
+def _without_repeats(steps: Sequence[AdvisedAction]) -> list[AdvisedAction]:
     """Return each step once. The same one from two rules may order the words of its command differently."""
-    unique: dict[tuple[str, str, frozenset[str]], Action] = {}
+    unique: dict[tuple[str, str, frozenset[str]], AdvisedAction] = {}
     for step in steps:
         unique.setdefault((step.text, step.node, frozenset(step.command.split())), step)
     return list(unique.values())

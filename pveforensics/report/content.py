@@ -27,7 +27,13 @@ from pveforensics.report.repairs import (
     find_preceding_steps,
     select_repairs,
 )
-from pveforensics.report.what_to_do import Action, ActionGroup, action_of, describe_relevant_scenario, group_actions
+from pveforensics.report.what_to_do import (
+    ActionGroup,
+    AdvisedAction,
+    action_of,
+    describe_relevant_scenario,
+    group_actions,
+)
 from pveforensics.summary.migration import complete_document
 from pveforensics.timebase import SECOND, Instant
 
@@ -108,7 +114,7 @@ class ReportContent:
         self.repairs, self.actions = self._read_advice()
         self.first_repairs = select_repairs(self.repairs)
 
-    def _read_advice(self) -> tuple[list[DisplayedRepair], list[Action]]:
+    def _read_advice(self) -> tuple[list[DisplayedRepair], list[AdvisedAction]]:
         """Return the repairs, which include the actions that must precede them, and all other actions."""
         preceding = find_preceding_steps(self.doc.steps)
         first_actions = {repair: list(map(self._action, steps)) for repair, steps in preceding.items()}
@@ -117,7 +123,7 @@ class ReportContent:
         return display_repairs(self.doc.repairs or (), first_actions), others
 
     @property
-    def immediate(self) -> list[Action]:
+    def immediate(self) -> list[AdvisedAction]:
         """The steps of the first screen that are neither a caution nor part of a repair."""
         return [action for action in self.actions if action.is_immediate and not action.is_caution]
 
@@ -145,7 +151,7 @@ class ReportContent:
             return self.next_failure
         return describe_relevant_scenario(prediction, failures)
 
-    def _action(self, step: schema.AdvisedStep) -> Action:
+    def _action(self, step: schema.AdvisedStep) -> AdvisedAction:
         """Return a recommended step for display, linked to the first finding that asks for it."""
         finding = next(iter(self.look_up(step.findings)), None)
         near = time_us(finding.start) if finding else None

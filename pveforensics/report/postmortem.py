@@ -28,7 +28,7 @@ from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.postmortem_outline import Outline
 from pveforensics.report.repair_text import MarkupRepairs
 from pveforensics.report.safe_text import as_one_line, show_whole_name
-from pveforensics.report.what_to_do import Action
+from pveforensics.report.what_to_do import AdvisedAction
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
 from pveforensics.summary.accepted_findings import ACCEPTED_RISK
 
@@ -330,13 +330,13 @@ class _Postmortem:
             text += f"\n{marker}" + self._step(step).replace("\n  ", "\n" + " " * len(marker))
         return text
 
-    def _step(self, action: Action, opening: str = "") -> str:
+    def _step(self, action: AdvisedAction, opening: str = "") -> str:
         return _with_details(opening + self._prose(action.text, action.near), self._details_of(action))
 
-    def _caution(self, caution: Action) -> str:
+    def _caution(self, caution: AdvisedAction) -> str:
         return _labeled("Caution", self._prose(f"{caution.text} {caution.caution}", caution.near))
 
-    def _details_of(self, action: Action) -> list[str]:
+    def _details_of(self, action: AdvisedAction) -> list[str]:
         """Return the lines below a step: why it is needed, its caution, its command and the expected result."""
         details = []
         is_preparation = action.is_check and action.purpose == Purpose.PREVENT

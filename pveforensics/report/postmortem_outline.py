@@ -10,7 +10,7 @@ from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.repairs import DisplayedRepair
-from pveforensics.report.what_to_do import Action, ActionGroup, group_actions
+from pveforensics.report.what_to_do import ActionGroup, AdvisedAction, group_actions
 
 _LINES_PER_FINDING = 3
 _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
@@ -101,7 +101,7 @@ class Outline:
         actions = filter(self._includes, report.actions)
         return group_actions(actions, report.without_actions, first_number=1 + len(report.repairs))
 
-    def _includes(self, action: Action) -> bool:
+    def _includes(self, action: AdvisedAction) -> bool:
         is_urgent = action.purpose == Purpose.NOW or (action.is_caution and action.is_immediate)
         return is_urgent or self._is_own(action.finding_ids)
 

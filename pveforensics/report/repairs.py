@@ -10,7 +10,7 @@ from pveforensics.model import RepairStage, StepRole, join_names
 from pveforensics.model.wording import count_words, name_guests
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.safe_text import show_command
-from pveforensics.report.what_to_do import Action
+from pveforensics.report.what_to_do import AdvisedAction
 
 _MOST_GOALS = 6
 _AFTERWARD = "Afterward"
@@ -142,7 +142,7 @@ def find_preceding_steps(steps: Iterable[schema.AdvisedStep]) -> dict[str, list[
 
 
 def display_repairs(
-    repairs: Sequence[schema.Repair], preceding: Mapping[str, Sequence[Action]] | None = None
+    repairs: Sequence[schema.Repair], preceding: Mapping[str, Sequence[AdvisedAction]] | None = None
 ) -> list[DisplayedRepair]:
     """Return the repairs in their order, those of the first screen first. Each begins with its `preceding` actions."""
     ordered = sorted(repairs, key=lambda repair: not repair.immediate)
@@ -156,7 +156,7 @@ def select_repairs(
     return RepairSelection(list(filter(is_whole, repairs)), [repair for repair in repairs if not is_whole(repair)])
 
 
-def _display(repair: schema.Repair, number: int, preceding: Iterable[Action]) -> DisplayedRepair:
+def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedAction]) -> DisplayedRepair:
     is_alternative = repair.alternative_to is not None
     return DisplayedRepair(
         anchor=f"repair-{number}",
@@ -172,7 +172,7 @@ def _display(repair: schema.Repair, number: int, preceding: Iterable[Action]) ->
     )
 
 
-def _display_action(action: Action) -> DisplayedStep:
+def _display_action(action: AdvisedAction) -> DisplayedStep:
     part = StepPart(action.node, show_command(action.command), action.expected)
     return DisplayedStep(f"{action.text} {action.caution}".strip(), [part])
 

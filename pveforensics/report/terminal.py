@@ -15,7 +15,7 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.repair_text import PlainRepairs, whole_command
 from pveforensics.report.repairs import RepairSelection
 from pveforensics.report.safe_text import VERBATIM, as_one_line, shorten, wrap_lines
-from pveforensics.report.what_to_do import Action, ActionGroup
+from pveforensics.report.what_to_do import ActionGroup, AdvisedAction
 
 WIDTH = 80
 ANSWER_LINES = 39  # The path of the report follows.
@@ -236,7 +236,7 @@ class _Screen:
                 yield self.wrap(f"Caution: {action.text} {action.caution}", near=action.near)
         yield from writer.others(repairs)
 
-    def _action(self, number: int, action: Action) -> Iterator[str]:
+    def _action(self, number: int, action: AdvisedAction) -> Iterator[str]:
         yield self.wrap(f"{action.text} {action.caution}", f"{number:<2} ", action.near)
         if action.command:
             yield from whole_command(action.node, as_one_line(action.command), self.width)

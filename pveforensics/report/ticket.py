@@ -15,7 +15,7 @@ from pveforensics.report.phrases import time_us
 from pveforensics.report.repair_text import MarkupRepairs
 from pveforensics.report.repairs import RepairSelection, select_repairs
 from pveforensics.report.safe_text import as_one_line
-from pveforensics.report.what_to_do import Action, ActionGroup
+from pveforensics.report.what_to_do import ActionGroup, AdvisedAction
 
 LIMIT = 4_000
 _LONGEST_SENTENCE = 600
@@ -170,7 +170,7 @@ class _Ticket:
         for action in group.cautions:
             yield self._labeled("Caution", self._prose(f"{action.text} {action.caution}", action.near))
 
-    def _action(self, action: Action) -> list[str]:
+    def _action(self, action: AdvisedAction) -> list[str]:
         """Return the lines of one action: what to do, the command and its expected result."""
         text, caution = (self._prose(each, action.near) for each in (action.text, action.caution))
         lines = [f"{self.markup.bold(text)} {caution}".rstrip()]

@@ -16,7 +16,7 @@ _CLUSTER_FAILURES = frozenset(
 )
 
 
-class Action(NamedTuple):
+class AdvisedAction(NamedTuple):
     """One recommended step in whole sentences. `near` is the time from which its timestamps are dated."""
 
     text: str
@@ -35,10 +35,10 @@ class Action(NamedTuple):
 
 def action_of(
     remedy: schema.Remedy, near: int | None, finding: schema.Finding | None = None, *, is_immediate: bool
-) -> Action:
+) -> AdvisedAction:
     """Return a recommended step for display."""
     has_label = not remedy.expect or remedy.expect.startswith("Expected")
-    return Action(
+    return AdvisedAction(
         text=as_sentence(remedy.text),
         caution=as_sentence(remedy.caution),
         node=name_guests(remedy.node),
@@ -62,8 +62,8 @@ class ActionGroup(NamedTuple):
     purpose: str
     title: str
     note: str
-    steps: Sequence[Action]
-    cautions: Sequence[Action]
+    steps: Sequence[AdvisedAction]
+    cautions: Sequence[AdvisedAction]
     first_number: int
 
 
@@ -79,7 +79,7 @@ def describe_relevant_scenario(prediction: schema.NextFailure, failures: Iterabl
     return prediction.scenario if prediction.offline or is_same_kind else ""
 
 
-def _without_repeated_conditions(steps: Sequence[Action]) -> list[Action]:
+def _without_repeated_conditions(steps: Sequence[AdvisedAction]) -> list[AdvisedAction]:
     """Return the steps, in which a change refers to the check directly before it instead of repeating its result."""
     shortened = list(steps[:1])
     for check, change in pairwise(steps):
@@ -92,7 +92,9 @@ def _without_repeated_conditions(steps: Sequence[Action]) -> list[Action]:
     return shortened
 
 
-def group_actions(actions: Iterable[Action], if_nothing_now: str = "", *, first_number: int = 1) -> list[ActionGroup]:
+def group_actions(
+    actions: Iterable[AdvisedAction], if_nothing_now: str = "", *, first_number: int = 1
+) -> list[ActionGroup]:
     """Return the groups that have content, in order. A `first_number` above 1 continues the steps of the repairs."""
     by_purpose = group_by_key((action.purpose, action) for action in actions)
     groups: list[ActionGroup] = []

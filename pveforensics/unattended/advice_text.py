@@ -6,13 +6,13 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection
 from pveforensics.report.safe_text import wrap_lines
-from pveforensics.report.what_to_do import Action
+from pveforensics.report.what_to_do import AdvisedAction
 from pveforensics.unattended.mail_text import MailPart
 
 _WIDTH = 78
 
 
-def advice_part(text: str, repairs: RepairSelection, cautions: Iterable[Action], clock: ReportClock) -> MailPart:
+def advice_part(text: str, repairs: RepairSelection, cautions: Iterable[AdvisedAction], clock: ReportClock) -> MailPart:
     """Return the section `text` with shorter forms, which name the repairs and have all cautions or refer to them."""
     if not text:
         return MailPart("")

@@ -18,7 +18,7 @@ from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection, display_repairs, select_repairs
 from pveforensics.report.text_screen import TextScreen, command_lines
-from pveforensics.report.what_to_do import Action, action_of
+from pveforensics.report.what_to_do import AdvisedAction, action_of
 from pveforensics.unattended.accept_warnings import describe_accept_warnings
 from pveforensics.unattended.advice_text import advice_part
 from pveforensics.unattended.mail_text import Mail, MailPart, join_paragraphs, paragraphs_of
@@ -282,7 +282,7 @@ class _NewsScreen(TextScreen):
         repairs = display_repairs(self.document.repairs or ()) if addressed else []
         return select_repairs(repairs, lambda repair: repair.protects_data or not addressed.isdisjoint(repair.findings))
 
-    def _steps(self) -> list[Action]:
+    def _steps(self) -> list[AdvisedAction]:
         """Return the steps for the news that are not part of a repair."""
         addressed = self._addressed_findings()
         findings: dict[str, Finding] = {finding.id: finding for finding in self.document.findings}

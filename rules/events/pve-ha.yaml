@@ -825,7 +825,6 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: recover service ''vm:100'' from fenced node ''alpha'' to node ''beta'''
 - id: crm.remove_service
   kind: ha_service_removed
-  timeline: true
   says: A guest is no longer managed by HA.
   program: [pve-ha-crm]
   match: 'removing stale service ''(?P<sid>[^'']+)'' \((?P<reason>[^)]+)\)'
@@ -841,7 +840,6 @@
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: adding new service ''vm:100'' on node ''alpha'''
 - id: crm.command
   kind: crm_command
-  timeline: true
   says: The HA master received a command.
   program: [pve-ha-crm]
   match: 'got crm command: (?P<command>.+)'

@@ -18,7 +18,6 @@
     - 'Apr 11 10:39:42  alpha  root@pam  VM 610 - Start  OK'
 - id: unlock-executed
   kind: lock.manual_unlock
-  timeline: true
   says: A user manually removed the lock from a guest.
   program: [qm, pct]
   match: 'executed ''(?P<tool>qm|pct) unlock (?P<vmid>\d+)'''

@@ -485,8 +485,6 @@
     - 'Mar 14 02:20:00 alpha systemd[1]: pve-cluster.service: Main process exited, code=killed, status=9/KILL'
 - id: sd-restart-scheduled
   kind: service.restarted
-  timeline: true
-  unused_because: The failure of the unit before it is what rules use.
   says: An automatic restart of a service was scheduled.
   program: [systemd]
   pid: '1'

@@ -271,13 +271,6 @@
   source: proxmox-backup, proxmox-rrd
   samples: ['proxmox-backup-proxy[910]: rrd journal successfully committed (25 files in 0.014 seconds)']
 
-- id: routine.notification-sent
-  match: 'notified via target `[^`]+`$'
-  says: A notification was passed to its target. For mail, the line does not show whether it was delivered.
-  source: proxmox, proxmox-notify
-  samples: ['pvescheduler[8800]: notified via target `mail-to-root`']
-  not: ['pvescheduler[8800]: could not notify via target `mail-to-root`: no recipients']
-
 - id: routine.corosync-setup
   program: corosync
   match:

@@ -7,17 +7,16 @@
   general: true
   says: A session was opened or closed for a login, a scheduled job or sudo.
   source: Linux-PAM
-  samples: ['login[5100]: pam_unix(login:session): session opened for user root(uid=0) by (uid=0)']
+  samples: ['CRON[5100]: pam_unix(cron:session): session opened for user root(uid=0) by (uid=0)']
 
 - id: routine.ssh-login
   program: [sshd, sshd-session, login]
   match:
-    - '^Accepted (?:publickey|password|keyboard-interactive/pam) for \S+ from \S+ port \d+'
     - '^ROOT LOGIN +on ''?/dev/'
   says: A user logged in. Nodes log in to each other as root for migration, replication and consoles.
   when: It is harmless if the login came from another node or from an administrator.
   source: OpenSSH, auth.c
-  samples: ['sshd[5100]: Accepted publickey for root from 192.0.2.12 port 40122 ssh2: ED25519 SHA256:q7Xr']
+  samples: ["login[5100]: ROOT LOGIN  on '/dev/pts/0'"]
 
 - id: routine.ssh-logout
   program: [sshd, sshd-session]
@@ -71,7 +70,7 @@
     - '^To disable backwards compatibility use '
   says: The local mail server reported its state, or queued or delivered a message such as a backup notification.
   source: Postfix
-  samples: ['postfix/qmgr[1350]: 7D2A41C0E: removed', 'postfix/smtp[6100]: 7D2A41C0E: to=<ops@example.net>, relay=mx.example.net[192.0.2.25]:25, delay=1, dsn=2.0.0, status=sent (250 Ok)']
+  samples: ['postfix/qmgr[1350]: 7D2A41C0E: removed', 'postfix/local[6100]: 7D2A41C0E: to=<root@example.net>, relay=local, delay=1, dsn=2.0.0, status=sent (delivered to mailbox)']
 
 - id: routine.mail-undelivered
   program: [postfix/smtp, postfix/local, postfix/error, postfix/qmgr, postfix/bounce]
@@ -149,18 +148,3 @@
   says: Postfix warned about a detail of Debian's default configuration. Mail delivery is not affected.
   source: Postfix
   samples: ['postfix/postfix-script[1300]: warning: symlink leaves directory: /etc/postfix/./makedefs.out']
-
-- id: routine.ceph-disk-health
-  program: sudo
-  match: '^ *ceph : (?:TTY=\S+ ; )?PWD=\S+ ; USER=root ; COMMAND=/usr/sbin/(?:smartctl|nvme) .*'
-  says: Ceph read the health data of a disk, as it does once a day.
-  source: Ceph, devicehealth module
-  samples: ['sudo[8300]: ceph : PWD=/ ; USER=root ; COMMAND=/usr/sbin/smartctl -x --json=o /dev/sdc']
-
-- id: routine.sudo-command
-  program: sudo
-  match: '^ *\S+ : (?:TTY=\S+ ; )?PWD=\S+ ; USER=\S+ ; COMMAND=.*'
-  says: A user ran a command with sudo. The line does not show its result.
-  when: It is harmless if the command was intended.
-  source: sudo
-  samples: ['sudo[8300]: ada : TTY=pts/1 ; PWD=/home/ada ; USER=root ; COMMAND=/usr/sbin/qm list']

@@ -28,6 +28,17 @@
 - kinds: [ssh_root_refused]
   verdict: depends
   when: It is harmless unless the address belongs to another node, which logs in as root for migration and replication.
+- kinds: [session.closed, notification.sent, mail.sent]
+  verdict: harmless
+- kinds: [session.opened]
+  verdict: depends
+  when: It is harmless if the login came from another node or from an administrator.
+- kinds: [sudo.command]
+  where: {user: ceph}
+  verdict: harmless
+- kinds: [sudo.command, storage.unmounted]
+  verdict: depends
+  when: It is harmless if the command was intended.
 - kinds: [ssh_password_login]
   verdict: depends
   when: It is harmless if you know the user and the source address.

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.actions.cluster import find_maintenance
 from pveforensics.history.actors import actor_of
 from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.tasks import CHANGES, NodeTask, tasks_of_node
@@ -35,12 +36,15 @@ _SUBJECTS_OF_EVENTS = {
     "change.node_removed": _MEMBERS,
 }
 _SERVICE_COMMAND = LazyPattern(r"systemctl \w+ (?P<unit>[\w-]+)")
-_HA_MODE_COMMAND = LazyPattern(r"(?:(?:en|dis)able-node-maintenance|(?:dis)?arm-ha)\b")
+_HA_MODE_COMMAND = LazyPattern(r"(?:dis)?arm-ha\b")
 _GUEST = LazyPattern(r"\b(?:vm|ct):\d+")
 
 
-def find_actions(view: TimelineIndex) -> Iterator[Change]:
-    """Yield the logged actions of all nodes."""
+def find_logged_changes(view: TimelineIndex) -> Iterator[Change]:
+    """Yield the logged changes of all nodes."""
+    for action in find_maintenance(view):
+        what = f"{action.part} of {action.resource.name if action.resource else action.node} was {action.verb}d"
+        yield Change(action.at, action.node, what, "config", action.evidence, "cluster", subject="ha:mode")
     for node in view.nodes:
         for read in (_tasks, _cluster_changes, _network_restarts, _ha_commands, _zfs_commands, _logins):
             yield from read(view, node)

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.changes.actions import find_actions, without_side_effects
+from pveforensics.history.changes.actions import find_logged_changes, without_side_effects
 from pveforensics.history.changes.authors import add_authors
 from pveforensics.history.changes.boots import find_boot_changes
 from pveforensics.history.changes.edits import find_edits
@@ -25,7 +25,7 @@ MOST = 2_000
 
 def find_changes(view: TimelineIndex, intervals: Sequence[Interval]) -> tuple[Change, ...]:
     """Return all changes sorted by time, with undated ones last."""
-    logged = [*find_package_changes(view), *find_boot_changes(view, intervals), *find_actions(view)]
+    logged = [*find_package_changes(view), *find_boot_changes(view, intervals), *find_logged_changes(view)]
     outcomes = {(change.node, change.subject, change.new) for change in logged if change.key}
     edits = [edit for edit in find_edits(view) if (edit.node, edit.subject, edit.new) not in outcomes]
     every = list(_without_compared_files(view, add_authors(view, [*logged, *edits, *find_modified_files(view)])))

@@ -5,9 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.common.span_index import SpanIndex
-from pveforensics.index.by_node import remembered
-from pveforensics.index.row_times import row_time
+from pveforensics.history.actions.logins import logins_at
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.change_wording import name_subject
 from pveforensics.model.changes import Change
@@ -69,18 +67,5 @@ def _web_requests(view: TimelineIndex) -> Iterator[tuple[int, Change]]:
 def _with_open_logins(view: TimelineIndex, change: Change) -> Change:
     if change.actor or change.at is None or not change.node or not (change.file or change.subject.startswith("file:")):
         return change
-    logins = _logins_of(view, change.node).touching(change.at.us, change.at.us)
-    return replace(change, open_logins=tuple(sorted({user for user, _ in logins})))
-
-
-@remembered
-def _logins_of(view: TimelineIndex, node: str) -> SpanIndex[tuple[str, tuple[int, int]]]:
-    """Return the user and period of each interactive login. One without a logout lasted until its boot ended."""
-    logins = []
-    for row in (row for dump in view.snapshots_of(node, "last") for row in dump.rows if row["what"] == "user"):
-        start = row_time(view, node, row["start"])
-        boot = view.boot_at(node, start) if start and row.get("end_word") in ("still", "crash", "down") else None
-        end = boot.end if boot else row_time(view, node, row.get("end", ""))
-        if start and end:
-            logins.append((row["user"], (start.us, end.us)))
-    return SpanIndex(logins, lambda login: login[1])
+    logins = logins_at(view, change.node, change.at.us, change.at.us)
+    return replace(change, open_logins=tuple(sorted({login.user for login in logins})))

@@ -16,7 +16,7 @@ from pveforensics.setup.versions.differences import FileComparison, FileVersion
 from pveforensics.setup.versions.settings import HOSTS, LINE_SEPARATOR
 from pveforensics.timebase import Instant
 
-_LABELS = frozenset({"tags", "name", "protection", "keyboard", "alias", "mailto", "mailnotification"})
+LABEL_KEYS = frozenset({"tags", "name", "protection", "keyboard", "alias", "mailto", "mailnotification"})
 """Nothing needs these keys in order to work."""
 
 
@@ -76,7 +76,7 @@ def _with_wording(change: Change) -> Change | None:
     elif change.is_time_exact and change.reverted_at == change.at:
         what = f"a change of {option} was requested"
     guest = change.name if change.subject.startswith(("guest:", "ha_resource:")) else ""
-    return replace(change, what=what, guest=guest, topic="routine" if change.key in _LABELS else "")
+    return replace(change, what=what, guest=guest, topic="routine" if change.key in LABEL_KEYS else "")
 
 
 def _describe_state(change: Change) -> Change:

@@ -14,7 +14,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.phrases import as_sentence, known_times, time_us
 from pveforensics.report.repairs import DisplayedRepair, display_repairs
-from pveforensics.report.what_to_do import Action, action_of
+from pveforensics.report.what_to_do import AdvisedAction, action_of
 
 _STATUS_WORDS = {
     "new": "new",
@@ -32,7 +32,7 @@ _TOPICS = TOPICS | {"new_or_worse": "New or worse", "changes": "Changes between 
 class RowAction(Struct, frozen=True):
     """A recommended step, and the first row that it addresses."""
 
-    step: Action
+    step: AdvisedAction
     row: Row | None
 
 

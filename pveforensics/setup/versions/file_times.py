@@ -33,7 +33,7 @@ def find_modified_files(view: TimelineIndex) -> Iterator[Change]:
     """Yield the last change of each file that matters and that Proxmox VE does not rewrite all the time."""
     yield from _files_in_database(view)
     seen = set()
-    for manifest in _manifests_with_times(view):
+    for manifest in manifests_with_times(view):
         earliest_us = _after_installation_us(view, manifest)
         for change in (*_copied_files(view, manifest), *_listed_files(view, manifest.node)):
             key = (change.node, change.subject, change.at)
@@ -46,7 +46,7 @@ def find_modified_files(view: TimelineIndex) -> Iterator[Change]:
 def modification_times(view: TimelineIndex) -> Mapping[str, Instant]:
     """Return the times that `collect` preserved, by the path of each configuration file in the bundle."""
     times = {}
-    for manifest in _manifests_with_times(view):
+    for manifest in manifests_with_times(view):
         for row in manifest.rows:
             if "modified_us" in row and row["what"].startswith("etc/"):
                 times[_path_in_bundle(manifest, row["what"])] = Instant(int(row["modified_us"]), SECOND)
@@ -57,7 +57,7 @@ def _path_in_bundle(manifest: Snapshot, path: str) -> str:
     return manifest.evidence[0].path.removesuffix("collect/manifest.tsv") + path
 
 
-def _manifests_with_times(view: TimelineIndex) -> Iterator[Snapshot]:
+def manifests_with_times(view: TimelineIndex) -> Iterator[Snapshot]:
     """Yield the manifests that have their own time. Files that were copied after the collection have lost theirs."""
     for manifest in view.dumps("collect_manifest"):
         if manifest.at and manifest.saved and abs(manifest.saved.us - manifest.at.us) <= HOUR // 2:

@@ -5,11 +5,11 @@ from types import SimpleNamespace
 import pytest
 
 from pveforensics.case import schema
-from pveforensics.report.what_to_do import Action, describe_relevant_scenario, group_actions
+from pveforensics.report.what_to_do import AdvisedAction, describe_relevant_scenario, group_actions
 
 
 def action(caution="", expected=""):
-    return Action("Step.", caution, "", "", expected, None, None, is_caution=False, is_immediate=True)
+    return AdvisedAction("Step.", caution, "", "", expected, None, None, is_caution=False, is_immediate=True)
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.actors import HA, actor_of
+from pveforensics.history.actors import actor_of
 from pveforensics.history.trackers.episodes import is_stopping
 from pveforensics.history.trackers.guest.automated_guests import is_scheduled_run, is_swapped_out
 from pveforensics.history.trackers.guest.guest_changes import ORDER_HOLDS_US, STOPS
@@ -19,6 +19,7 @@ from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval
+from pveforensics.model.actions import HA
 from pveforensics.sources.task_types import REBOOTING_TASKS, STARTING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 

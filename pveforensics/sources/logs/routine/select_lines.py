@@ -17,6 +17,7 @@ from pveforensics.sources.logs.routine.habits import HABIT, count_by_hour, find_
 from pveforensics.sources.logs.routine.last_backups import GoodBackups
 from pveforensics.sources.logs.routine.line_times import FileTimes, StampReader, TimeSpan
 from pveforensics.sources.logs.routine.near_events import NewsOfLog, find_storms
+from pveforensics.sources.logs.routine.sessions import find_session_lines, select_session_lines
 from pveforensics.sources.logs.scan.records import record_of_match
 from pveforensics.sources.readings import MatchedLine, ScannedLog, WrittenStamp
 from pveforensics.timebase import SECOND
@@ -124,7 +125,12 @@ def _select_within_log(log: RoutineLog, index: SignatureIndex, news: NewsOfLog, 
     """
     if len(log) <= FEW:
         return set(range(len(log)))
-    chosen = news.near_lines(log, index)
+    sessions = find_session_lines(log, index)
+    has_few_others = len(log) - len(sessions) <= FEW
+    chosen = set(range(len(log))) if has_few_others else news.near_lines(log, index)
+    # A login that was kept without its logout would seem to stay open.
+    chosen.difference_update(sessions.tolist())
+    chosen.update(select_session_lines(log, sessions))
     chosen.update(_lines_about_guests(log, guests), _rare_lines(log, index))
     time_sources = log.places_of(index, lambda signature: signature.kind == "time.source")
     chosen.update(time_sources[-_LAST_TIME_SOURCES:].tolist())

@@ -1,0 +1,104 @@
+"""Requests to HA and forced votes. Their commands log nothing, so they are read from what the cluster did next."""
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from pveforensics.history.actions.resources import CONFIGURATION, guest_resource
+from pveforensics.history.trackers.cluster.quorum import is_short_of_votes, windows_without_quorum
+from pveforensics.index.rings import ring_memberships
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import ClosedBy, Event
+from pveforensics.model.actions import HA_STACK, QUORUM, Action, ActionTrace, Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.timebase import MINUTE, SECOND, Instant
+
+HA_ROUND_US = 10 * SECOND
+"""The HA manager notices a request within this time."""
+MAINTENANCE_MODE = "the maintenance mode"
+
+_REQUESTS_OF_TRANSITIONS = {
+    ("error", "stopped"): (Verb.DISABLE, "in HA"),
+    ("recovery", "stopped"): (Verb.DISABLE, "in HA"),
+    ("started", "request_stop"): (Verb.STOP, "through HA"),
+    ("stopped", "request_start"): (Verb.START, "through HA"),
+    ("stopped", "started"): (Verb.START, "through HA"),
+}
+"""The changes of state that HA never makes on its own (pve-ha-manager:src/PVE/HA/Manager.pm)."""
+_SETTLED_US = 2 * SECOND
+
+
+def find_ha_requests(view: TimelineIndex) -> Iterator[Action]:
+    """Yield what HA was asked to do."""
+    kinds = ("crm_service_state_changed", "ha_service_added", "ha_service_removed", "ha_service_location_updated")
+    for at, event in view.events_of_all(*kinds):
+        yield from _request_for_guest(at, event)
+    for at, event in view.events_of_all("crm_command"):
+        yield from _crm_command(at, event)
+    yield from find_maintenance(view)
+
+
+def _request_for_guest(at: Instant, event: Event) -> Iterator[Action]:
+    fields = event.fields
+    action = Action(at, event.node, Verb.ADD, guest_resource(fields["sid"]), ActionTrace.HA_STATE, event.evidence[:1])
+    if event.kind == "ha_service_added":
+        yield replace(action, detail="to HA")
+    elif event.kind == "ha_service_removed":
+        yield replace(action, verb=Verb.REMOVE, detail="from HA")
+    elif event.kind == "ha_service_location_updated":
+        yield replace(action, verb=Verb.MOVE, part=CONFIGURATION, detail=f"to {fields['node']}")
+    elif request := _REQUESTS_OF_TRANSITIONS.get((fields["from"], fields["to"])):
+        verb, detail = request
+        yield replace(action, node="", verb=verb, detail=detail)
+
+
+def _crm_command(at: Instant, event: Event) -> Iterator[Action]:
+    action = Action(at, event.node, Verb.ENABLE, HA_STACK, ActionTrace.HA_COMMAND, event.evidence[:1])
+    match event.fields["command"].split():
+        case ["migrate" | "relocate", guest, target]:
+            yield replace(action, verb=Verb.MIGRATE, resource=guest_resource(guest), detail=f"to {target}")
+        case ["stop", guest, *_]:
+            yield replace(action, verb=Verb.STOP, resource=guest_resource(guest), detail="through HA")
+        case ["disarm-ha", *_]:
+            yield replace(action, verb=Verb.DISABLE)
+        case ["arm-ha"]:
+            yield action
+
+
+def find_maintenance(view: TimelineIndex) -> Iterator[Action]:
+    """Yield each requested start and end of the maintenance mode. A node also enters that mode by shutting down."""
+    for at, event in view.events_of_all("crm_node_state_changed"):
+        node = event.fields["node"]
+        transition = (event.fields["from"], event.fields["to"])
+        if transition == ("online", "maintenance"):
+            verb = Verb.ENABLE
+            is_automatic = view.times_of(node, "node_shutdown_requested").any_between(at.us - MINUTE, at.us)
+        elif transition == ("maintenance", "online"):
+            verb = Verb.DISABLE
+            is_automatic = view.times_of(node, "boot_started").any_between(at.us - 3 * MINUTE, at.us)
+        else:
+            continue
+        if not is_automatic:
+            resource = Resource(ResourceKind.NODE, node)
+            yield Action(
+                at, event.node, verb, resource, ActionTrace.HA_STATE, event.evidence[:1], part=MAINTENANCE_MODE
+            )
+
+
+def find_forced_votes(view: TimelineIndex) -> Iterator[Action]:
+    """Yield each time that a minority became quorate although no node had joined it."""
+    for node in view.nodes:
+        rings = TimeSequence((ring for ring in ring_memberships(view, node) if ring.by_corosync), lambda ring: ring.at)
+        for window in windows_without_quorum(view, node):
+            at = window.end
+            if at is None or window.fields["closed_by"] != ClosedBy.GAINED:
+                continue
+            before = rings.last_until(at.us - _SETTLED_US)
+            after = rings.last_until(at.us + _SETTLED_US)
+            has_waited = window.start is None or at.us - window.start.us > _SETTLED_US
+            if not (before and after and has_waited) or before.members != after.members:
+                continue
+            if is_short_of_votes(view, node, after.members, at):
+                action = Action(at, node, Verb.FORCE, QUORUM, ActionTrace.EFFECT, window.evidence[-2:])
+                yield replace(action, detail="by lowering the expected votes", has_succeeded=True, is_inferred=True)

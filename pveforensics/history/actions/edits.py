@@ -1,0 +1,121 @@
+"""Edits of settings, files and packages as actions."""
+
+from collections.abc import Iterable, Iterator
+
+from msgspec.structs import replace
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.marks import WITHHELD
+from pveforensics.common.span_index import SpanIndex, span_of_times
+from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
+from pveforensics.history.changes.edits import LABEL_KEYS
+from pveforensics.history.trackers.guest.tasks import tasks_of_node
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Change, join_names
+from pveforensics.model.actions import Action, ActionTrace, Verb
+from pveforensics.model.change_wording import word_edit
+from pveforensics.model.changes import SECTION_KEY
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.setup.versions.file_times import manifests_with_times
+from pveforensics.timebase import SECOND, Instant
+
+_OPTION = LazyPattern(r"(?:^| )-([a-z][\w-]*) ")
+_BOOKKEEPING_KEYS = frozenset({"digest", "background_delay", "skiplock"})
+_LONGEST_VALUE = 60
+_KINDS_OF_SUBJECTS = {
+    **{kind.value: kind for kind in ResourceKind if kind is not ResourceKind.SERVICE},
+    "interface": ResourceKind.NIC,
+    "ha_resource": ResourceKind.GUEST,
+}
+
+
+def find_guest_updates(view: TimelineIndex) -> Iterator[Action]:
+    """Yield each `update VM` line once, although the cluster log of every node repeats it."""
+    seen = set()
+    for at, event in view.events_of_all("guest.updated"):
+        guest = guest_resource(f"{event.fields['type'].lower()}:{event.fields['vmid']}")
+        identity = (at.us // SECOND, guest, event.fields["options"])
+        if identity not in seen:
+            seen.add(identity)
+            update = Action(
+                at, event.node, Verb.CHANGE, guest, ActionTrace.TASK, event.evidence[:1], event.fields["user"]
+            )
+            yield _with_options(update, event.fields["options"])
+
+
+def _with_options(update: Action, options: str) -> Action:
+    """Return an update with the words for its options, whose values are already limited to what may be shown."""
+    parts = _OPTION.split(options)[1:]
+    values = {key: value for key, value in zip(parts[::2], parts[1::2], strict=True) if key not in _BOOKKEEPING_KEYS}
+    removed = values.pop("delete", "").replace(",", " ").split()
+    keys = [key for key in (*values, *removed) if key not in LABEL_KEYS and key != "description"]
+    if not keys or WITHHELD in keys:
+        return replace(update, part=CONFIGURATION, is_routine=not keys)
+    update = replace(update, part=f"the {join_names(keys)} option{'s' if len(keys) > 1 else ''}")
+    if not values:
+        return replace(update, verb=Verb.REMOVE)
+    value = values.get(keys[0], WITHHELD)
+    if len(keys) > 1 or WITHHELD in value or len(value) > _LONGEST_VALUE:
+        return update
+    return replace(update, verb=Verb.SET, detail=f"to {value}")
+
+
+def find_saved_guest_files(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the last write of each guest's configuration, unless a backup job or an HA recovery can have made it."""
+    tasks = (task for node in view.nodes for task in tasks_of_node(view, node))
+    jobs = (task for task in tasks if task.type == "vzdump" and not task.tid)
+    backups = SpanIndex(jobs, lambda job: span_of_times(job.start, job.end or view.last_sign(job.node)))
+    seen = set()
+    for manifest in manifests_with_times(view):
+        for row in manifest.rows:
+            identity = (row["what"], row.get("modified_us"))
+            if identity in seen or "modified_us" not in row:
+                continue
+            seen.add(identity)
+            guest = resource_on("", ResourceKind.FILE, f"/{row['what']}")
+            at = Instant(int(row["modified_us"]), SECOND)
+            is_original = manifest.at is not None and at.us < manifest.at.us
+            if guest.kind is not ResourceKind.GUEST or not is_original or backups.around(at, SECOND):
+                continue
+            if not _was_moved_then(view, guest.name, at):
+                lines = lines_of_rows(manifest, row)
+                yield Action(
+                    at, "", Verb.CHANGE, guest, ActionTrace.FILE_TIME, lines, part=CONFIGURATION, is_inferred=True
+                )
+
+
+def _was_moved_then(view: TimelineIndex, guest: str, at: Instant) -> bool:
+    """Return whether HA moved the file of a guest, or noticed a move, within one of its rounds."""
+    moves = view.events_of_all_with("sid", guest, "ha_service_recovered", "ha_service_location_updated")
+    return any(-SECOND <= moved.us - at.us <= 12 * SECOND for moved, _ in moves)
+
+
+def actions_of_changes(changes: Iterable[Change]) -> Iterator[Action]:
+    """Yield the dated changes of settings, files and packages. Tasks and commands have their own sources."""
+    for change in changes:
+        kind = _KINDS_OF_SUBJECTS.get(change.subject.partition(":")[0])
+        name = change.name
+        if kind is None and change.file:
+            kind, name = ResourceKind.FILE, change.file
+        is_logged_update = bool(change.guest and change.key and change.actor)
+        if change.at is None or kind is None or change.kind == "task" or is_logged_update or name.endswith(":reload"):
+            continue
+        if change.guest and not change.is_time_exact:
+            continue  # Proxmox VE rewrites these files itself, so the edit may be much older.
+        trace = ActionTrace.REQUEST if change.actor else ActionTrace.FILE_TIME
+        action = Action(
+            change.at, change.node, Verb.CHANGE, resource_on(change.node, kind, name), trace, change.evidence
+        )
+        action = replace(action, actor=change.actor or "", change=change, is_routine=change.topic == "routine")
+        yield _with_values(action, change)
+
+
+def _with_values(action: Action, change: Change) -> Action:
+    if not change.key:
+        return replace(action, part=CONFIGURATION if action.guest else "")
+    if change.key == SECTION_KEY and not (change.old and change.new):
+        return replace(action, verb=Verb.ADD if change.new else Verb.REMOVE)
+    _, values = word_edit(change.old, change.new)
+    part = f"the {change.key} option" if change.kind == "config" else ""
+    return replace(action, verb=Verb.CHANGE if change.new else Verb.REMOVE, part=part, detail=values.strip())

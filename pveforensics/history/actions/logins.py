@@ -1,0 +1,97 @@
+"""The periods in which somebody had a shell on a node."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.span_index import SpanIndex
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event
+from pveforensics.model.actions import Login
+from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
+
+_PID = LazyPattern(r"\[(\d+)\]: ")
+_BEFORE_COLLECTION_US = 30 * SECOND
+"""The collection begins within this time of its own login."""
+
+
+@remembered
+def find_logins(view: TimelineIndex) -> tuple[Login, ...]:
+    """Return the logins of all nodes by their start. The nodes also log in to each other, which does not count."""
+    peers = {address for member in view.cluster.members for address in member.addresses}
+    peers.update(row["ip"] for dump in view.dumps("members") for row in dump.rows if row.get("ip"))
+    logins = (login for node in view.nodes for login in _logins_of_node(view, node) if login.address not in peers)
+    return tuple(sorted(logins, key=lambda login: login.start.us))
+
+
+def logins_at(view: TimelineIndex, node: str, first_us: int, last_us: int) -> list[Login]:
+    """Return the logins that were open in a period on a node, or on any node if the name is empty."""
+    every = view.remember("logins by time", lambda: index_logins(find_logins(view)))
+    return [login for login in every.touching(first_us, last_us) if node in ("", login.node)]
+
+
+def index_logins(logins: Sequence[Login]) -> SpanIndex[Login]:
+    """Return the logins for queries by time."""
+    return SpanIndex(logins, lambda login: (login.start.us, max(login.start.us, login.end.us)))
+
+
+def _logins_of_node(view: TimelineIndex, node: str) -> list[Login]:
+    logins = list(_logged_sessions(view, node))
+    logged = index_logins(logins)
+    logins += (
+        listed
+        for listed in _listed_sessions(view, node)
+        if not any(login.user == listed.user for login in logged.around(listed.start, MINUTE))
+    )
+    for began in filter(None, (manifest.at for manifest in view.snapshots_of(node, "collect_manifest"))):
+        logins = [login for login in logins if not _is_of_collection(login, began)]
+    return logins
+
+
+def _is_of_collection(login: Login, began: Instant) -> bool:
+    return abs(began.us - login.start.us) <= _BEFORE_COLLECTION_US and login.end.us >= began.us
+
+
+def _logged_sessions(view: TimelineIndex, node: str) -> Iterator[Login]:
+    """Yield the sessions in the system log. One process logs both the beginning and the end of a session."""
+    open_by_pid: dict[str, Login] = {}
+    for at, event in view.dated_events(node, "session.opened", "ssh_password_login", "session.closed"):
+        pid = _pid_of(event)
+        earlier = open_by_pid.pop(pid, None)
+        if event.kind == "session.closed":
+            if earlier:
+                yield replace(earlier, end=min(at, earlier.end))
+            continue
+        if earlier:
+            yield _without_logout(earlier)
+        boot = view.boot_at(node, at)
+        end = boot.end if boot and boot.end else at
+        open_by_pid[pid] = Login(
+            node, event.fields["user"], event.fields.get("address", ""), at, end, event.evidence[:1]
+        )
+    yield from map(_without_logout, open_by_pid.values())
+
+
+def _without_logout(login: Login) -> Login:
+    """Limit a session whose end is not logged. One lost line must not attribute the work of months to it."""
+    return replace(login, end=min(login.end, login.start.plus(DAY / SECOND)))
+
+
+def _pid_of(event: Event) -> str:
+    found = _PID.search(event.evidence[0].text) if event.evidence else None
+    return found[1] if found else ""
+
+
+def _listed_sessions(view: TimelineIndex, node: str) -> Iterator[Login]:
+    """Yield the sessions that `last` lists. One without a logout lasted until its boot ended."""
+    for dump in view.snapshots_of(node, "last"):
+        for row in (row for row in dump.rows if row["what"] == "user"):
+            start = row_time(view, node, row["start"])
+            boot = view.boot_at(node, start) if start and row.get("end_word") in ("still", "crash", "down") else None
+            end = boot.end if boot else row_time(view, node, row.get("end", ""))
+            if start and end:
+                yield Login(node, row["user"], row.get("host", ""), start, end, lines_of_rows(dump, row))

@@ -1,0 +1,138 @@
+"""What was done to a running node: starts and stops of units, unmounts, reboots and boots."""
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.actions.resources import resource_on
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Boot, BootManner, Event
+from pveforensics.model.actions import SYSTEMD, Action, ActionTrace, Verb
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.setup.service_table import unit_of
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+
+_Dated = tuple[Instant, Event]
+
+_UNIT_KINDS = ("service.stopped", "service.started", "service.start_failed", "service.restarted")
+_REBOOT_KINDS = ("clean_reboot_requested", "clean_kexec_requested", "clean_reboot_target")
+_SHUTDOWN_KINDS = (*_REBOOT_KINDS, "clean_poweroff_requested", "clean_target_stopped", "clean_shutdown_target")
+_LONGEST_BOOT_US = 10 * MINUTE
+_LONGEST_RESTART_US = 90 * SECOND
+"""systemd gives a unit this long to start."""
+_BEFORE_SHUTDOWN_US = 5 * SECOND
+"""Units begin to stop before the first target does."""
+
+
+def find_unit_actions(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the starts, stops and restarts of units that are not part of a boot or a shutdown."""
+    for boot in view.boots:
+        lines = _lines_before_shutdown(view, boot, *_UNIT_KINDS)
+        by_unit = group_by_key((_unit_named_by(event), (at, event)) for at, event in lines)
+        by_unit.pop("", None)
+        booted_us = _end_of_startup_us(view, boot)
+        for unit, own in by_unit.items():
+            first_at, first = own[0]
+            is_started_by_boot = first.kind != "service.stopped" and first_at.us <= booted_us
+            for action in _actions_on_unit(boot.node, unit, own[1:] if is_started_by_boot else own):
+                # Each unit that needs a failed one tries to start it again.
+                is_retry = action.verb is Verb.START and is_started_by_boot and action.at.us - first_at.us < MINUTE
+                yield replace(action, actor=SYSTEMD) if is_retry and not action.has_succeeded else action
+
+
+def _unit_named_by(event: Event) -> str:
+    unit = event.fields.get("unit", "")
+    description = event.fields.get("desc", "")
+    if unit.removesuffix(".service") == "corosync" or description == "Corosync Cluster Engine":
+        return "corosync"
+    return unit_of(unit, description)
+
+
+def _actions_on_unit(node: str, unit: str, lines: Sequence[_Dated]) -> Iterator[Action]:
+    """Yield the actions in the lines of one unit. A stop that a start follows directly is a restart."""
+    resource = resource_on(node, ResourceKind.SERVICE, unit)
+    begun: Action | None = None
+    for at, event in lines:
+        is_stopped = event.fields.get("what") == "Stopped"
+        if begun and not is_stopped and at.us - begun.last_us > _LONGEST_RESTART_US:
+            yield begun
+            begun = None
+        action = Action(at, node, Verb.STOP, resource, ActionTrace.EFFECT, event.evidence[:1])
+        if event.kind == "service.restarted":
+            begun = replace(action, verb=Verb.RESTART, actor=SYSTEMD)
+        elif event.kind == "service.stopped":
+            begun = replace(begun or action, end=at)
+        else:
+            verb = Verb.RESTART if begun else Verb.START
+            yield replace(begun or action, verb=verb, end=at, has_succeeded=event.kind == "service.started")
+            begun = None
+    if begun:
+        yield begun
+
+
+def find_unmounts(view: TimelineIndex) -> Iterator[Action]:
+    """Yield each time that a storage was unmounted on a running node, which Proxmox VE does not do by itself."""
+    for boot in view.boots:
+        for at, event in _lines_before_shutdown(view, boot, "storage.unmounted"):
+            storage = resource_on(boot.node, ResourceKind.STORAGE, event.fields["mount"].replace("\\x2d", "-"))
+            yield Action(at, boot.node, Verb.UNMOUNT, storage, ActionTrace.EFFECT, event.evidence[:1])
+
+
+def find_power_actions(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the reboots and shutdowns of nodes, and each boot that no reboot accounts for."""
+    for at, event in view.events_of_all("web.node_command"):
+        target = resource_on("", ResourceKind.NODE, view.resolve(event.fields["target"]))
+        # The request is logged when it has ended, and without saying whether the node is to come back.
+        yield Action(
+            at.plus(-1),
+            target.name,
+            Verb.SHUT_DOWN,
+            target,
+            ActionTrace.REQUEST,
+            event.evidence[:1],
+            event.fields["user"],
+        )
+    for node in view.nodes:
+        for boot, following in pairwise((*view.boots_of(node), None)):
+            if boot:
+                yield from _between_boots(view, boot, following)
+
+
+def _between_boots(view: TimelineIndex, boot: Boot, following: Boot | None) -> Iterator[Action]:
+    resource = resource_on("", ResourceKind.NODE, boot.node)
+    lines = _shutdown_lines(view, boot)
+    is_reboot = any(event.kind in _REBOOT_KINDS for _, event in lines)
+    for at, event in lines[:1]:
+        action = Action(at, boot.node, Verb.SHUT_DOWN, resource, ActionTrace.EFFECT, event.evidence[:1], end=boot.end)
+        yield replace(action, verb=Verb.REBOOT, end=boot.next_start) if is_reboot else action
+    if following and following.start and not is_reboot:
+        yield Action(following.start, boot.node, Verb.BOOT, resource, ActionTrace.EFFECT, following.evidence[:1])
+
+
+def _span_us(boot: Boot) -> tuple[int, int]:
+    return boot.start.us if boot.start else 0, boot.end.us if boot.end else FOREVER_US
+
+
+def _shutdown_lines(view: TimelineIndex, boot: Boot) -> Sequence[_Dated]:
+    if boot.manner is not BootManner.CLEAN:
+        return ()
+    return view.events_between(boot.node, *_span_us(boot), *_SHUTDOWN_KINDS)
+
+
+def _lines_before_shutdown(view: TimelineIndex, boot: Boot, *kinds: str) -> Sequence[_Dated]:
+    first_us, last_us = _span_us(boot)
+    if shutdown := _shutdown_lines(view, boot):
+        at, event = shutdown[0]
+        last_us = at.us - (1 if event.program == "systemd-logind" else _BEFORE_SHUTDOWN_US)
+    elif boot.manner is BootManner.CLEAN:
+        last_us -= 5 * MINUTE
+    return view.events_between(boot.node, first_us, last_us, *kinds)
+
+
+def _end_of_startup_us(view: TimelineIndex, boot: Boot) -> int:
+    """Return the time until which a boot starts units. It can wait for quorum indefinitely."""
+    first_us, last_us = _span_us(boot)
+    reached = view.events_between(boot.node, first_us, last_us, "boot_target_multiuser")
+    return reached[0][0].us if reached else first_us + _LONGEST_BOOT_US

@@ -1,0 +1,78 @@
+"""The tasks of Proxmox VE as actions, including those that failed."""
+
+from collections.abc import Iterator
+
+from msgspec import Struct, convert
+from msgspec.structs import replace
+
+from pveforensics.history.actions.resources import guest_resource, resource_on
+from pveforensics.history.actors import actor_of
+from pveforensics.history.trackers.guest.guest_requests import GuestRequest, guest_requests
+from pveforensics.history.trackers.guest.tasks import NodeTask, tasks_of_node
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model.actions import START_AT_BOOT, SYSTEMD, Action, ActionTrace, Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.resources import read_table
+from pveforensics.timebase import SECOND, Instant
+
+
+class _TaskForm(Struct, frozen=True, forbid_unknown_fields=True):
+    """One entry of tasks.toml. Without a `name`, the ID of the task names its resource."""
+
+    verb: Verb
+    kind: ResourceKind = ResourceKind.GUEST
+    name: str | None = None
+    part: str = ""
+    detail: str = ""
+    delegates: bool = False
+    """Whether another task completes the work."""
+    is_routine: bool = False
+
+
+_FORMS = {
+    task_type: form
+    for types, form in convert(read_table(__file__, "tasks.toml"), dict[str, _TaskForm]).items()
+    for task_type in types.split()
+}
+
+
+def find_tasks(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the tasks that act on a guest, a service or a storage."""
+    for request in guest_requests(view):
+        form = _FORMS.get(request.type)
+        if form and form.kind is ResourceKind.GUEST and not _repeats_update(view, request):
+            for guest in request.guest.split():
+                action = _action_of(request, request.at, form, guest_resource(guest))
+                if request.program == "pve-guests":
+                    action = replace(action, actor=START_AT_BOOT if form.verb is Verb.START else SYSTEMD)
+                yield action
+    for task in (task for node in view.nodes for task in tasks_of_node(view, node)):
+        form = _FORMS.get(task.type)
+        if form and form.kind is not ResourceKind.GUEST and task.start:
+            # The ID of a task on a volume is `VMID@STORAGE`.
+            name = task.tid.rpartition("@")[2] if form.name is None else form.name
+            yield _action_of(task, task.start, form, resource_on(task.node, form.kind, name))
+
+
+def _action_of(task: GuestRequest | NodeTask, at: Instant, form: _TaskForm, resource: Resource) -> Action:
+    return Action(
+        at,
+        task.node,
+        form.verb,
+        resource,
+        ActionTrace.DELEGATING_TASK if form.delegates else ActionTrace.TASK,
+        task.evidence[:1],
+        actor=actor_of(*task.evidence) or "",
+        has_succeeded=task.has_succeeded if task.status else None,
+        end=task.end,
+        part=form.part,
+        detail=form.detail,
+        is_routine=form.is_routine,
+    )
+
+
+def _repeats_update(view: TimelineIndex, request: GuestRequest) -> bool:
+    """Return whether an `update VM` line, which also has the options, shows the same successful edit."""
+    if request.type != "qmconfig" or not request.has_succeeded:
+        return False
+    return view.times_of(request.node, "guest.updated").any_between(request.at.us - 2 * SECOND, request.at.us + SECOND)

@@ -1,0 +1,100 @@
+"""The sentence for an action, or for several that differ only in their resource."""
+
+from collections.abc import Sequence
+
+from pveforensics.model import join_names
+from pveforensics.model.actions import NETWORKING, SCHEDULER, START_AT_BOOT, Action, Login, Verb
+from pveforensics.model.change_wording import name_subject
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.wording import list_guests, list_nodes, sort_names
+
+_IRREGULAR_PARTICIPLES = {
+    Verb.BACK_UP: "backed up",
+    Verb.RESET: "reset",
+    Verb.ROLL_BACK: "rolled back",
+    Verb.RUN: "run",
+    Verb.SET: "set",
+    Verb.SHUT_DOWN: "shut down",
+    Verb.STOP: "stopped",
+}
+_KINDS_WITH_PLAIN_NAME = (ResourceKind.SERVICE, ResourceKind.FILE, ResourceKind.NODE, ResourceKind.FUNCTION)
+_WORDS_OF_KINDS = {
+    ResourceKind.NIC: "interface",
+    ResourceKind.VOLUME_GROUP: "volume group",
+    ResourceKind.THIN_POOL: "thin pool",
+}
+_MOST_NAMES = 4
+
+
+def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> str:
+    """Return a sentence without its period, such as `ops@pve tried to start VM 100 and VM 101`."""
+    first = actions[0]
+    thing, is_plural = _name_object(actions)
+    ending = f" {first.detail}" if first.detail else ""
+    if names_node:
+        ending += _name_nodes(actions)
+    has_failed = first.has_succeeded is False
+    participle = _IRREGULAR_PARTICIPLES.get(first.verb) or f"{first.verb.removesuffix('e')}ed"
+    if first.actor and first.actor != START_AT_BOOT and not first.login:
+        actor = first.actor.capitalize() if first.actor == SCHEDULER else first.actor
+        past = "ran" if first.verb is Verb.RUN else participle
+        return f"{actor} {f'tried to {first.verb}' if has_failed else past} {thing}{ending}"
+    ending += _circumstance(first)
+    if has_failed:
+        return f"An attempt was made to {first.verb} {thing}{ending}"
+    # Names keep their case at the start of a sentence.
+    is_name = not first.part and _begins_with_name(first.resource)
+    subject = thing if is_name else thing[:1].upper() + thing[1:]
+    return f"{subject} {'were' if is_plural else 'was'} {participle}{ending}"
+
+
+def describe_login(login: Login) -> str:
+    """Return a clause such as `root was logged in from 192.0.2.5`."""
+    origin = f"from {login.address}" if login.address else "at a console"
+    return f"{login.user} was logged in {origin}"
+
+
+def name_resource(resource: Resource) -> str:
+    """Return the words for a resource without its node, such as `VM 100`, `pveproxy` or `storage nas`."""
+    if resource.name == NETWORKING:
+        return "the network"
+    if resource.kind in _KINDS_WITH_PLAIN_NAME:
+        return resource.name
+    return name_subject(f"{_WORDS_OF_KINDS.get(resource.kind, resource.kind)}:{resource.name}")
+
+
+def _begins_with_name(resource: Resource | None) -> bool:
+    if resource is None or resource.kind is ResourceKind.FUNCTION:
+        return False
+    return resource.kind in _KINDS_WITH_PLAIN_NAME and resource.name != NETWORKING
+
+
+def _circumstance(action: Action) -> str:
+    if action.login:
+        return f" while {describe_login(action.login)}"
+    return " automatically at boot" if action.actor == START_AT_BOOT else ""
+
+
+def _name_object(actions: Sequence[Action]) -> tuple[str, bool]:
+    """Return the words for what was acted on, and whether they are a plural."""
+    first = actions[0]
+    if first.verb is Verb.RUN and first.command:
+        return f"`{first.command}`", False
+    names = sort_names(name_resource(action.resource) for action in actions if action.resource and action.resource.name)
+    if first.guest:
+        listed = list_guests((action.guest for action in actions), _MOST_NAMES)
+    else:
+        listed = join_names(names, _MOST_NAMES)
+    if first.part:
+        return f"{first.part} of {listed}" if listed else first.part, False
+    return listed, len(names) > 1
+
+
+def _name_nodes(actions: Sequence[Action]) -> str:
+    """Return where the actions took place, if that says something about them."""
+    first = actions[0]
+    is_of_node = first.resource is None or bool(first.resource.node)
+    nodes = {action.node for action in actions} - {""}
+    if nodes and (is_of_node or first.verb in (Verb.START, Verb.FORCE, Verb.RUN)):
+        return f" on {list_nodes(nodes)}"
+    return ""

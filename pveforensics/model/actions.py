@@ -1,0 +1,148 @@
+"""What people and automation did, and who was logged in at the time."""
+
+from enum import IntEnum, StrEnum
+
+from msgspec import Struct
+
+from pveforensics.model.changes import Change
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.evidence import Evidence
+from pveforensics.timebase import Instant
+
+HA = "HA"
+SCHEDULER = "a scheduled job"
+START_AT_BOOT = "Start at boot"
+SYSTEMD = "systemd"
+AUTOMATIC_ACTORS = frozenset({HA, SCHEDULER, START_AT_BOOT, SYSTEMD})
+
+
+class Verb(StrEnum):
+    """What was done to a resource. The value is the infinitive."""
+
+    ADD = "add"
+    ATTACH = "attach"
+    BACK_UP = "back up"
+    BOOT = "boot"
+    CHANGE = "change"
+    CREATE = "create"
+    DISABLE = "disable"
+    ENABLE = "enable"
+    FORCE = "force"
+    MIGRATE = "migrate"
+    MOUNT = "mount"
+    MOVE = "move"
+    PAUSE = "pause"
+    REBOOT = "reboot"
+    RELOAD = "reload"
+    REMOVE = "remove"
+    RESET = "reset"
+    RESIZE = "resize"
+    RESTART = "restart"
+    RESTORE = "restore"
+    RESUME = "resume"
+    ROLL_BACK = "roll back"
+    RUN = "run"
+    SET = "set"
+    SHUT_DOWN = "shut down"
+    START = "start"
+    STOP = "stop"
+    UNLOCK = "unlock"
+    UNMOUNT = "unmount"
+
+
+class ActionTrace(IntEnum):
+    """What shows an action. One action can leave several traces, in this order."""
+
+    REQUEST = 0
+    """A command line or a request to the API."""
+    DELEGATING_TASK = 1
+    """A task that has another one do the work, such as `hastart`."""
+    HA_COMMAND = 2
+    HA_STATE = 3
+    TASK = 4
+    EFFECT = 5
+    """A line about the result, such as the start of a unit."""
+    FILE_TIME = 6
+
+
+class Login(Struct, frozen=True):
+    """A shell session that neither another node nor the collection opened. `address` is empty for a console."""
+
+    node: str
+    user: str
+    address: str
+    start: Instant
+    end: Instant
+    evidence: tuple[Evidence, ...] = ()
+
+
+class Action(Struct, frozen=True):
+    """One thing that was done. `node` is empty if it can have been done on any node."""
+
+    at: Instant
+    node: str
+    verb: Verb
+    resource: Resource | None
+    """A guest, or anything else of the whole cluster, has no node. The name is empty if only the kind is known."""
+    trace: ActionTrace
+    evidence: tuple[Evidence, ...] = ()
+    actor: str = ""
+    """An account, an API token or one of `AUTOMATIC_ACTORS`."""
+    login: Login | None = None
+    """The only open login, if the actor is inferred from it."""
+    has_succeeded: bool | None = None
+    end: Instant | None = None
+    part: str = ""
+    """The words for the part of the resource that was acted on, such as `a snapshot`."""
+    detail: str = ""
+    """The words that follow the resource in a sentence, such as `to pve2`."""
+    command: str = ""
+    """The command line, as far as it may be shown."""
+    change: Change | None = None
+    """The record of the setting or package, with its old and new value."""
+    is_routine: bool = False
+    """Whether it can neither break nor repair anything, like a new tag."""
+    is_inferred: bool = False
+    """Whether the action itself is concluded from its effect."""
+
+    @property
+    def is_automatic(self) -> bool:
+        """Whether nobody had to ask for it."""
+        return self.actor in AUTOMATIC_ACTORS
+
+    @property
+    def guest(self) -> str:
+        """The guest that was acted on, such as `vm:100`, or an empty string."""
+        return self.resource.name if self.resource and self.resource.kind is ResourceKind.GUEST else ""
+
+    @property
+    def last_us(self) -> int:
+        """The time until which it is known to have been in progress."""
+        return max(self.at.us, self.end.us) if self.end else self.at.us
+
+
+class Delivery(StrEnum):
+    """What became of a notification. The mail server does not log what a mail is about."""
+
+    SENT = "sent"
+    FAILED = "failed"
+    MAIL_SENT = "mail_sent"
+    MAIL_UNDELIVERED = "mail_undelivered"
+    NO_TARGET = "no_target"
+    """From this time on, the configuration let no notification reach anybody."""
+
+
+class Notification(Struct, frozen=True):
+    """An attempt to alert somebody. `program` logged it."""
+
+    at: Instant
+    node: str
+    delivery: Delivery
+    program: str = ""
+    evidence: tuple[Evidence, ...] = ()
+
+
+NETWORKING = "networking"
+"""The unit that stands for the network configuration of a node."""
+QUORUM = Resource(ResourceKind.FUNCTION, "quorum")
+HA_STACK = Resource(ResourceKind.FUNCTION, HA)

@@ -1,0 +1,106 @@
+# Logins, commands and notifications. They show who responded to a failure, and whether anybody was told about it.
+- id: sshd-key-login
+  kind: session.opened
+  says: A user logged in over SSH with a key. Nodes log in to each other as root for migration, replication and consoles.
+  program: [sshd, sshd-session]
+  match: '^Accepted publickey for (?P<user>\S+) from (?P<address>\S+) port \d+'
+  routine: true
+  versions: all
+  source: 'openssh/openssh-portable:auth.c'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha sshd[20417]: Accepted publickey for root from 192.0.2.12 port 40022 ssh2: RSA SHA256:abc'
+      fields: {user: root, address: '192.0.2.12'}
+  not:
+    - 'Mar  4 02:14:31 alpha sshd[20417]: Failed publickey for root from 192.0.2.80 port 51514 ssh2'
+
+- id: console-login
+  kind: session.opened
+  says: A user logged in at the console or in the shell of the web interface.
+  program: [login]
+  match: '^pam_unix\(login:session\): session opened for user (?P<user>[\w.@-]+)'
+  routine: true
+  versions: all
+  source: 'linux-pam/linux-pam:modules/pam_unix/pam_unix_sess.c'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha login[5100]: pam_unix(login:session): session opened for user root(uid=0) by (uid=0)'
+      fields: {user: root}
+  not:
+    - 'Mar  4 02:14:31 alpha login[5100]: pam_unix(login:session): session closed for user root'
+
+- id: session-closed
+  kind: session.closed
+  says: A user logged out.
+  program: [sshd, sshd-session, login]
+  match: '(?:\(sshd:session\): session closed|\(login:session\): session closed) for user (?P<user>[\w.@-]+)'
+  routine: true
+  versions: all
+  source: 'linux-pam/linux-pam:modules/pam_unix/pam_unix_sess.c'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha sshd[20417]: pam_unix(sshd:session): session closed for user root'
+      fields: {user: root}
+  not:
+    - 'Mar  4 02:17:01 alpha CRON[20500]: pam_unix(cron:session): session closed for user root'
+
+- id: sudo.command
+  kind: sudo.command
+  says: A user ran a command with sudo. The line does not show its result.
+  program: [sudo]
+  match: '^ *(?P<user>[\w.@\\-]+) : (?:TTY=\S+ ; )?PWD=.* ; COMMAND='
+  general: true
+  routine: true
+  versions: sudo 1.8 and later
+  source: 'sudo-project/sudo:lib/eventlog/eventlog.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:12:11 alpha sudo[991]:    admin : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbin/qm unlock 100'
+      fields: {user: admin}
+  not:
+    - 'Mar 14 02:12:11 alpha sudo[991]:    guest : user NOT in sudoers ; TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/sbin/qm unlock 100'
+
+- id: sd-storage-unmounted
+  kind: storage.unmounted
+  says: A storage was unmounted, either by a command or during a shutdown.
+  program: [systemd]
+  pid: '1'
+  match: '^mnt-pve-(?P<mount>[\w.\\]+)\.mount: (?:Deactivated successfully|Succeeded)\.'
+  versions: systemd 240 and later
+  source: 'systemd/systemd:src/core/unit.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:12:11 alpha systemd[1]: mnt-pve-nas.mount: Deactivated successfully.'
+      fields: {mount: nas}
+  not:
+    - 'Mar 14 02:12:11 alpha systemd[1]: run-user-0.mount: Deactivated successfully.'
+
+- id: notification-sent
+  kind: notification.sent
+  says: A notification was passed to its target. For mail, the line does not show whether it was delivered.
+  match: 'notified via target `[^`]+`$'
+  general: true
+  routine: true
+  versions: PVE 8.1 and later
+  source: 'proxmox/proxmox:proxmox-notify/src/lib.rs'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:12:11 alpha pvescheduler[8800]: notified via target `mail-to-root`'
+      fields: {}
+  not:
+    - 'Mar 14 02:12:11 alpha pvescheduler[8800]: could not notify via target `mail-to-root`: no recipients'
+
+- id: mail-sent
+  kind: mail.sent
+  says: The local mail server passed a message, such as a notification, to another server.
+  program: [postfix/smtp]
+  match: ', status=sent \(2'
+  routine: true
+  versions: all
+  source: 'vdukhovni/postfix:postfix/src/global/sent.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:12:11 alpha postfix/smtp[900]: 4B1C22A0: to=<ops@example.com>, relay=mx.example.com[192.0.2.25]:25, delay=0.4, dsn=2.0.0, status=sent (250 2.0.0 Ok)'
+      fields: {}
+  not:
+    - 'Mar 14 02:12:11 alpha postfix/smtp[900]: 4B1C22A0: to=<ops@example.com>, relay=none, delay=30, dsn=4.4.1, status=deferred (Connection timed out)'
