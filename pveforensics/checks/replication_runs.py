@@ -5,17 +5,17 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.replicas.successful_runs import runs_copied_to
-from pveforensics.history.trackers.storage.logged_runs import logged_runs
 from pveforensics.history.trackers.storage.replication import FAILED, REFUSED, TARGET_MAY_BE_DOWN
 from pveforensics.index.bundle_time import end_of_logs, newest_time
 from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.meanings import replication_cause
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.collected.successful_runs import runs_copied_to
 from pveforensics.setup.parts import Guest, ReplicationJob, ReplicationState
 from pveforensics.setup.schedules import DAY_S, longest_interval
 from pveforensics.timebase import MINUTE, Instant, duration_words

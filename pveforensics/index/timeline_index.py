@@ -15,7 +15,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
-from pveforensics.model import Boot, BootManner, Cluster, Coverage, Event, Snapshot, Timeline, is_id_name
+from pveforensics.model import Boot, BootManner, Cluster, Coverage, Event, Member, Snapshot, Timeline, is_id_name
 from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import SECOND, Instant, merge_spans
 
@@ -439,6 +439,11 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
         return self.naming.aliases.get(text) or next(
             (each.name for each in members if text in (each.name, *each.addresses)), short_name
         )
+
+    @property
+    def members(self) -> tuple[Member, ...]:
+        """The nodes by which names, IDs and addresses are resolved. `Setup.members` has those of a time."""
+        return self.cluster.members
 
     @property
     def numbered(self) -> frozenset[str]:

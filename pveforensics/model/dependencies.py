@@ -1,6 +1,6 @@
 """What each guest, storage and service needs, and whether it is there.
 
-The model describes the time of collection. An answer of None means that the bundle does not show it either way.
+A query without a time describes the collection. An answer of None means that the bundle does not show it either way.
 """
 
 from __future__ import annotations
@@ -166,8 +166,6 @@ class ResourceState(Struct, frozen=True):
     """Whether the bundle shows that the resource exists."""
     is_complete: bool = False
     """Whether `requirements` has everything that the resource needs."""
-    since: Instant | None = None
-    """The last change or boot before which the requirements may have been different."""
     is_working: bool = False
     """Whether the resource is shown to work, so that nothing below it can be missing or down."""
     has_space: bool = False
@@ -237,7 +235,7 @@ class Dependencies:
     """The requirements of `users` and of everything below them. Without arguments, everything is unknown.
 
     `describe` looks up one resource. `others` are not expected to work, such as a spare bridge, but `users_of`
-    finds them too.
+    finds them too. `backdate` turns a collected state into that of an earlier time.
     """
 
     def __init__(
@@ -245,9 +243,11 @@ class Dependencies:
         users: Iterable[Resource] = (),
         describe: Callable[[Resource], ResourceState] | None = None,
         others: Iterable[Resource] = (),
+        backdate: Callable[[Resource, ResourceState, Instant], ResourceState] | None = None,
     ) -> None:
         self.users = tuple(dict.fromkeys(users))
         self._describe = describe
+        self._backdate = backdate
         self._states: dict[Resource, ResourceState] = {}
         self._unmet: dict[Resource, list[UnmetRequirement]] = {}
         self._guests = {user.name: user for user in self.users if user.kind is ResourceKind.GUEST}
@@ -262,6 +262,7 @@ class Dependencies:
     def release_sources(self) -> None:
         """Keep only what has been looked up so far, so that the index of the bundle can be freed."""
         self._describe = None
+        self._backdate = None
 
     def guest(self, sid: str) -> Resource:
         """Return a guest, such as `vm:100`, on the node that has its configuration."""
@@ -303,7 +304,7 @@ class Dependencies:
         used = list(self._walk([user], at))
         if resource in used:
             return True
-        is_known = all(self.state_of(each).is_complete and self._holds_at(each, at) for each in used)
+        is_known = all(self._state_at(each, at).is_complete for each in used)
         return False if is_known else None
 
     def are_independent(self, one: Resource, other: Resource, at: Instant | None = None) -> bool:
@@ -323,7 +324,7 @@ class Dependencies:
         pending = [resource, *also_failed]
         for current in pending:
             for requirement in self._requirements_by_resource.get(current, ()):
-                if requirement.user in failed or not self._holds_at(requirement.user, at):
+                if requirement.user in failed or requirement not in self._state_at(requirement.user, at).requirements:
                     continue
                 if sum(each not in failed for each in requirement.any_of) < requirement.needed:
                     failed.add(requirement.user)
@@ -343,10 +344,9 @@ class Dependencies:
         requirements = (requirement for state in self._in_use.values() for requirement in state.requirements)
         return group_by_key((resource, requirement) for requirement in requirements for resource in requirement.any_of)
 
-    def _holds_at(self, resource: Resource, at: Instant | None) -> bool:
-        """Return whether the collected requirements of a resource already applied at a time."""
-        since = self.state_of(resource).since
-        return at is None or since is None or since.us <= at.us
+    def _state_at(self, resource: Resource, at: Instant | None) -> ResourceState:
+        state = self.state_of(resource)
+        return self._backdate(resource, state, at) if self._backdate and at else state
 
     def _walk(self, users: Iterable[Resource], at: Instant | None) -> Iterator[Resource]:
         """Yield the users and everything below them, each once."""
@@ -354,9 +354,7 @@ class Dependencies:
         seen = set(pending)
         for current in pending:
             yield current
-            if not self._holds_at(current, at):
-                continue
-            for requirement in self.state_of(current).requirements:
+            for requirement in self._state_at(current, at).requirements:
                 pending += [resource for resource in requirement.any_of if resource not in seen]
                 seen.update(requirement.any_of)
 

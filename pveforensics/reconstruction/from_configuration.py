@@ -31,6 +31,7 @@ from pveforensics.history.backups.good_backups import find_good_backups
 from pveforensics.history.backups.repeats import find_repeated_backups
 from pveforensics.history.changes.assemble import find_changes, newest_changes
 from pveforensics.history.guests import bridge_uplinks, exclusions, refused_moves
+from pveforensics.history.guests.starts import find_guest_starts_us
 from pveforensics.history.replicas import recovered_guests, unused_replicas
 from pveforensics.history.storage.storage_servers import find_lost_servers
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
@@ -51,7 +52,6 @@ from pveforensics.outlook.risks import cluster, guests, storage_growth
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.guest_labels import find_guest_labels
-from pveforensics.setup.versions.baselines import find_guest_starts_us
 from pveforensics.timebase import Instant
 
 ABOUT = {

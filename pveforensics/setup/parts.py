@@ -200,6 +200,16 @@ class ReplicationJob(Struct, frozen=True):
     evidence: Evidence | None = None
 
 
+class Replica(Struct, frozen=True):
+    """The copy of a guest's local disks on another node. The ID of its `job` is empty if that is unknown."""
+
+    job: ReplicationJob
+    last_sync: Instant | None
+    syncs_by_disk: Mapping[str, Instant]
+    is_left_over: bool
+    """Whether no job kept the copy up to date."""
+
+
 class HaResource(Struct, frozen=True):
     """A guest that HA manages. `state` is the requested state.
 
@@ -236,6 +246,18 @@ class AffinityRule(Struct, frozen=True):
     kind: str = "nodes"
     evidence: Evidence | None = None
     avoided: frozenset[str] = frozenset()
+
+
+class HaConstraints(Struct, frozen=True):
+    """What limits the nodes on which HA may run one guest."""
+
+    affinity: AffinityRule | None
+    is_group: bool
+    """Whether `affinity` is an HA group."""
+    separations: Mapping[str, AffinityRule]
+    """The rule that keeps each other guest apart from this one."""
+    running: frozenset[str]
+    """Those of the other guests that HA keeps running."""
 
 
 class DatasetSnapshot(Struct, frozen=True):

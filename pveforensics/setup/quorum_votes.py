@@ -245,11 +245,14 @@ def choose_cluster_configuration(timeline: Timeline, naming: NodeNames) -> Clust
         return Cluster(members=members)
     # `pvecm expected` can lower the expected votes at runtime, so the highest value is closest to the configuration.
     dump = max(dumps, key=lambda dump: (number_in_dump(dump, "expected_votes") or 0, dump.at.us if dump.at else 0))
-    expected, quorum, flags = (
-        number_in_dump(dump, "expected_votes"),
-        number_in_dump(dump, "quorum"),
-        dump.fields.get("flags", "").split(),
-    )
+    return cluster_of_status(dump, members)
+
+
+def cluster_of_status(dump: Snapshot, members: tuple[Member, ...]) -> Cluster:
+    """Return the cluster of these members with the votes and options that `pvecm status` shows."""
+    expected = number_in_dump(dump, "expected_votes")
+    quorum = number_in_dump(dump, "quorum")
+    flags = dump.fields.get("flags", "").split()
     enabled_options = {field: True for field, flag in _FLAGS.items() if flag in flags}
     cluster = Cluster(dump.fields.get("name", ""), members, expected, quorum, evidence=dump.evidence)
     return with_votes_counted(replace(cluster, **enabled_options))

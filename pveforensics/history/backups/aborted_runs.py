@@ -12,8 +12,8 @@ from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.model.wording import count_words, list_guests
+from pveforensics.setup.backup_scopes import BackupScope
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.dependencies.backup_jobs import BackupScope
 from pveforensics.timebase import Instant, Meaning
 
 _RESULTS = ("backup.guest_end", "backup.guest_failed")

@@ -10,8 +10,9 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, NodeClock
+from pveforensics.setup.backup_scopes import BackupJob, BackupScope, scope_of_command
 from pveforensics.setup.collected.build import configuration_of_view
-from pveforensics.setup.dependencies.backup_jobs import BackupJob, BackupScope, backup_jobs, scope_of_command
+from pveforensics.setup.dependencies.backup_jobs import backup_jobs
 from pveforensics.setup.schedules import next_scheduled
 from pveforensics.timebase import SECOND, Instant, load_zone
 

@@ -12,12 +12,12 @@ from pveforensics.history.changes.authors import add_authors
 from pveforensics.history.changes.boots import find_boot_changes
 from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.changes.packages import find_package_changes
-from pveforensics.history.changes.running_state import has_other_nics_than_configured
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, Interval
 from pveforensics.setup.versions.baselines import baseline_versions
 from pveforensics.setup.versions.collected_versions import current_versions
 from pveforensics.setup.versions.file_times import find_modified_files
+from pveforensics.setup.versions.running_state import has_other_nics_than_configured
 from pveforensics.setup.versions.settings import INTERFACES, FileId
 
 MOST = 2_000

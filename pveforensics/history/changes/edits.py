@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.changes.running_state import NIC_NAMES, PACKAGES, RUNNING_GUESTS
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.change_wording import name_subject, word_edit
@@ -13,6 +12,7 @@ from pveforensics.model.changes import SECTION_KEY, Change
 from pveforensics.setup.versions.baselines import baseline_versions, time_of_collection
 from pveforensics.setup.versions.collected_versions import current_versions, earlier_versions
 from pveforensics.setup.versions.differences import FileComparison, FileVersion
+from pveforensics.setup.versions.running_state import NIC_NAMES, PACKAGES, RUNNING_GUESTS
 from pveforensics.setup.versions.settings import HOSTS, LINE_SEPARATOR
 from pveforensics.timebase import Instant
 

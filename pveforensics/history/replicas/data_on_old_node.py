@@ -5,13 +5,13 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from pveforensics.history.replicas.finished_migrations import last_arrivals
-from pveforensics.history.replicas.successful_runs import runs_copied_to
 from pveforensics.history.trackers.guest.guest_changes import GuestChangeKind, changes_by_guest
-from pveforensics.history.trackers.storage.logged_runs import logged_runs
 from pveforensics.history.trackers.storage.replication import FAILED, QUIET_US, REFUSED
 from pveforensics.index.by_node import remembered
+from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.collected.successful_runs import runs_copied_to
 from pveforensics.setup.parts import Disk, NodeDatasets, ReplicationJob, copied_runs
 from pveforensics.timebase import SECOND, Instant
 

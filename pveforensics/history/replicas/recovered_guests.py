@@ -13,17 +13,17 @@ from pveforensics.history.replicas.data_on_old_node import (
     was_replicated_back,
 )
 from pveforensics.history.replicas.finished_migrations import has_left_by_migration
-from pveforensics.history.replicas.successful_runs import runs_copied_to
 from pveforensics.history.trackers.guest.guest_listings import listed_names
-from pveforensics.history.trackers.storage.logged_runs import instants_of_epochs, logged_runs
 from pveforensics.history.trackers.storage.replication import FAILED, REFUSED, RUN
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.logged_runs import instants_of_epochs, logged_runs
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval, join_names
 from pveforensics.rulepack.reasons import ssh_target
 from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.collected.successful_runs import runs_copied_to
 from pveforensics.setup.parts import Disk, ReplicationJob, Storage, replication_snapshot_time
 from pveforensics.setup.schedules import longest_interval
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, Meaning, duration_words, upper_bound_words

@@ -148,7 +148,7 @@ def _storages(copies: CopiesOfEtcPve) -> dict[str, Storage] | None:
     sections = _section_lines(copies, "storage_cfg")
     if sections is None:
         return None
-    return {row["_id"]: _storage(row, line) for row, line in sections}
+    return {row["_id"]: parse_storage(row, line) for row, line in sections}
 
 
 def mapping_files(view: TimelineIndex) -> dict[str, Snapshot]:
@@ -219,7 +219,7 @@ def _guest(dump: Snapshot, kind: str, vmid: str) -> Guest:
     current_rows = [row for row in dump.rows if not row["section"]]
     options = {row["key"]: row["value"] for row in current_rows}
     lines = {row["key"]: line for row in current_rows if (line := evidence_of_row(dump, row))}
-    disks = [_disk(key, value, kind, lines.get(key)) for key, value in options.items()]
+    disks = [parse_disk(key, value, kind, lines.get(key)) for key, value in options.items()]
     snapshots = [row["section"] for row in dump.rows if row["section"] not in ("", "PENDING")]
     return Guest(
         sid=f"{kind}:{vmid}",
@@ -239,7 +239,7 @@ def _guest(dump: Snapshot, kind: str, vmid: str) -> Guest:
 
 def with_only_option(guest: Guest, key: str, value: str) -> Guest:
     """Return a guest that has one option, to find out what a value that is not in effect refers to."""
-    disk = _disk(key, value, guest.sid.partition(":")[0], None)
+    disk = parse_disk(key, value, guest.sid.partition(":")[0], None)
     return replace(guest, options={key: value}, disks=(disk,) if disk else (), lxc_entries=())
 
 
@@ -270,7 +270,7 @@ _DISK_KIND_BY_KEY = {
 """The kind of disk for each configuration key, without the key's number."""
 
 
-def _disk(key: str, value: str, kind: str, evidence: Evidence | None) -> Disk | None:
+def parse_disk(key: str, value: str, kind: str, evidence: Evidence | None) -> Disk | None:
     """Parse a guest option as a disk, or return None if it is not one (qemu-server:src/PVE/QemuServer/Drive.pm).
 
     An example is the key `scsi0` with the value `local-zfs:vm-100-disk-0,size=32G`. `kind` is the type of the guest,
@@ -295,7 +295,8 @@ def _disk(key: str, value: str, kind: str, evidence: Evidence | None) -> Disk | 
     return Disk(key, role, storage, volume, options, evidence)
 
 
-def _storage(row: Mapping[str, str], line: Evidence | None) -> Storage:
+def parse_storage(row: Mapping[str, str], line: Evidence | None) -> Storage:
+    """Return the storage of a section of storage.cfg."""
     nodes = frozenset(split_words(row.get("nodes", ""))) or None
     return Storage(row["_id"], row["_type"], nodes, is_set(row, "shared"), is_set(row, "disable"), dict(row), line)
 

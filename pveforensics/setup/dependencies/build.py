@@ -1,6 +1,7 @@
 """Joins the parts of the dependency model."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import partial
 
 from msgspec.structs import replace
 
@@ -29,6 +30,7 @@ from pveforensics.setup.dependencies import (
     services,
     storage,
 )
+from pveforensics.setup.earlier.requirements import earlier_state
 
 BUILDERS: tuple[Callable[[TimelineIndex], Iterable[Requirement]], ...] = (
     jobs.build,
@@ -85,7 +87,9 @@ def dependencies_of_view(view: TimelineIndex) -> Dependencies:
             return state
         return replace(state, requirements=(*state.requirements, *listed[resource]))
 
-    return Dependencies((*_configured_users(view), *listed), describe, _parts_of_nodes(view))
+    return Dependencies(
+        (*_configured_users(view), *listed), describe, _parts_of_nodes(view), partial(earlier_state, view)
+    )
 
 
 def _configured_users(view: TimelineIndex) -> Iterator[Resource]:

@@ -20,7 +20,6 @@ from pveforensics.model.dependencies import (
 )
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dependencies.listings import ListedRow, listing_of
-from pveforensics.timebase import Instant
 
 _PART_OF_DISK = LazyPattern(r"((?:sd|vd|hd|xvd)[a-z]+)\d+|([a-z]+\d+(?:n\d+)?)p\d+|(nvme\d+)n\d+")
 """Matches a partition or an NVMe namespace. The group that matches is the device that it is part of."""
@@ -48,12 +47,6 @@ def disk_resource(view: TimelineIndex, node: str, device: str) -> Resource:
         mapped = listing_of(view, node, "lsblk", "minor").rows.get(name.removeprefix("dm-"))
         name = f"mapper/{mapped['name']}" if mapped else name
     return Resource(ResourceKind.DISK, name, node)
-
-
-def last_boot(view: TimelineIndex, node: str) -> Instant | None:
-    """Return the start of a node's last boot if there was an earlier one, which may have named the disks otherwise."""
-    boots = view.boots_of(node)
-    return boots[-1].start if len(boots) > 1 else None
 
 
 def _needs_disks(
@@ -136,7 +129,7 @@ def describe_volume_group(view: TimelineIndex, resource: Resource) -> ResourceSt
     members = _rows_by_group(view, resource.node, "pvs", "device").get(resource.name)
     if members:
         need = _needs_disks(view, resource, (row["device"] for row in members), members[0].line)
-        return ResourceState((need,), is_seen=True, is_complete=True, since=last_boot(view, resource.node))
+        return ResourceState((need,), is_seen=True, is_complete=True)
     if resource.name in listing_of(view, resource.node, "lvs", "vg").rows:
         return ResourceState(is_seen=True)
     groups = listing_of(view, resource.node, "pvs", "vg")
@@ -221,7 +214,6 @@ def describe_pool(view: TimelineIndex, resource: Resource) -> ResourceState:
         defect=failure if state in _FAILED_STATES else None,
         is_seen=True,
         is_complete=bool(needs),
-        since=last_boot(view, resource.node),
         is_working=state in _WORKING_STATES,
     )
 

@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.model.dependencies import Defect, DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.setup.backup_scopes import scope_of_options
 from pveforensics.setup.collected.affinity import priorities
 from pveforensics.setup.collected.build import configuration_of_view
-from pveforensics.setup.dependencies.backup_jobs import scope_of_options
 from pveforensics.setup.dependencies.listings import ListedRow, option_line, sections_of
 from pveforensics.setup.dependencies.storage import content_defect
 from pveforensics.setup.options import is_set

@@ -19,7 +19,7 @@ from pveforensics.model.dependencies import (
     ResourceState,
 )
 from pveforensics.setup.collected.interfaces import without_port
-from pveforensics.setup.dependencies.disks import disk_resource, last_boot
+from pveforensics.setup.dependencies.disks import disk_resource
 from pveforensics.setup.dependencies.listings import ListedRow, listing_of
 from pveforensics.setup.dependencies.mount_failures import with_logged_reason
 
@@ -93,7 +93,6 @@ def describe_mount(view: TimelineIndex, resource: Resource) -> ResourceState:
         defect=defect,
         is_seen=is_mounted,
         is_complete=source is not None and table is not None,
-        since=last_boot(view, node),
         # A name of the device mapper can look like a logical volume without being one.
         is_working=is_mounted and source is not None and source.name.startswith("mapper/"),
     )

@@ -29,7 +29,6 @@ from pveforensics.setup.collected.interfaces import (
 from pveforensics.setup.dependencies.listings import (
     ListedRow,
     is_whole_output,
-    last_change_of,
     listing_of,
     missing,
     option_line,
@@ -64,7 +63,6 @@ def describe_interface(view: TimelineIndex, resource: Resource) -> ResourceState
         defect=_link_defect(live, resource) if live else _absence(network, resource),
         is_seen=live is not None or (is_configured and network.listing is None),
         is_complete=is_complete,
-        since=last_change_of(view, resource.node, INTERFACES_FILE),
     )
 
 
@@ -234,7 +232,6 @@ def describe_route(view: TimelineIndex, resource: Resource) -> ResourceState:
         defect=None if route else _lack_of_route(view, resource.node, ip),
         is_seen=route is not None,
         is_complete=bool(interface) and (route is not None or is_local),
-        since=last_change_of(view, resource.node, INTERFACES_FILE),
     )
 
 

@@ -22,7 +22,7 @@ from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import without_port
 from pveforensics.setup.dependencies.disks import lack_of_space
-from pveforensics.setup.dependencies.listings import last_change_of, listing_of, missing, option_line, sections_of
+from pveforensics.setup.dependencies.listings import listing_of, missing, option_line, sections_of
 from pveforensics.setup.dependencies.mounts import is_unmounted, known_mounts, mount_above, state_of_path
 from pveforensics.setup.parts import SERVER_OPTIONS, Storage, split_words
 
@@ -82,7 +82,6 @@ def describe_storage(view: TimelineIndex, resource: Resource) -> ResourceState:
         defect=defect or _full_share(view, storage, resource.node),
         is_seen=True,
         is_complete=bool(needs) and storage.type not in _DISTRIBUTED,
-        since=last_change_of(view, resource.node, "etc/pve/storage.cfg"),
         # The server may be a guest of this node, which a bridge reaches even without an uplink.
         is_working=is_active and bool(storage.servers),
     )

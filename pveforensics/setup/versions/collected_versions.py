@@ -7,7 +7,6 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.setting_values import is_listed_key
-from pveforensics.history.changes import running_state
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.row_times import row_time
@@ -15,6 +14,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.model.changes import ValueSource
 from pveforensics.setup.collected.build import copies_of_view
+from pveforensics.setup.versions import running_state
 from pveforensics.setup.versions.differences import FileVersion
 from pveforensics.setup.versions.file_times import modification_times
 from pveforensics.setup.versions.settings import (
@@ -32,6 +32,7 @@ from pveforensics.setup.versions.settings import (
     identify_file,
     read_settings,
 )
+from pveforensics.setup.versions.write_times import written_at
 from pveforensics.timebase import SECOND, Instant
 
 VersionOfFile = tuple[FileId, FileVersion]
@@ -181,3 +182,11 @@ def _corosync_copies(view: TimelineIndex) -> Sequence[FileVersion]:
         lines = ((f"file:{COROSYNC_CONF}", key, setting.state, setting.evidence[0]) for key, setting in keyed.items())
         versions.append(FileVersion(ValueSource.OTHER_NODE, gather_settings(lines), modified, modified))
     return versions
+
+
+def active_version(view: TimelineIndex, file: FileId) -> FileVersion | None:
+    """Return the best copy of a file without its pending changes, or None if the bundle lacks the file."""
+    copies = _copies_by_file(view).get(file)
+    if not copies:
+        return None
+    return FileVersion(ValueSource.FILE, read_settings(copies[0]), written_at(view, copies[0].evidence[0]))

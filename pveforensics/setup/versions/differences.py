@@ -23,7 +23,7 @@ from pveforensics.setup.versions.settings import (
 from pveforensics.timebase import SECOND, Instant
 
 _WRITE_DELAY_US = 5 * SECOND
-_NEW_VOLUME = LazyPattern(r"(?:file=)?[\w.-]+:(?:[\d.]+|cloudinit)(?:,|$)")
+NEW_VOLUME = LazyPattern(r"(?:file=)?[\w.-]+:(?:[\d.]+|cloudinit)(?:,|$)")
 _OPTIONAL_NAME = LazyPattern(r"^(?:file|volume|model|macaddr|host|cputype|current|enabled|type|order)=")
 _BOOLEANS = {"true": "1", "yes": "1", "on": "1", "false": "0", "no": "0", "off": "0"}
 
@@ -90,7 +90,7 @@ class FileComparison:
         position = self._standing[key][-1]
         change = self.changes[position]
         found = version.settings.get(key, UNSET)
-        if _fulfills(found.text, change.new):
+        if fulfills(found.text, change.new):
             evidence = distinct_lines(*change.evidence, found.line)
             self.changes[position] = replace(change, new=found.text, evidence=evidence)
             return
@@ -162,11 +162,11 @@ def _differing_keys(old: Settings, new: Settings) -> list[SettingKey]:
     return [(subject, key) for subject, key in keys if key == SECTION_KEY or subject not in whole_sections]
 
 
-def _fulfills(stored: str, requested: str) -> bool:
+def fulfills(stored: str, requested: str) -> bool:
     """Return whether a stored value is what a request asked for. Proxmox VE adds MAC addresses and volume names."""
     if not stored or not requested:
         return stored == requested
-    return bool(_NEW_VOLUME.match(requested)) or _words_of(requested) <= _words_of(stored)
+    return bool(NEW_VOLUME.match(requested)) or _words_of(requested) <= _words_of(stored)
 
 
 def _words_of(value: str) -> set[str]:

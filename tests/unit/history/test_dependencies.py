@@ -241,8 +241,10 @@ def test_a_guest_is_affected_only_once_the_redundancy_is_used_up(group, fatal_co
 def test_nothing_is_known_before_the_last_change():
     bridge, nic = on_alpha("bridge:vmbr0"), on_alpha("nic:eno1")
     port = Requirement(bridge, (nic,), RequirementPurpose.REACH)
-    states = {bridge: ResourceState((port,), is_complete=True, since=Instant(100)), nic: ResourceState()}
-    dependencies = Dependencies([bridge], states.get)
+    states = {bridge: ResourceState((port,), is_complete=True), nic: ResourceState()}
+    dependencies = Dependencies(
+        [bridge], states.get, backdate=lambda _, state, at: state if at.us >= 100 else ResourceState()
+    )
     assert (dependencies.depends_on(bridge, nic, Instant(101)), dependencies.users_of(nic, Instant(101))) == (
         True,
         [bridge],

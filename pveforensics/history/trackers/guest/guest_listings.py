@@ -11,35 +11,11 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
-from pveforensics.index.row_times import row_time
+from pveforensics.index.listed_guests import GUEST_TYPES, listed_as_running, listed_guests
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Interval, Snapshot
+from pveforensics.model import Interval
 
-_GUEST_TYPES = {"qm_list": "vm", "pct_list": "ct"}
 _NAME_IN_COMMAND = LazyPattern(r"/usr/bin/kvm -id (?P<vmid>\d+) -name '?(?P<name>[\w.-]+)[ ,']", re.ASCII)
-
-
-def _listed_guests(
-    view: TimelineIndex, types: Mapping[str, str] = _GUEST_TYPES
-) -> Iterator[tuple[str, Snapshot, Mapping[str, str]]]:
-    """Yield each guest in the command output of these kinds, with the output and the row that lists it."""
-    for dump in view.dumps(*types):
-        for row in dump.rows:
-            yield f"{types[dump.kind]}:{row.get('vmid', '')}", dump, row
-    yield from _reported_by_pvestatd(view)
-
-
-@remembered
-def _reported_by_pvestatd(view: TimelineIndex) -> list[tuple[str, Snapshot, Mapping[str, str]]]:
-    """Return the last status of the guests that no list has, as when `qm list` timed out. Each has its own time."""
-    listed = {row.get("vmid") for dump in view.dumps(*_GUEST_TYPES) for row in dump.rows}
-    reports: list[tuple[str, Snapshot, Mapping[str, str]]] = []
-    for dump in view.dumps("guest_states"):
-        for row in dump.rows:
-            sent = row_time(view, dump.node, row["time"])
-            if sent and row["node"] == dump.node and row["vmid"] not in listed:
-                reports.append((f"{row['type']}:{row['vmid']}", replace(dump, at=sent), row))
-    return reports
 
 
 @remembered
@@ -48,7 +24,7 @@ def listed_names(view: TimelineIndex) -> Mapping[str, str]:
     failures = (event for node in sorted(view.nodes) for event in view.events_of(node, "guest.start_failed"))
     commands = filter(None, (_NAME_IN_COMMAND.search(event.fields.get("reason", "")) for event in failures))
     logged = {f"vm:{command['vmid']}": command["name"] for command in commands}
-    return logged | {guest: row["guest"] for guest, _, row in _listed_guests(view) if row.get("guest")}
+    return logged | {guest: row["guest"] for guest, _, row in listed_guests(view) if row.get("guest")}
 
 
 def guest_sightings(view: TimelineIndex) -> Iterator[GuestChange]:
@@ -62,7 +38,7 @@ def guest_sightings(view: TimelineIndex) -> Iterator[GuestChange]:
 
 def dated_listings(view: TimelineIndex) -> Iterator[GuestChange]:
     """Yield a `seen` change for each guest that command output with a known time shows running."""
-    for (guest, node), (dump, row) in _listed_as_running(view).items():
+    for (guest, node), (dump, row) in listed_as_running(view).items():
         if dump.at is not None:
             yield GuestChange(dump.at, guest, GuestChangeKind.SEEN, node, evidence=lines_of_rows(dump, row))
 
@@ -71,14 +47,14 @@ def listed_processes(view: TimelineIndex) -> dict[str, GuestChange]:
     """Return the guests that a dated guest list shows running. Unlike the HA status, such a list shows processes."""
     return {
         guest: GuestChange(dump.at, guest, GuestChangeKind.SEEN, dump.node, evidence=lines_of_rows(dump, row))
-        for guest, dump, row in _listed_guests(view)
+        for guest, dump, row in listed_guests(view)
         if dump.at is not None and row.get("status") == "running"
     }
 
 
 def listed_as_stopped(view: TimelineIndex) -> Iterator[GuestChange]:
     """Yield the guests that their newest dated listing shows as stopped, unless another node lists them as running."""
-    dated = ((guest, (dump.at, dump, row)) for guest, dump, row in _listed_guests(view) if dump.at is not None)
+    dated = ((guest, (dump.at, dump, row)) for guest, dump, row in listed_guests(view) if dump.at is not None)
     for guest, listings in group_by_key(dated).items():
         newest_by_node = {dump.node: (at, dump, row) for at, dump, row in sorted(listings, key=itemgetter(0))}
         if all(row.get("status") == "stopped" for _, _, row in newest_by_node.values()):
@@ -88,7 +64,7 @@ def listed_as_stopped(view: TimelineIndex) -> Iterator[GuestChange]:
 
 def undated_listings(view: TimelineIndex) -> Iterator[Interval]:
     """Yield `guest:<sid>` listed, without a time, for each guest on which all undated command output agrees."""
-    shown = _listed_guests(view, _GUEST_TYPES | {"qm_status": "vm"})
+    shown = listed_guests(view, GUEST_TYPES | {"qm_status": "vm"})
     listings = group_by_key((guest, (dump, row)) for guest, dump, row in shown)
     for guest, rows in listings.items():
         dump, row = rows[0]
@@ -98,30 +74,15 @@ def undated_listings(view: TimelineIndex) -> Iterator[Interval]:
             yield Interval(f"guest:{guest}", "listed", None, None, fields, lines_of_rows(dump, row))
 
 
-@remembered
-def _listed_as_running(view: TimelineIndex) -> Mapping[tuple[str, str], tuple[Snapshot, Mapping[str, str]]]:
-    """Return the row that shows a guest running, by guest and node."""
-    found = {}
-    for dump in view.dumps("ha_status"):
-        for row in dump.rows:
-            # A node without quorum shows an outdated status.
-            if row.get("status") == "started" and dump.fields.get("quorate") != "no":
-                found[row.get("name", ""), view.resolve(row.get("node", ""))] = dump, row
-    for guest, dump, row in _listed_guests(view):
-        if row.get("status") == "running":
-            found[guest, dump.node] = dump, row
-    return found
-
-
 def guests_listed_as_running(view: TimelineIndex) -> set[str]:
     """Return the guests that any command output shows running."""
-    return {guest for guest, _ in _listed_as_running(view)}
+    return {guest for guest, _ in listed_as_running(view)}
 
 
 def confirm_by_listing(view: TimelineIndex, run: Interval, downtimes: Sequence[Interval]) -> Interval:
     """Give a running guest the basis `listed` if command output from after its start shows it running on that node."""
     node = run.fields["node"]
-    listed = _listed_as_running(view).get((run.subject.removeprefix("guest:"), node))
+    listed = listed_as_running(view).get((run.subject.removeprefix("guest:"), node))
     if listed is None or run.start is None:
         return run
     dump, row = listed

@@ -6,7 +6,6 @@ from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.changes.running_state import RUNNING_GUESTS
 from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.guest_requests import guest_requests
 from pveforensics.index.by_node import remembered
@@ -16,6 +15,7 @@ from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.setup.versions.baselines import baseline_versions
+from pveforensics.setup.versions.running_state import RUNNING_GUESTS
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import FOREVER_US, Instant
 

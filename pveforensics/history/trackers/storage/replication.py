@@ -11,8 +11,8 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.nodes import is_off_on_purpose
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes, boot_end_after, events_of_kinds
 from pveforensics.history.trackers.guest.guest_requests import requests_between
-from pveforensics.history.trackers.storage.logged_runs import logged_runs
 from pveforensics.index.by_node import for_every_node
+from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.meanings import replication_cause
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval

@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Mapping
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.trackers.guest.guest_listings import guests_listed_as_running
-from pveforensics.history.trackers.guest.tasks import tasks_of_node
 from pveforensics.index.by_node import remembered
+from pveforensics.index.finished_tasks import finished_tasks
+from pveforensics.index.listed_guests import listed_as_running
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.model.changes import SECTION_KEY, ValueSource
@@ -51,7 +51,7 @@ def find_live_bridges(view: TimelineIndex, node: str, guest: str, settings: Sett
 
 def find_live_network(view: TimelineIndex, node: str, file: FileVersion) -> Settings:
     """Return the addresses, ports and gateway in use, if the file was saved after it was last applied."""
-    reloads = (task.start for task in tasks_of_node(view, node) if task.tid == "networking")
+    reloads = (task.start for task in finished_tasks(view, "srvreload").get("networking", ()) if task.node == node)
     applied = max(filter(None, (*reloads, *(boot.start for boot in view.boots_of(node)))), default=None)
     if file.since is None or (applied and file.since.us <= applied.us):
         return {}
@@ -101,9 +101,7 @@ def _ports_by_master(view: TimelineIndex, node: str) -> Mapping[str, list[str]]:
 
 def list_state(view: TimelineIndex) -> Iterator[tuple[FileId, FileVersion]]:
     """Yield the running guests, and the NIC names and package versions of each node."""
-    running = {
-        (f"guest:{guest}", "status"): SettingValue("running") for guest in sorted(guests_listed_as_running(view))
-    }
+    running = {(f"guest:{guest}", "status"): SettingValue("running") for guest, _ in sorted(listed_as_running(view))}
     states: dict[FileId, Settings] = {FileId(RUNNING_GUESTS): running}
     for node in view.nodes:
         states[FileId(NIC_NAMES, node)] = _nic_names(view, node)

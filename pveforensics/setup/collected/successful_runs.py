@@ -1,6 +1,6 @@
 """Finds the successful runs of a replication job in the snapshots that they left."""
 
-from pveforensics.history.trackers.storage.logged_runs import instants_of_epochs
+from pveforensics.index.logged_runs import instants_of_epochs
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.parts import copied_runs
 from pveforensics.timebase import Instant

@@ -1,0 +1,52 @@
+"""Looks up the tasks that have succeeded, in the system logs and in the task lists, which reach further back."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Evidence
+from pveforensics.timebase import Instant
+
+
+class FinishedTask(NamedTuple):
+    """A task that has succeeded."""
+
+    tid: str
+    node: str
+    start: Instant
+    end: Instant
+    evidence: tuple[Evidence, ...]
+
+
+@remembered
+def finished_tasks(view: TimelineIndex, *types: str) -> Mapping[str, Sequence[FinishedTask]]:
+    """Return the successful tasks of these types by their ID, such as a VMID, in the order in which they ended."""
+    tasks = {}
+    for node, fields, end, lines in _mentions(view, types):
+        if end is not None and fields.get("status", "").startswith(("OK", "WARNINGS")):
+            start = min(_time_of_hex(view, node, fields.get("starttime")) or end, end)
+            tid = fields.get("tid", "")
+            tasks[tid, node, start.us] = FinishedTask(tid, node, start, end, lines)
+    return dict(group_by_key((task.tid, task) for task in sorted(tasks.values(), key=lambda task: task.end.us)))
+
+
+def _mentions(
+    view: TimelineIndex, types: Sequence[str]
+) -> Iterator[tuple[str, Mapping[str, str], Instant | None, tuple[Evidence, ...]]]:
+    """Yield the node, fields, end and line of each task, once for every source that has it."""
+    for dump in view.dumps("task_list"):
+        for row in dump.rows:
+            if row.get("type") in types:
+                node = view.resolve(row.get("node") or dump.node)
+                yield node, row, _time_of_hex(view, node, row.get("end")), lines_of_rows(dump, row)
+    for task_type in types:
+        for at, event in view.events_of_all_with("type", task_type, "task.end"):
+            yield event.node, event.fields, at, event.evidence[:1]
+
+
+def _time_of_hex(view: TimelineIndex, node: str, digits: str | None) -> Instant | None:
+    return row_time(view, node, str(int(digits, 16))) if digits else None

@@ -1,0 +1,176 @@
+"""Answers what was configured at a time. It is the only way in which `history` reads the configuration."""
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Cluster, Member
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.setup.backup_scopes import BackupJob
+from pveforensics.setup.basis import Basis, Dated, date_by_file
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.collected.interfaces import network_of
+from pveforensics.setup.dependencies.backup_jobs import backup_jobs
+from pveforensics.setup.dependencies.build import dependencies_of_view
+from pveforensics.setup.dependencies.disks import disk_resource
+from pveforensics.setup.dependencies.network_users import is_spare_interface, networks_above
+from pveforensics.setup.earlier.guests import disks_at, guest_at, known_guests, option_at, possible_users
+from pveforensics.setup.earlier.ha import constraints_at, resource_at
+from pveforensics.setup.earlier.replication import ReplicaSearch, has_synced_since, jobs_at
+from pveforensics.setup.earlier.requirements import network_written_at, requirements_at
+from pveforensics.setup.earlier.storages import storages_at
+from pveforensics.setup.earlier.votes import earlier_members, votes_at
+from pveforensics.setup.parts import Disk, Guest, HaConstraints, HaResource, Replica, ReplicationJob, Storage
+from pveforensics.setup.versions.write_times import written_at
+from pveforensics.timebase import Instant
+
+
+class Setup:
+    """The configuration over time. Guests are named like `vm:100`, and names and IDs are undated.
+
+    `at` is None only for evidence without a time, for which the collected values are assumed.
+    """
+
+    def __init__(self, view: TimelineIndex) -> None:
+        self._view = view
+
+    @property
+    def guest_ids(self) -> Iterable[str]:
+        """The guests of which any version of the configuration is known."""
+        return known_guests(self._view).keys()
+
+    @property
+    def has_all_guests(self) -> bool:
+        """Whether the bundle has a complete copy of /etc/pve."""
+        return configuration_of_view(self._view).whole
+
+    def id_of(self, vmid: str) -> str:
+        """Return the ID of the configured VM or container with this number, or an empty string."""
+        return next((sid for sid in (f"vm:{vmid}", f"ct:{vmid}") if sid in known_guests(self._view)), "")
+
+    def name_of(self, guest: str) -> str:
+        """Return the configured name of a guest, or an empty string."""
+        known = known_guests(self._view).get(guest)
+        return known.name if known else ""
+
+    def guest(self, guest: str, at: Instant | None) -> Dated[Guest]:
+        """Return the configuration of a guest. Its `node` is the last one, which `history.guests.moves` traces back."""
+        return guest_at(self._view, guest, at)
+
+    def option(self, guest: str, key: str, at: Instant | None) -> Dated[str]:
+        """Return an option of a guest, which is empty if it was not set."""
+        return option_at(self._view, guest, key, at)
+
+    def disks(self, guest: str, at: Instant | None) -> Dated[tuple[Disk, ...]]:
+        """Return the disks that held the data of a guest."""
+        return disks_at(self._view, guest, at)
+
+    def guests_on(self, storages: Sequence[str], at: Instant | None) -> dict[str, Guest]:
+        """Return the guests of all nodes that had a disk on one of these storages, or are assumed to."""
+        return {
+            guest.sid: guest
+            for guest in self._guests_naming(storages, at)
+            if set(guest.storages).intersection(storages)
+        }
+
+    def guests_behind(self, bridges: Sequence[str], at: Instant | None) -> dict[str, Guest]:
+        """Return the guests of all nodes that used one of these bridges or VNets, or are assumed to."""
+        return {guest.sid: guest for guest in self._guests_naming(bridges, at) if guest.bridges.intersection(bridges)}
+
+    def _guests_naming(self, names: Sequence[str], at: Instant | None) -> Iterable[Guest]:
+        sids = dict.fromkeys(sid for name in names for sid in possible_users(self._view).get(name, ()))
+        return filter(None, (self.guest(sid, at).value for sid in sids))
+
+    def replication(self, guest: str, at: Instant | None) -> Dated[tuple[ReplicationJob, ...]]:
+        """Return the replication jobs of a guest."""
+        return jobs_at(self._view, guest.partition(":")[2], at)
+
+    def replica(self, guest: str, nodes: tuple[str, str], lost: Instant | None, at: Instant) -> Dated[Replica] | None:
+        """Return the local disks that a guest found on the second node after the first was `lost`, if it had any."""
+        return ReplicaSearch(self._view, guest, nodes, lost, at).find()
+
+    def has_synced_since(self, guest: str, at: Instant) -> bool:
+        """Return whether a guest is known to have been replicated after a time."""
+        return has_synced_since(self._view, guest.partition(":")[2], at)
+
+    def ha_resource(self, guest: str, at: Instant | None) -> Dated[HaResource]:
+        """Return the HA resource of a guest."""
+        return resource_at(self._view, guest, at)
+
+    def ha_constraints(self, guest: str, at: Instant | None) -> Dated[HaConstraints]:
+        """Return the HA group or rules of a guest."""
+        return constraints_at(self._view, guest, at)
+
+    def storages(self, at: Instant | None) -> Dated[Mapping[str, Storage]]:
+        """Return the storages by ID."""
+        return storages_at(self._view, at)
+
+    def storages_on(self, node: str, at: Instant | None) -> list[Storage]:
+        """Return the storages that were enabled for a node, or are assumed to have been."""
+        storages = self.storages(at).or_else({}).values()
+        return [storage for storage in storages if storage.is_usable_on(node) and not storage.disabled]
+
+    def backup_jobs(self, at: Instant | None) -> Dated[tuple[BackupJob, ...]]:
+        """Return the enabled backup jobs."""
+        jobs = backup_jobs(self._view)
+        written = max(filter(None, (written_at(self._view, job.line) for job in jobs)), default=None)
+        return date_by_file(tuple(job for job in jobs if job.is_enabled), written, at)
+
+    def votes(self, at: Instant | None) -> Dated[Cluster]:
+        """Return the members, votes and quorum options. They are never assumed across an edit of corosync.conf."""
+        return votes_at(self._view, at)
+
+    def members(self, at: Instant | None) -> tuple[Member, ...]:
+        """Return the members of the cluster, which the logs show even if their votes are unknown."""
+        cluster = self.votes(at).value
+        return earlier_members(self._view, at) if cluster is None and at else (cluster or Cluster()).members
+
+    def networks_above(self, node: str, interface: str, at: Instant | None) -> Dated[Sequence[str]]:
+        """Return the bridges and VNets that had no other uplink than an interface."""
+        network = network_of(self._view, node)
+        if not network.stanzas and not network.live:
+            return Dated(None, Basis.UNKNOWN)
+        return date_by_file(networks_above(self._view, node, interface, at), network_written_at(self._view, node), at)
+
+    def is_spare(self, node: str, interface: str, at: Instant | None) -> Dated[bool]:
+        """Return whether nothing used an interface."""
+        return date_by_file(is_spare_interface(self._view, node, interface), network_written_at(self._view, node), at)
+
+    def disk_named(self, node: str, device: str) -> Resource:
+        """Return the resource of a block device that the kernel names, such as `dm-1`."""
+        return disk_resource(self._view, node, device)
+
+    def is_local_disk(self, node: str, device: str, at: Instant | None) -> Dated[bool]:
+        """Return whether a block device was built into its node. Each boot may give its name to another one."""
+        is_local = dependencies_of_view(self._view).state_of(Resource(ResourceKind.DISK, device, node)).is_complete
+        booted = next((boot.start for boot in self._view.boots_of(node)[-1:]), None)
+        return date_by_file(is_local, booted, at)
+
+    def needs_of(self, user: Resource, at: Instant | None) -> Dated[tuple[Resource, ...]]:
+        """Return everything that a resource used, directly or not, the nearest first."""
+        needs = tuple(dependencies_of_view(self._view).needs_of(user, at))
+        return self._with_weakest_basis(needs, (user, *needs), at)
+
+    def users_of(self, resource: Resource, at: Instant | None) -> Dated[tuple[Resource, ...]]:
+        """Return everything that would have failed with a resource. Guests count on their last node."""
+        affected = [resource, *dependencies_of_view(self._view).users_of(resource, at)]
+        storages = [part.name for part in affected if part.kind is ResourceKind.STORAGE]
+        bridges = [part.name for part in affected if part.kind in (ResourceKind.BRIDGE, ResourceKind.VNET)]
+        guests = (self.guests_on(storages, at) | self.guests_behind(bridges, at)).values()
+        affected += (
+            Resource(ResourceKind.GUEST, guest.sid, guest.node) for guest in guests if guest.node == resource.node
+        )
+        users = tuple(dict.fromkeys(affected[1:]))
+        return self._with_weakest_basis(users, users, at)
+
+    def _with_weakest_basis(
+        self, found: tuple[Resource, ...], users: Sequence[Resource], at: Instant | None
+    ) -> Dated[tuple[Resource, ...]]:
+        dependencies = dependencies_of_view(self._view)
+        steps = [requirements_at(self._view, user, dependencies.state_of(user), at) for user in users]
+        basis = Basis.SHOWN if found and all(step.is_shown for step in steps) else Basis.ASSUMED
+        return Dated(found, basis, rewritten=min(filter(None, (step.rewritten for step in steps)), default=None))
+
+
+def setup_of(view: TimelineIndex) -> Setup:
+    """Return the setup of a bundle. It keeps its results in the index, so it costs nothing to create."""
+    return Setup(view)

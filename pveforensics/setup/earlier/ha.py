@@ -1,0 +1,54 @@
+"""The HA rules that applied to a guest at a time."""
+
+from pveforensics.index.by_node import remembered
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.setup.basis import Basis, Dated, date_by_file
+from pveforensics.setup.collected.affinity import affinity_of
+from pveforensics.setup.collected.build import configuration_of_view, copies_of_view
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.parts import AffinityRule, HaConstraints, HaResource
+from pveforensics.setup.versions.write_times import written_at
+from pveforensics.timebase import Instant
+
+
+@remembered
+def _resources(view: TimelineIndex) -> dict[str, HaResource]:
+    return {resource.sid: resource for resource in configuration_of_view(view).resources or ()}
+
+
+def _written(view: TimelineIndex, *kinds: str) -> Instant | None:
+    files = (file for kind in kinds for file in copies_of_view(view).uncut(kind)[:1])
+    return max(filter(None, (written_at(view, file.evidence[0]) for file in files)), default=None)
+
+
+def resource_at(view: TimelineIndex, sid: str, at: Instant | None) -> Dated[HaResource]:
+    """Return the HA resource of a guest. The manager logs when it takes on a new one."""
+    additions = view.events_of_all_with("sid", sid, "ha_service_added")
+    first = min(additions, key=lambda addition: addition[0].us, default=None)
+    if first and at and first[0].us > at.us:
+        return Dated(None, Basis.ASSUMED, first[1].evidence[:1], first[0])
+    if configuration_of_view(view).resources is None:
+        return Dated(None, Basis.UNKNOWN)
+    return date_by_file(sid, _written(view, "ha_resources"), at).with_value(_resources(view).get(sid))
+
+
+def constraints_at(view: TimelineIndex, sid: str, at: Instant | None) -> Dated[HaConstraints]:
+    """Return the group or rules of a guest."""
+    configuration = configuration_of_view(view)
+    if configuration.resources is None and configuration.rules is None:
+        return Dated(None, Basis.UNKNOWN)
+    affinity = affinity_of(configuration, _resources(view).get(sid, HaResource(sid)))
+    others = configuration.apart.get(sid, frozenset())
+    constraints = HaConstraints(
+        affinity,
+        is_group=affinity is not None and sid not in configuration.rules_by_sid,
+        separations={other: rule for other in others if (rule := _separating_rule(configuration, sid, other))},
+        running=others & configuration.sids_to_keep_running,
+    )
+    return date_by_file(constraints, _written(view, "ha_rules", "ha_groups"), at)
+
+
+def _separating_rule(configuration: Configuration, *sids: str) -> AffinityRule | None:
+    """Return the rule that keeps two guests apart, or the guests that each of them is kept together with."""
+    sides = [{sid, *configuration.together.get(sid, ())} for sid in sids]
+    return next((rule for rule in configuration.separations if all(rule.resources & side for side in sides)), None)

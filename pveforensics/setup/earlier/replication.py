@@ -1,0 +1,243 @@
+"""The replication jobs that a guest had at a time, and the replica that they had left on a node."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.logged_runs import instants_of_epochs, logged_runs
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event, Evidence
+from pveforensics.rulepack.reasons import ssh_target
+from pveforensics.setup.basis import Basis, Dated, date_by_file
+from pveforensics.setup.collected.build import configuration_of_view, copies_of_view
+from pveforensics.setup.earlier.guests import DISK_MOVES, RESTORES, disks_at, tasks_since
+from pveforensics.setup.earlier.storages import storages_at
+from pveforensics.setup.parts import Disk, Replica, ReplicationJob, replication_snapshot_time
+from pveforensics.setup.versions.write_times import written_at
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, Instant
+
+_NEVER_SHARED_TYPES = ("zfspool", "lvmthin", "btrfs")  # These are local even if storage.cfg marks them as shared.
+_ACTIVE_US = 2 * DAY
+"""A job that is no longer configured counts as active for this long after a run."""
+_OLDEST_RUN_US = 90 * DAY
+"""An older run is a leftover from an earlier setup, not the data that a guest started with."""
+
+
+class _Trace(NamedTuple):
+    """A line, snapshot or state that a run of a job has left on `node`."""
+
+    job: str
+    at: Instant | None
+    node: str
+    target: str = ""
+    has_succeeded: bool = False
+    dataset: str = ""
+    line: Evidence | None = None
+
+
+class _JobTraces:
+    """The traces of one job in order of time."""
+
+    def __init__(self, traces: Sequence[_Trace]) -> None:
+        ordered = sorted(traces, key=lambda trace: trace.at.us if trace.at else 0)
+        self.all = TimeSequence(ordered, lambda trace: trace.at)
+        self.successes = TimeSequence((trace.at for trace in ordered if trace.has_succeeded), lambda at: at)
+        self.snapshots = [trace for trace in ordered if trace.dataset]
+        self.targets = {trace.target for trace in traces} - {""}
+
+    def last_within(self, span_us: int, at: Instant | None) -> _Trace | None:
+        """Return the last trace in a span of time that ends at `at`."""
+        trace = self.all.last_until(at.us) if at else None
+        return trace if at and trace and trace.at and at.us - trace.at.us <= span_us else None
+
+
+@remembered
+def _traces_by_guest(view: TimelineIndex) -> Mapping[str, Mapping[str, _JobTraces]]:
+    """Return the traces by VMID and job ID. The ID is empty for a state that no source relates to a job."""
+    traces = (*_snapshots(view), *(trace for node in view.nodes for trace in _logged(view, node)))
+    by_guest = group_by_key((*((trace.job.partition("-")[0], trace) for trace in traces), *_recorded(view)))
+    by_job = {vmid: group_by_key((trace.job, trace) for trace in own) for vmid, own in by_guest.items()}
+    return {vmid: {job: _JobTraces(own) for job, own in jobs.items()} for vmid, jobs in by_job.items()}
+
+
+def _traces_of(view: TimelineIndex, vmid: str) -> Mapping[str, _JobTraces]:
+    return _traces_by_guest(view).get(vmid, {})
+
+
+def _snapshots(view: TimelineIndex) -> Iterator[_Trace]:
+    for node, listing in configuration_of_view(view).listings.items():
+        for dataset, snapshots in listing.snapshots.items():
+            for snapshot in snapshots:
+                if run := replication_snapshot_time(snapshot.name):
+                    job, epoch = run
+                    (at,) = instants_of_epochs([epoch])
+                    yield _Trace(job, at, node, has_succeeded=True, dataset=dataset, line=snapshot.evidence)
+
+
+def _logged(view: TimelineIndex, node: str) -> Iterator[_Trace]:
+    """Yield the lines about jobs, and the runs that they show to have succeeded. Only an error names the target."""
+    events = (event for event in view.events_of(node) if event.kind.startswith("replication."))
+    by_job: Mapping[str, list[Event]] = group_by_key((event.fields.get("jobid", ""), event) for event in events)
+    for job, own in by_job.items():
+        yield from (_Trace(job, run, node, has_succeeded=True) for run in logged_runs(view, node, job))
+        for event in own:
+            target = ssh_target(event.fields.get("error", ""))
+            yield _Trace(job, event.at, node, target, line=next(iter(event.evidence), None))
+
+
+def _recorded(view: TimelineIndex) -> Iterator[tuple[str, _Trace]]:
+    """Yield the VMID and last sync of each job state. The state file has no job IDs, so its target stands for one."""
+    configuration = configuration_of_view(view)
+    rows = ((dump.node, row) for dump in view.dumps("pvesr_status") for row in dump.rows)
+    listed = {(row["job"].partition("-")[0], node, row["target"]): row["job"] for node, row in rows}
+    for sync in configuration.syncs:
+        jobs = sorted(configuration.jobs_of(sync.vmid), key=lambda job: job.target not in (sync.source, sync.target))
+        fitting = (job.id for job in jobs if sync.target in (job.target, job.source))
+        job = sync.jobid or listed.get((sync.vmid, sync.source, sync.target)) or next(fitting, "")
+        yield sync.vmid, _Trace(job, sync.last, sync.source, sync.target, has_succeeded=True, line=sync.evidence)
+
+
+def jobs_at(view: TimelineIndex, vmid: str, at: Instant | None) -> Dated[tuple[ReplicationJob, ...]]:
+    """Return the configured jobs, and the removed ones that were still running. Their targets may be empty."""
+    configuration = configuration_of_view(view)
+    file = next((dump.evidence[0] for dump in copies_of_view(view).uncut("replication_cfg")), None)
+    dated = date_by_file(configuration.jobs_of(vmid), written_at(view, file), at)
+    if dated.is_shown:
+        return dated
+    traces = _traces_of(view, vmid)
+    active = {job: trace for job, own in traces.items() if (trace := own.last_within(_ACTIVE_US, at))}
+    unlisted = (traces if configuration.jobs is None else active).keys() - configuration.jobs_by_id.keys()
+    former = (
+        ReplicationJob(job, vmid, target) for job in sorted(unlisted) for target in sorted(traces[job].targets) or [""]
+    )
+    jobs = (*configuration.jobs_of(vmid), *former)
+    if jobs and all(job.id in active for job in jobs):
+        return Dated(jobs, Basis.SHOWN, distinct_lines(*(trace.line for trace in active.values())))
+    return dated.with_value(jobs) if jobs or configuration.jobs is not None else Dated(None, Basis.UNKNOWN)
+
+
+def has_synced_since(view: TimelineIndex, vmid: str, at: Instant) -> bool:
+    """Return whether any job of a guest is known to have succeeded after a time."""
+    return any(traces.successes.first_from(at.us + 1) for traces in _traces_of(view, vmid).values())
+
+
+class ReplicaSearch:
+    """Finds the local disks that a guest had on `target` when it `arrived` there, after `source` was `lost`."""
+
+    def __init__(
+        self, view: TimelineIndex, sid: str, nodes: tuple[str, str], lost: Instant | None, arrived: Instant
+    ) -> None:
+        self._view = view
+        self._configuration = configuration_of_view(view)
+        self._vmid = sid.partition(":")[2]
+        self._source, self._target = nodes
+        self._lost = lost
+        self._arrived = arrived
+        self._disks = disks_at(view, sid, arrived)
+        defined = storages_at(view, arrived).or_else({})
+        self._storages = [defined.get(disk.storage) for disk in self._disks.or_else(())]
+        self._traces = _traces_of(view, self._vmid)
+        self._jobs = jobs_at(view, self._vmid, lost or arrived)
+
+    def find(self) -> Dated[Replica] | None:
+        """Return the replica, or None if nothing shows that the guest had local disks then."""
+        job = self._job_between_nodes()
+        run = self._last_trace(job)
+        if not self._had_local_disks(job, run):
+            return None
+        is_left_over = job is None and self._configuration.jobs is not None
+        replica = Replica(
+            job or ReplicationJob("", self._vmid, self._target, self._source),
+            self._last_copy() if is_left_over else self._last_sync(job),
+            dict(self._syncs_of_disks(job)),
+            is_left_over,
+        )
+        is_shown = run is not None or (self._disks.is_shown and self._jobs.value is not None)
+        lines = distinct_lines(run.line if run else None, replica.job.evidence)
+        return Dated(replica, Basis.SHOWN if is_shown else Basis.ASSUMED, lines)
+
+    def _job_between_nodes(self) -> ReplicationJob | None:
+        """Return the job that fits best. A recovery reverses it, and a later migration changes its source."""
+        pair = (self._source, self._target)
+        jobs = [job for job in self._jobs.or_else(()) if job.target in (*pair, "")]
+        job = max(jobs, key=lambda job: (bool(job.id), bool(self._last_trace(job)), bool(job.target)), default=None)
+        if job is None or job.id in self._configuration.jobs_by_id:
+            return job
+        is_ambiguous = not job.target and sum(bool(other.id) for other in jobs) > 1
+        return ReplicationJob("" if is_ambiguous else job.id, self._vmid, self._target, self._source)
+
+    def _traces_of_job(self, job: ReplicationJob | None) -> list[_JobTraces]:
+        """Return the traces of a job, and the states without an ID that have one of the two nodes as their target."""
+        if job is None:
+            return []
+        pair = {self._source, self._target}
+        return [own for name, own in self._traces.items() if (name == job.id if name else own.targets & pair)]
+
+    def _last_trace(self, job: ReplicationJob | None) -> _Trace | None:
+        """Return the last sign of a run before the failure, unless the disks were replaced between the two."""
+        sources = self._traces_of_job(job) if job and job.id else self._traces.values()
+        traces = filter(None, (own.last_within(_OLDEST_RUN_US, self._lost or self._arrived) for own in sources))
+        last = max(traces, key=lambda trace: trace.at.us if trace.at else 0, default=None)
+        replacements = tasks_since(self._view, self._vmid, last.at, *DISK_MOVES, *RESTORES) if last else []
+        return None if replacements and replacements[0].end.us < self._arrived.us else last
+
+    def _had_local_disks(self, job: ReplicationJob | None, run: _Trace | None) -> bool:
+        """Return whether the disks were local. A run from that time outranks a file that may be newer."""
+        age_us = (self._lost or self._arrived).us - run.at.us if run and run.at else FOREVER_US
+        if self._storages and all(storage and storage.shared for storage in self._storages):
+            # A job can be configured, and run, for a guest that has nothing to replicate.
+            is_recent = age_us <= (_ACTIVE_US if self._disks.rewritten else HOUR)
+            return not self._disks.is_shown and is_recent and self._has_copied_disks(job)
+        if job and run:
+            return True
+        if self._disks.value is None:
+            is_replaced = self._disks.rewritten is not None
+            return self._last_copy() is not None if is_replaced else job is not None
+        local_types = ("zfspool",) if self._configuration.jobs is None else _NEVER_SHARED_TYPES
+        is_local = job is not None or any(storage and storage.type in local_types for storage in self._storages)
+        return is_local and (self._disks.is_shown or run is not None or self._may_assume_disks())
+
+    def _has_copied_disks(self, job: ReplicationJob | None) -> bool:
+        """Return whether a job has made a snapshot, which its state alone does not show."""
+        if job is None:
+            return False
+        is_logged = any(logged_runs(self._view, node, job.id) for node in (self._source, self._target))
+        return is_logged or any(own.snapshots for own in self._traces.values())
+
+    def _may_assume_disks(self) -> bool:
+        """Return whether the collected disks can stand for the earlier ones, although nothing from that time shows them."""
+        listed = {self._is_on_target(disk) for disk in self._disks.or_else(())}
+        if self._disks.rewritten is None:
+            return bool(self._traces) or listed != {False}
+        # The task list would have a later move of the disks. Until the next sync, data may be at risk even without it.
+        has_task_list = bool(self._view.snapshots_of(self._target, "task_list"))
+        is_at_risk = not has_synced_since(self._view, self._vmid, self._arrived)
+        return (bool(self._traces) or True in listed) and (has_task_list or is_at_risk)
+
+    def _is_on_target(self, disk: Disk) -> bool | None:
+        if any(volume == disk.name for _, volume in self._configuration.volumes.get(self._target, {})):
+            storage = self._configuration.storage(disk.storage)
+            return storage is not None and storage.type == "lvmthin"
+        return self._configuration.holds(self._target, disk)
+
+    def _is_before_loss(self, run: Instant) -> bool:
+        return self._lost is not None and 0 <= self._lost.us - run.us <= _OLDEST_RUN_US
+
+    def _last_sync(self, job: ReplicationJob | None) -> Instant | None:
+        runs = (own.successes.last_until(self._lost.us) for own in self._traces_of_job(job) if self._lost)
+        return max((run for run in runs if run and self._is_before_loss(run)), default=None)
+
+    def _last_copy(self) -> Instant | None:
+        """Return the newest snapshot that any job had left on the target, however old it is."""
+        copies = (trace.at for own in self._traces.values() for trace in own.snapshots if trace.node == self._target)
+        return max((at for at in copies if at and self._lost and at.us <= self._lost.us), default=None)
+
+    def _syncs_of_disks(self, job: ReplicationJob | None) -> Iterator[tuple[str, Instant]]:
+        """Yield the option of each disk with the runs that had copied it to the target, the oldest first."""
+        keys = {self._configuration.dataset(disk): disk.key for disk in self._disks.or_else(())}
+        for trace in (trace for own in self._traces_of_job(job) for trace in own.snapshots):
+            if trace.node == self._target and trace.dataset in keys and trace.at and self._is_before_loss(trace.at):
+                yield keys[trace.dataset], trace.at
