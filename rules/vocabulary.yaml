@@ -157,6 +157,7 @@ states:
     paused: {fields: ms threshold}
     bmc_record: {fields: what part record}
     hung: {fields: by reset_by unit}
+    uncollected: {fields: problem member lrm, shown_by: collect_manifest}
     login_hung: {shown_by: collect_manifest}
     burdened: {fields: how memory swap load before cpus iowait disk busy latency_ms charted}
     cut_off_alive: {}

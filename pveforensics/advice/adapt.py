@@ -77,7 +77,8 @@ class _Adviser:
 
     def __init__(self, findings: Sequence[Finding], history: History, at_end: AtEnd) -> None:
         self._states = {node.name: node.state for node in at_end.nodes}
-        self._unavailable = {node.name for node in at_end.nodes if node.is_unavailable}
+        self._lost = {node.name for node in at_end.nodes if node.is_unavailable}
+        self._unavailable = self._lost | {node.name for node in at_end.nodes if node.is_unreachable}
         self._running = {each.guest for each in at_end.guests if each.state is GuestState.RUNNING}
         self._is_any_guest_down = any(guest.state is GuestState.DOWN for guest in at_end.guests)
         self._is_standalone = history.is_standalone
@@ -109,7 +110,7 @@ class _Adviser:
         It is omitted if it powers on an unavailable node, if none of its nodes is available, or if the node to which it
         connects (`reaches`) is unavailable.
         """
-        if any(f"power on {node}" in remedy.acts for node in self._unavailable):
+        if any(f"power on {node}" in remedy.acts for node in self._lost):
             return None  # The node has its own repair.
         if not self.unavailable_for(remedy):
             return remedy

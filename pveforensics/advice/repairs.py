@@ -22,6 +22,7 @@ from pveforensics.advice.states.guests_down import GUEST_STOPPED, find_guests_do
 from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.advice.states.rejoining import rejoin_facts
 from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
+from pveforensics.advice.unreachable_nodes import require_access
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
@@ -68,7 +69,9 @@ class RepairPlanner:
         plan.add_starts([need for need in _complete(starts, context) if self._is_wanted(need, case.guest_story)])
         alternatives: Sequence[tuple[Need, Need]] = attempt(notes, (), find_alternative, context, needs, loss=_LOSS)
         repairs = tuple(_fitting_the_hosts([*plan.finish(), *plan.write_alternatives(alternatives)], case))
-        return replace(_without_forbidden(case, by_repairs), repairs=repairs, notes=tuple(notes))
+        return replace(
+            _without_forbidden(case, by_repairs), repairs=require_access(repairs, case.at_end), notes=tuple(notes)
+        )
 
     def _list_prohibitions(self, needs: Iterable[Need]) -> Iterator[tuple[str, Need, str]]:
         for need in needs:

@@ -480,6 +480,7 @@ class NodeAtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     since: Time = None
     absent: bool = False
     removed: bool = False
+    login_problem: str = ""
     evidence: list[str] = []
 
 

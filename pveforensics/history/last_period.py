@@ -128,6 +128,8 @@ class _LastEvidence:
     def periods(self) -> tuple[NodePeriod, ...]:
         """Return the recorded periods, followed by the state at the end. That holds from the end of all logs."""
         state = self._by_logs() or self._as_listed() or self._as_source_of_output()
+        if state is not None and state.state is NodeState.ONLINE and self._is_unresponsive():
+            state = None
         if not self._node.periods:
             return (replace(state, start=self._cluster.end),) if state else ()
         *earlier, last = self._node.periods
@@ -149,6 +151,13 @@ class _LastEvidence:
         last = self._node.periods[-1]
         state = self._as_rejoined(last) or self._as_ended(last) or self._as_lost(last) or self._as_logging(last)
         return state if state is not None and state.evidence else None
+
+    def _is_unresponsive(self) -> bool:
+        """Return whether the login to the node failed, and only corosync, which outlives most faults, vouches for it."""
+        failures = () if self._has_current_log else self._states("uncollected")
+        doubted = (failure for failure in failures if failure.fields["lrm"] != "live")
+        # A changed host key comes from a server that works.
+        return any(failure.fields["lrm"] == "stale" or failure.fields["problem"] != "host_key" for failure in doubted)
 
     def _states(self, *states: str) -> list[Interval]:
         return [interval for state in states for interval in self._cluster.intervals[f"node:{self._node.name}", state]]

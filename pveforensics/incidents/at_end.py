@@ -60,8 +60,16 @@ def _state_of_node(index: CaseIndex, name: str) -> NodeAtEnd:
     node = node_at_end(index.nodes[name])
     removals = index.intervals(f"node:{name}", "removed")
     if not removals or not (node.is_unavailable or node.state is NodeState.UNKNOWN):
-        return node
+        return _with_failed_login(index, node)
     return NodeAtEnd(name, since=removals[0].start, evidence=removals[0].evidence, removed=True)
+
+
+def _with_failed_login(index: CaseIndex, node: NodeAtEnd) -> NodeAtEnd:
+    failures = index.intervals(f"node:{node.name}", "uncollected")
+    if not failures or node.is_unavailable or index.has_current_log(node.name):
+        return node
+    failure = failures[-1]
+    return replace(node, login_problem=failure.fields["problem"], evidence=(*node.evidence, *failure.evidence[:1]))
 
 
 def _time_of_states(index: CaseIndex, nodes: Iterable[NodeAtEnd]) -> Instant | None:

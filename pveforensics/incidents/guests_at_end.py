@@ -8,7 +8,7 @@ from pveforensics.history.guests.records import EndOfLogs, GuestRecord
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disk_losses import DiskLoss
 from pveforensics.incidents.failures import is_failed_start, is_failure, withholds_quorum
-from pveforensics.model import FailureHarm, Finding, GuestAtEnd, GuestState, NodeAtEnd
+from pveforensics.model import FailureHarm, Finding, GuestAtEnd, GuestState, NodeAtEnd, NodeState
 from pveforensics.model.wording import sort_names
 
 _STATES_OF_EFFECTS = {"down": GuestState.DOWN, "hung": GuestState.HUNG}
@@ -25,6 +25,9 @@ def find_guests_at_end(
     """Return the state of every guest that was down in an incident or that a failure names."""
     affected, in_doubt = _affected_guests(index)
     end = _end_of_logs(index, nodes)
+    out_of_sight = _guests_out_of_sight(index, end)
+    affected |= out_of_sight
+    in_doubt |= out_of_sight
     ongoing = tuple(ongoing)
     impaired = {guest: each for each in ongoing if each.impact.effect in _STATES_OF_EFFECTS for guest in each.guests}
     states = (_state_of_guest(index.record_of(guest), end, impaired.get(guest)) for guest in sort_names(affected))
@@ -81,6 +84,13 @@ def _affected_guests(index: CaseIndex) -> tuple[set[str], set[str]]:
     return affected, in_doubt
 
 
+def _guests_out_of_sight(index: CaseIndex, end: EndOfLogs) -> set[str]:
+    """Return the guests of the nodes that the collection could not reach."""
+    hosts = {node.name for node in end.nodes.values() if node.is_unreachable}
+    records = index.guests.values() if hosts else ()
+    return {record.guest for record in records if record.configured_on in hosts and not record.is_template}
+
+
 def _raises_doubt(index: CaseIndex, failure: Finding) -> bool:
     """Return whether a failure makes it worth saying that the state of its guests is unknown."""
     if failure.traits.harm is FailureHarm.COPIES_ONLY:
@@ -114,6 +124,9 @@ def _state_of_guest(record: GuestRecord, end: EndOfLogs, ongoing: Finding | None
     listed = record.listed_state(end)
     if (ongoing is None and state.state is GuestState.UNKNOWN) or _is_outdated(state, listed):
         state = listed
+    host = end.nodes.get(state.node)
+    if state.state is GuestState.RUNNING and host and host.is_unreachable and host.state is NodeState.UNKNOWN:
+        state = GuestAtEnd(record.guest)  # HA keeps listing the last state that the node reported.
     if ongoing is not None and state.state is not GuestState.DOWN and not _has_started_since(state, ongoing):
         lines = ongoing.proof or ongoing.evidence[:1]
         state = GuestAtEnd(record.guest, _STATES_OF_EFFECTS[ongoing.impact.effect], state.node, ongoing.start, lines)

@@ -36,7 +36,9 @@ def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Sta
     at_end = index.case.at_end
     if at_end.ongoing:
         return Status.ONGOING
-    has_bad_node = any(node.state in (NodeState.DOWN, NodeState.NO_QUORUM) for node in at_end.nodes)
+    has_bad_node = any(
+        node.state in (NodeState.DOWN, NodeState.NO_QUORUM) or node.is_unreachable for node in at_end.nodes
+    )
     has_bad_guest = any(guest.state in (GuestState.DOWN, GuestState.HUNG) for guest in at_end.guests)
     if has_bad_node or has_bad_guest or _is_reset_node_missing(index):
         return Status.UNKNOWN

@@ -145,6 +145,13 @@ class NodeAtEnd(Struct, frozen=True):
     absent: bool = False
     removed: bool = False
     """True if it was removed from the cluster, so that it is not expected back."""
+    login_problem: str = ""
+    """Why the collection could not log in, unless the node is known to have left: `refused`, `no_reply` and so on."""
+
+    @property
+    def is_unreachable(self) -> bool:
+        """Whether the collection could not log in to the node. A changed host key does not keep a person out."""
+        return self.login_problem not in ("", "host_key")
 
     @property
     def is_unavailable(self) -> bool:

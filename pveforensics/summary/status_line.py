@@ -44,12 +44,15 @@ from pveforensics.timebase import duration_words
 _MOST_FAILURES = 2
 _MOST_NAMED_NODES = 2
 _MOST_NAMES = 3
+_MOST_UNSEEN_GUESTS = 8
 
 _BAD_NODES = {
     "down": ("{} is down.", "{} are down."),
     "absent": ("{} has not rejoined the cluster.", "{} have not rejoined the cluster."),
     "no_quorum": ("{} has no quorum.", "{} have no quorum."),
     "cluster_stopped": ("Corosync is stopped on {}.", "Corosync is stopped on {}."),
+    "no_reply": ("{} does not respond to SSH.", "{} do not respond to SSH."),
+    "no_login": ("{} does not accept SSH logins.", "{} do not accept SSH logins."),
 }
 _GOOD_NODES = {
     "online": ("{} is online.", "{} are online."),
@@ -181,7 +184,16 @@ def _describe_running_without_storage(index: CaseIndex, at_end: AtEnd, stated: S
 
 def _describe_unknown(index: CaseIndex, at_end: AtEnd) -> list[str]:
     nodes = _node_sentences(_without_hosts(at_end), _UNKNOWN_NODES, index.count_nodes())
-    return [*nodes, *_guest_sentences(at_end, _UNKNOWN_GUESTS)]
+    unreachable = {node.name for node in index.case.at_end.nodes if node.is_unreachable}
+    unknown = (guest.guest for guest in at_end.guests if guest.state is GuestState.UNKNOWN)
+    hosts = {guest: node for guest in unknown if (node := at_end.guest_nodes.get(guest, "")) in unreachable}
+    others = replace(at_end, guests=tuple(guest for guest in at_end.guests if guest.guest not in hosts))
+    sentences = [*nodes, *_guest_sentences(others, _UNKNOWN_GUESTS)]
+    if hosts:
+        # No other part of the first screen names these guests.
+        guests = list_guests(list(hosts), _MOST_UNSEEN_GUESTS)
+        sentences.append(f"The state of {guests} on {list_nodes(set(hosts.values()))} is unknown.")
+    return sentences
 
 
 def _describe_doubt(
@@ -192,6 +204,8 @@ def _describe_doubt(
         return ["The export is incomplete, so the actual state may differ."]
     if status is not Status.UNKNOWN or not leading:
         return []
+    if any(node.is_unreachable for node in index.case.at_end.nodes):
+        return []  # The sentence about that node is the reason.
     losses = (finding for finding in leading if finding.impact.effect == "data_lost")
     if guests := {guest for loss in losses if not index.has_recovered(loss) for guest in loss.guests}:
         return [f"The logs do not show whether the data of {list_guests(guests)} has been recovered."]
@@ -319,6 +333,8 @@ def _without_unrelated_guests(index: CaseIndex, at_end: AtEnd, leading: Sequence
     incidents = [incident for incident in index.case.incidents if not current.isdisjoint(incident.findings)]
     related = {guest for key in current for guest in index.findings[key].guests}
     related.update(hit.guest for incident in incidents for hit in incident.guests if hit.planned is not True)
+    unreachable = {node.name for node in at_end.nodes if node.is_unreachable}
+    related.update(guest for guest, node in at_end.guest_nodes.items() if node in unreachable)
     impaired = (GuestState.DOWN, GuestState.HUNG)
     guests = (guest for guest in at_end.guests if guest.guest in related or guest.state in impaired)
     return replace(at_end, guests=tuple(guests))
@@ -371,6 +387,8 @@ def _label(node: NodeAtEnd) -> str:
     """Return the key of a node's sentence: its state, or `absent` if it is only known to have left the cluster."""
     if node.removed:
         return "removed"
+    if node.is_unreachable:
+        return "no_reply" if node.login_problem == "no_reply" else "no_login"
     return "absent" if node.absent and node.state is NodeState.UNKNOWN else node.state.value
 
 

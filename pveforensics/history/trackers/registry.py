@@ -15,6 +15,7 @@ from pveforensics.history.trackers.cluster import (
     quorum,
     removed_nodes,
     stopped_pmxcfs,
+    uncollected_nodes,
     undated_losses,
 )
 from pveforensics.history.trackers.guest import (
@@ -102,6 +103,7 @@ TRACKERS = tuple(
         statistics,
         listed_members,
         removed_nodes,
+        uncollected_nodes,
         flagged_rows,
         announced_stops,
     )

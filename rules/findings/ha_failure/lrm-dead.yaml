@@ -27,6 +27,7 @@ find:
       any:
         - {state: [service.blocked, service.stopped], where: {closed_by: ""}, on: same, between: [dead.start - 1m, dead.start + 1m]}
         - {state: service.hung, on: same}
+        - {state: node.uncollected, where: {member: "yes", lrm: stale, problem: {not: host_key}}, on: same}
         - {state: node.without_pmxcfs, where: {logged: "yes"}, on: same, between: [dead.start - 1m, dead.start + 1m]}
     coverage: best_effort
 causes:

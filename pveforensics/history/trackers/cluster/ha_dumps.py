@@ -47,7 +47,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
         *_services_that_waited_for_arming(view),
         *_services_listed_as_frozen(view),
         *_queued_services(view),
-        *_dead_in_status(view),
+        *stale_lrms(view),
         *_dead_in_files(view),
         *_last_signs_of_life(view),
     )
@@ -229,7 +229,7 @@ def _names_watchdog(event: Event) -> bool:
 # --- LRMs that had stopped writing while the manager still counted on their node ---------------------
 
 
-def _dead_in_status(view: TimelineIndex) -> Iterator[Interval]:
+def stale_lrms(view: TimelineIndex) -> Iterator[Interval]:
     """Yield the LRMs that `ha-manager status` flags with an old timestamp."""
     for dump in view.dumps("ha_status"):
         lrms = _reliable_lrm_rows(view, dump)

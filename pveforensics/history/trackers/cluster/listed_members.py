@@ -16,7 +16,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
 
     The node that printed a list of members gets `members_counted`, with or without quorum.
     """
-    return (*_listings(view), *_live_resource_managers(view), *_counts(view))
+    return (*corosync_listings(view), *live_resource_managers(view), *_counts(view))
 
 
 def _counts(view: TimelineIndex) -> Iterator[Interval]:
@@ -32,7 +32,7 @@ def member_rows(dump: Snapshot) -> list[Mapping[str, str]]:
     return [row for row in dump.rows if row.get("nodeid", "0") != "0"]  # The QDevice has the id 0.
 
 
-def _live_resource_managers(view: TimelineIndex) -> Iterator[Interval]:
+def live_resource_managers(view: TimelineIndex) -> Iterator[Interval]:
     """Yield the nodes whose LRM `ha-manager status` shows as working.
 
     Such a node is online, because an LRM needs quorum to write its status.
@@ -47,7 +47,7 @@ def _live_resource_managers(view: TimelineIndex) -> Iterator[Interval]:
                 yield Interval(subject, "listed", at, at, evidence=lines_of_rows(dump, row))
 
 
-def _listings(view: TimelineIndex) -> Iterator[Interval]:
+def corosync_listings(view: TimelineIndex) -> Iterator[Interval]:
     """Yield the members in each quorum status that is quorate."""
     for dump in view.dumps("quorum_status"):
         if dump.fields.get("quorate") != "yes":

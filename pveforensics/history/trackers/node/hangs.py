@@ -65,8 +65,8 @@ class _Collection(NamedTuple):
 
 
 def track(view: TimelineIndex) -> list[Interval]:
-    """Return the hangs that the collection of each node shows, and the logins that hung."""
-    return [*_hangs_on_node(view), *_suspended_daemons(view), *_hung_logins(view)]
+    """Return the hangs that the collection of each node shows."""
+    return [*_hangs_on_node(view), *_suspended_daemons(view)]
 
 
 @for_every_node
@@ -87,21 +87,6 @@ def _suspended_daemons(view: TimelineIndex, node: str) -> Iterator[Interval]:
 
 def _stopped_by_signal(collection: _Collection, name: str) -> list[_Row]:
     return [row for row in collection.processes if (row["name"], row["waits_for"]) == (name, "signal")]
-
-
-def _hung_logins(view: TimelineIndex) -> Iterator[Interval]:
-    """Yield `node:<n>` login_hung for a node that accepted the connection of `collect --cluster`, but not its login.
-
-    A node that was collected in another way, such as on its console, has better evidence of its own.
-    """
-    manifests = list(view.dumps("collect_manifest"))
-    collected = {manifest.node for manifest in manifests if manifest.fields["node"]}
-    began = min(filter(None, (manifest.at for manifest in manifests)), default=None)
-    for manifest in manifests:
-        for row in manifest.rows:
-            node = view.resolve(row["what"]) if row.get("login_hung") else ""
-            if node and node not in collected:
-                yield Interval(f"node:{node}", "login_hung", began, None, evidence=lines_of_rows(manifest, row))
 
 
 def _collection_of(view: TimelineIndex, node: str) -> _Collection:

@@ -39,6 +39,18 @@ _SSH_PROBLEMS = {
     "port 22: Connection refused": "refused",
     "port 22: Connection timed out": "no_reply",
 }
+_LOGIN_PROBLEMS = {
+    "--login-limit": "hung",
+    "Host key verification failed": "host_key",
+    "Permission denied (": "login",
+    "Connection refused": "refused",
+    "ssh: connect to host": "no_reply",
+    "during banner exchange": "no_reply",
+    "Connection closed": "closed",
+    "Connection reset": "closed",
+    "closed by remote host": "closed",
+}
+"""Why a node could not be collected. Any other reason, such as a full disk, may lie with the collecting node."""
 _MOST_NAMED_LOGS = 2
 _COLUMNS = "outcome\twhat\twhy"
 
@@ -106,7 +118,9 @@ def _describe_missing_logs(rows: Iterable[Mapping[str, str]]) -> tuple[str, ...]
 def _manifest_row(outcome: str, what: str, why: str) -> dict[str, str]:
     """Return a row with the `command` that ran, whether it `timed_out`, and whether it opened a file `on_etc_pve`."""
     row = {"outcome": outcome, "what": what, "why": why, "command": "", "timed_out": "", "on_etc_pve": ""}
-    if outcome == "missing" and "--login-limit" in why:
+    if outcome == "missing":
+        row["login_problem"] = next((problem for text, problem in _LOGIN_PROBLEMS.items() if text in why), "")
+    if row.get("login_problem") == "hung":
         return row | {"login_hung": "yes"}  # In the manifest of a cluster archive, `what` is a node.
     if outcome in ("missing", "collected"):
         row["ssh_problem"] = next((problem for text, problem in _SSH_PROBLEMS.items() if text in why), "")
