@@ -70,7 +70,7 @@ routine:
     program: [sshd, sshd-session, login, su, sudo, postfix, fail2ban-server, 'postfix/smtpd', 'postfix/smtp', 'postfix/qmgr', 'postfix/bounce', 'postfix/cleanup']
     match: ''
   - because: a failed authentication is usually a mistyped password
-    match: 'pam_unix\(.*authentication failure|^authentication failure; rhost'
+    match: 'pam_unix\(.*authentication failure|^authentication failure; rhost|^password check failed for user'
   - because: a disk that has been removed cannot be stopped
     program: [kernel]
     match: 'Start/Stop Unit failed: Result: hostbyte=(?:DID_BAD_TARGET|DID_NO_CONNECT)'

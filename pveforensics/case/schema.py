@@ -441,7 +441,10 @@ class Benign(msgspec.Struct, frozen=True, kw_only=True, gc=False):
 
 
 class UnexplainedLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
-    """Lines of one kind that look like errors and that no rule explains."""
+    """Lines of one kind that look like errors and that no rule explains.
+
+    `background` lines have no bearing on the subject of the report.
+    """
 
     text: str
     says: str = ""
@@ -451,6 +454,7 @@ class UnexplainedLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     start: Time = None
     end: Time = None
     weight: int = 0
+    background: bool = False
     evidence: list[str] = []
 
 

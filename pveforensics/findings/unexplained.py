@@ -25,7 +25,7 @@ from pveforensics.findings.error_series import (
     find_failing_series,
     report_series,
 )
-from pveforensics.findings.resumed_services import ResumedServices
+from pveforensics.findings.error_standing import LINES_PER_TRANSITION, STARTUP_US, ErrorJudge
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import (
     Benign,
@@ -50,10 +50,8 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, merge_spa
 
 _BEFORE_S, _AFTER_S = 60, 120  # The errors that accompany a finding are logged this long before and after it.
 
-_STARTUP_US, _SHUTDOWN_US = 3 * MINUTE, 2 * MINUTE
-"""Services log errors about each other for this long after the start of a boot and before its end."""
-
-_LINES_PER_TRANSITION = 10  # One startup or shutdown explains this many equal lines. More may have another cause.
+_SHUTDOWN_US = 2 * MINUTE
+"""Services log errors about each other for this long before the end of a boot."""
 
 _LASTING = frozenset({"service_failure", "quorum_loss", "resource_exhaustion", "storage_failure"})
 """Findings of these classes persist if they have no end, and services log errors all that time."""
@@ -71,7 +69,6 @@ _NEAR_LINES, _RESTART_US = 20, 10 * SECOND
 """pmxcfs logs errors this close to a stop or start of corosync. Undated lines are compared by line number."""
 
 _NO_NOISE = frozenset({"misconfiguration", "evidence_gap"})  # Findings of these classes cause no error messages.
-_LOSS_OF_NODE = frozenset({"network_failure", "quorum_loss", "fencing", "unclean_boot", "node_lost"})
 _IMPENDING_RESET = frozenset({"watchdog_expired", "watchdog_client_died", "watchdog_mux_exit_active"})
 """watchdog-mux logs these without an error level. They count as errors if no failure is reported."""
 
@@ -124,7 +121,12 @@ class _Alarm(NamedTuple):
     @property
     def kind(self) -> tuple[str, str]:
         """A key that is equal for lines that differ only in numbers, paths and quoted names."""
-        return self.event.program.lower(), self.signature or " ".join(_VARYING.sub("#", self.message).split())[:200]
+        return self.event.program.lower(), self.signature or pattern_of(self.message)
+
+
+def pattern_of(message: str) -> str:
+    """Return a message without its numbers, paths and quoted names."""
+    return " ".join(_VARYING.sub("#", message).split())[:200]
 
 
 def account_for_errors(
@@ -170,21 +172,27 @@ def account_for_errors(
     benign = (*verdicts.benign, *ledger.benign_messages())
     verdicts = replace(verdicts, findings=ledger.findings_with_errors(), benign=benign)
     errors = _errors_without_rule(others, ledger.unexplained, explained, pack.error_structure)
-    resumed = ResumedServices(facts)
-    errors = filterfalse(partial(_was_passing, resumed=resumed), errors)
+    judge = ErrorJudge(facts)
+    errors = filterfalse(partial(_was_passing, judge=judge), errors)
     failing = find_failing_series(errors, verdicts.findings, is_excerpt=is_excerpt)
     verdicts = report_series(failing, verdicts, facts, pack)
     kinds = _group_unreported((*ledger.unexplained, *filterfalse(explained.covers, others)), failing)
     return replace(
         verdicts,
-        unexplained=_rows_not_quoted((_summarize_as_event(kind, resumed) for kind in kinds), verdicts.findings),
+        unexplained=_rows_not_quoted((_summarize_as_event(kind, judge) for kind in kinds), verdicts.findings),
         checks=withhold_contradicted_passes(verdicts.checks, ledger.contradicted_rules, pack.rules, facts.nodes),
     )
 
 
-def _was_passing(error: LoggedError, resumed: ResumedServices) -> bool:
-    """Return whether a service logged a few errors about itself and then worked again."""
-    return error.parts.class_ == "service_failure" and not error.is_persistent and resumed.has_worked_after(error.event)
+def _was_passing(error: LoggedError, judge: ErrorJudge) -> bool:
+    """Return whether a few errors were followed by normal operation. Damage to hardware does not pass."""
+    if error.is_persistent or error.parts.class_ == "hardware_error":
+        return False
+    return (
+        judge.has_worked_after(error.event)
+        if error.parts.class_ == "service_failure"
+        else judge.is_long_past(error.event)
+    )
 
 
 def _errors_without_rule(
@@ -565,7 +573,7 @@ class _ExplainedTimes:
         self._signatures = {(event.signature, event.node) for event in cited_events}
         self._benign_signatures = {(event.signature, event.node) for event in events if self.is_benign(event)}
         self._spans = _spans_around_findings(verdicts.findings)
-        self._losses = _starts_of_node_losses(verdicts.findings)
+        self._spans_from_onsets = _spans_around_findings(verdicts.findings, before_s=0)
         self._disk_spans = _spans_around_disk_errors(filter(self._has_cited_signature, events))
         self._failing_since = _starts_of_open_failures(verdicts.findings)
         self.restarts = _CorosyncRestarts(events)
@@ -609,21 +617,18 @@ class _ExplainedTimes:
         is_benign = self.is_benign(alarm.event) or (alarm.signature, alarm.event.node) in self._benign_signatures
         if is_benign or self.is_in_finding(alarm):
             return True
-        if self.is_during_failure(alarm) and not self._precedes_loss_of_node(alarm):
+        if self._is_after_onset(alarm):
             return True
         return self.restarts.explain(alarm.event) or self.is_of_startup_or_shutdown(alarm)
 
-    def _precedes_loss_of_node(self, alarm: _Alarm) -> bool:
-        """Return whether an unknown kernel error came just before its node lost the network or went down.
-
-        If no other failure was in progress, the error is not a side effect, and it may be the only trace of the cause.
-        """
+    def _is_after_onset(self, alarm: _Alarm) -> bool:
+        """Return whether a failure can have caused a line. An unknown one that came first may be its only trace."""
         event = alarm.event
-        if event.at is None or event.program != "kernel" or alarm.signature or alarm.says:
+        if not self.is_during_failure(alarm):
             return False
-        first_starts = (begin.plus(_BEFORE_S).us for begin, _ in self._spans.get(event.node, ()))
-        losses = (start_us for start_us in first_starts if (event.node, start_us) in self._losses)
-        return any(0 < start_us - event.at.us <= _BEFORE_S * SECOND for start_us in losses)
+        if event.at is None or alarm.signature or alarm.says or self._accompanies_disk_errors(alarm):
+            return True
+        return _is_in_one_span(self._spans_from_onsets.get(event.node, ()), event.at, event.at)
 
     def is_routine_or_cited(self, alarm: _Alarm) -> bool:
         """Return whether a line cannot be a failure of its own, however grave its words are."""
@@ -683,7 +688,7 @@ class _ExplainedTimes:
         periods = self._transitions.get(event.node)
         if periods is None or not periods.around(first) or not periods.around(event.last or first):
             return False
-        return event.count <= _LINES_PER_TRANSITION * len(periods)
+        return event.count <= LINES_PER_TRANSITION * len(periods)
 
 
 class _CorosyncRestarts:
@@ -738,23 +743,20 @@ def _is_in_one_span(spans: Sequence[tuple[Instant, Instant]], first: Instant, la
     return begun_count > 0 and last.us <= spans[begun_count - 1][1].us
 
 
-def _spans_around_findings(findings: Iterable[Finding]) -> dict[str, Sequence[tuple[Instant, Instant]]]:
+def _spans_around_findings(
+    findings: Iterable[Finding], before_s: int = _BEFORE_S
+) -> dict[str, Sequence[tuple[Instant, Instant]]]:
     """Return for each node the periods of its dated failures, with a margin on both sides."""
     spans: dict[str, list[tuple[Instant, Instant]]] = defaultdict(list)
     for finding in findings:
         if finding.start is None or finding.class_ in _NO_NOISE:
             continue
-        start = finding.start.plus(-_BEFORE_S)
+        # Planned work is under way before its first line.
+        start = finding.start.plus(-_BEFORE_S if finding.class_ == "planned_shutdown" else -before_s)
         end = (finding.end or finding.start).plus(_AFTER_S)
         for node in finding.nodes:
             spans[node].append((start, end))
     return {node: merge_spans(each) for node, each in spans.items()}
-
-
-def _starts_of_node_losses(findings: Iterable[Finding]) -> set[tuple[str, int]]:
-    """Return the node and the microsecond of each failure in which a node lost the network or went down."""
-    losses = (finding for finding in findings if finding.class_ in _LOSS_OF_NODE)
-    return {(node, finding.start.us) for finding in losses if finding.start for node in finding.nodes}
 
 
 def _starts_of_open_failures(findings: Iterable[Finding]) -> dict[str, int]:
@@ -774,7 +776,7 @@ def _startups_and_shutdowns(boots: Iterable[Boot]) -> dict[str, SpanIndex[Span]]
     periods: defaultdict[str, list[tuple[int, int]]] = defaultdict(list)
     for boot in boots:
         if boot.start is not None:
-            periods[boot.node].append((boot.start.us - SECOND, boot.start.us + _STARTUP_US))
+            periods[boot.node].append((boot.start.us - SECOND, boot.start.us + STARTUP_US))
         if boot.end is not None and boot.manner in (BootManner.CLEAN, BootManner.UNKNOWN):
             periods[boot.node].append((boot.end.us - _SHUTDOWN_US, boot.end.us + SECOND))
     return {node: SpanIndex(own, lambda period: period) for node, own in periods.items()}
@@ -792,7 +794,7 @@ def _cluster_joins(events: Iterable[Event]) -> Iterator[Span]:
             yield started_us.pop(event.node, event.at.us - MINUTE), event.at.us + MINUTE
 
 
-def _summarize_as_event(group: Sequence[_Alarm], resumed: ResumedServices) -> Event:
+def _summarize_as_event(group: Sequence[_Alarm], judge: ErrorJudge) -> Event:
     """Return the lines of one kind as one event. Copies of a line in several files count once."""
     ordered = sorted(
         group, key=lambda alarm: (_us(alarm.event.at), alarm.event.evidence[0].path, alarm.event.evidence[0].line)
@@ -815,7 +817,7 @@ def _summarize_as_event(group: Sequence[_Alarm], resumed: ResumedServices) -> Ev
             "text": ordered[0].message,
             "says": ordered[0].says,
             "nodes": " ".join(of_node),
-            "resumed": "yes" if all(resumed.has_worked_after(alarm.event) for alarm in group) else "no",
+            "standing": judge.standing_of([alarm.event for alarm in group]).value,
             "weight": str(max(alarm.weight for alarm in ordered)),
         },
         evidence=tuple(dict.fromkeys(alarm.event.evidence[0] for alarm in ordered[:10])),

@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import Ending, GuestState, ImpactRow, NodeState, Status
+from pveforensics.model import Ending, GuestState, ImpactRow, NodeState, Outcome, Status
 from pveforensics.timebase import FOREVER_US
 
 
@@ -49,6 +49,16 @@ def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Sta
     if not any(map(is_failure, index.case.counted_findings)):
         return Status.NO_FAILURE
     return Status.UNKNOWN if Status.UNKNOWN in of_incidents else Status.RECOVERED
+
+
+def is_anything_checked(index: CaseIndex) -> bool:
+    """Return whether any log or state could be checked for a failure. A configuration alone shows none."""
+    case = index.case
+    has_log = any(source.format and (source.recognized or source.first) for source in case.sources)
+    if has_log or case.events or index.working or case.history.scope.working or index.nodes_with_task_logs():
+        return True
+    completed = (check for check in case.checks if check.outcome in (Outcome.CLEAR, Outcome.FOUND))
+    return any(check.class_ not in (*HARMLESS_CLASSES, "ha_replication_mismatch") for check in completed)
 
 
 def rests_on_partial_export(index: CaseIndex) -> bool:

@@ -48,6 +48,7 @@ LIMIT = "limit: "
 REMARK = "note: "
 """Begins the reason of a `NotRead` entry that is only a remark on a file."""
 
+TIME_LIMIT = "the command was stopped at its time limit, so its output is incomplete"
 NOT_COLLECTED = f"{REMARK}--max-size was reached, so "
 """This begins the remark on a manifest of `collect` that lists shortened or omitted logs."""
 

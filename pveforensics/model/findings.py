@@ -266,6 +266,15 @@ class Benign(Struct, frozen=True):
     """The path and number of every line that the rule accepts. A case that was restored from a report has none."""
 
 
+class ErrorStanding(enum.StrEnum):
+    """How much an error that no rule explains matters at the end of the logs, the most first."""
+
+    OPEN = "open"  # It is new, or nothing shows that its node works.
+    RECURRING = "recurring"  # It is old and still being logged by a node that works.
+    PASSED = "passed"
+    HABITUAL = "habitual"  # It is logged at every boot, or only where the log begins.
+
+
 class Verdicts(Struct, frozen=True):
     """The results of the rules. `unexplained` has one event for each kind of error that no rule explains."""
 
@@ -280,5 +289,5 @@ class Verdicts(Struct, frozen=True):
 
     @property
     def unresolved_errors(self) -> tuple[Event, ...]:
-        """The unexplained errors whose service is not shown to have worked afterward."""
-        return tuple(error for error in self.unexplained if error.fields.get("resumed") != "yes")
+        """The unexplained errors that can head a report. In a stored report, these are all."""
+        return tuple(error for error in self.unexplained if error.fields.get("standing") in (None, ErrorStanding.OPEN))

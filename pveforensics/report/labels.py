@@ -21,6 +21,11 @@ TOPICS = {
     "scope": "Scope",
     "working": "Found working",
     "not_checked": "Not checked",
+    "collect": "What to collect",
+    "leads": "Leads",
+    "requested_time": "Around the requested time",
+    "new_messages": "New messages",
+    "latest_evidence": "Latest evidence",
     "accepted": "Accepted findings",
 }
 

@@ -10,6 +10,7 @@ from pveforensics.advice.prevention import choose_prevention
 from pveforensics.advice.repair_selection import find_concurrent_faults, select_repairs
 from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.incidents.assess import Assessment, assess_case
+from pveforensics.incidents.background_errors import mark_background_errors
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import settle_causes
 from pveforensics.incidents.downtime_rows import rows_of_planned_stops
@@ -45,7 +46,7 @@ from pveforensics.summary.narrated import choose_narrated
 from pveforensics.summary.other_problems import describe_selection, list_other_problems
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
 from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes, mark_relevant_changes
-from pveforensics.summary.scope import describe_scope
+from pveforensics.summary.scope import describe_needed_collection, describe_scope
 from pveforensics.summary.stated import StatedFacts
 from pveforensics.summary.status_line import write_brief_status, write_status_line
 from pveforensics.summary.steps import arrange_steps
@@ -115,6 +116,7 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     if accepted_failures(case):
         opening = admit_accepted_failures(opening)
     lead = opening.incident
+    case = mark_background_errors(case, lead)
     status = overall_status(index, opening.status, [incident.status for incident in incidents])
     leading = list(lead.view.findings if lead else opening.findings)
     concurrent = find_concurrent_faults(lead, incidents, index.end)
@@ -247,7 +249,7 @@ def _summarize(
         incident=lead.id,
         root_cause=lead.cause.finding.id if has_failed else None,
         impact=by_id[lead.id].impact if has_failed else "",
-        narrative=add_gaps(index, by_id[lead.id].narrative),
+        narrative=add_gaps(index, lead, by_id[lead.id].narrative),
     )
 
 
@@ -293,6 +295,7 @@ def _key_facts(
     if lead is None:
         yield key_facts.describe_configuration_risk(index)
         yield describe_last_changes(index)
+        yield describe_needed_collection(index)
     elif is_risk(lead.view.head):
         yield describe_recent_changes(index, lead) or describe_last_changes(index)
     else:

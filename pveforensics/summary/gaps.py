@@ -7,27 +7,67 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import claimed_causes
 from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.root_cause import is_cause_settled
 from pveforensics.model import (
     CONFIRMED,
     LIKELY,
     LIMIT,
     NOT_COLLECTED,
+    CauseBasis,
     Finding,
     NarrativeRole,
     NarrativeSentence,
+    NotRead,
+    Status,
     join_names,
 )
+from pveforensics.model.evidence import TIME_LIMIT
 from pveforensics.model.wording import (
     count_words,
     list_nodes,
     sort_names,
 )
 
+_STORAGE_COMMANDS = ("storage", "pvesm", "df", "zpool", "zfs", "lvs", "pvs", "lsblk", "ceph", "iscsi", "multipath")
+_CLUSTER_COMMANDS = ("pvecm", "corosync", "ip-")
+_DECIDING_COMMANDS = {
+    "ha_failure": ("ha-manager",),
+    "hardware_error": ("smart", "ipmi", "zpool", "dmesg"),
+    "network_failure": _CLUSTER_COMMANDS,
+    "node_lost": _CLUSTER_COMMANDS,
+    "quorum_loss": _CLUSTER_COMMANDS,
+    "replication_divergence": ("pvesr", "zfs"),
+    "replication_failure": ("pvesr", "zfs"),
+    "resource_exhaustion": _STORAGE_COMMANDS,
+    "service_failure": ("systemctl", "unit-", "processes", "web-response"),
+    "storage_failure": _STORAGE_COMMANDS,
+    "stuck_lock": ("guest-locks", "cluster-locks", "processes"),
+    "task_failure": ("qm-", "pct-", "guest-", "container-"),
+    "unclean_boot": ("ipmi", "dmesg"),
+}
+"""By class of failure, how the names of the outputs begin that can show its cause or its end."""
 
-def describe_gaps(index: CaseIndex) -> list[str]:
-    """Return a sentence on each gap that concerns the whole bundle."""
-    return [*_other_cluster_stack(index), *_missing_logs(index), *_uncollected_logs(index), *_damaged_files(index)]
+
+def describe_gaps(index: CaseIndex, incident: AssessedIncident | None = None) -> list[str]:
+    """Return a sentence on each gap that concerns the whole bundle, or that can matter to one incident."""
+    damaged = [entry for entry in index.case.not_read if entry.damage]
+    if incident is not None:
+        nodes = {source.path: source.node for source in index.case.sources}
+        damaged = [entry for entry in damaged if _can_matter(entry, nodes.get(entry.path, ""), incident)]
+    return [*_other_cluster_stack(index), *_missing_logs(index), *_uncollected_logs(index), *_damaged_files(damaged)]
+
+
+def _can_matter(entry: NotRead, node: str, incident: AssessedIncident) -> bool:
+    """Return False for a command that timed out, unless it could have answered an open question of the incident."""
+    folder, _, name = entry.path.rpartition("/")
+    if entry.reason != TIME_LIMIT or not folder.endswith("commands") or name.startswith("journal"):
+        return True
+    has_open_cause = incident.status is Status.ONGOING and incident.cause.basis is CauseBasis.UNKNOWN
+    if incident.status is not Status.UNKNOWN and not has_open_cause:
+        return False
+    failures = (failure for failure in incident.view.problems if node in failure.nodes)
+    return any(name.startswith(_DECIDING_COMMANDS.get(failure.class_, ())) for failure in failures)
 
 
 def lacks_logs(index: CaseIndex) -> bool:
@@ -90,9 +130,8 @@ def _uncollected_logs(index: CaseIndex) -> list[str]:
     return sentences
 
 
-def _damaged_files(index: CaseIndex) -> list[str]:
+def _damaged_files(damaged: Sequence[NotRead]) -> list[str]:
     """Return a sentence on the files that were damaged or hit a limit, which names the first, or an empty list."""
-    damaged = [each for each in index.case.not_read if each.damage]
     if not damaged:
         return []
     if all(each.reason.startswith(LIMIT) for each in damaged):
@@ -127,9 +166,11 @@ def _deciding_evidence(finding: Finding) -> str:
     return next((each.decided_by for each in finding.causes if each.decided_by), "")
 
 
-def add_gaps(index: CaseIndex, narrative: Sequence[NarrativeSentence]) -> tuple[NarrativeSentence, ...]:
+def add_gaps(
+    index: CaseIndex, lead: AssessedIncident, narrative: Sequence[NarrativeSentence]
+) -> tuple[NarrativeSentence, ...]:
     """Return the narrative of the leading incident with the gaps that concern the whole bundle."""
-    gaps = describe_gaps(index)
+    gaps = describe_gaps(index, lead)
     names_an_unknown = any(sentence.role is NarrativeRole.UNKNOWN for sentence in narrative)
     if not names_an_unknown and lacks_logs(index):
         has_failed = any(map(is_failure, index.case.findings))

@@ -49,7 +49,7 @@ def extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
         return replace(case, summary=summary)
     if lead is not None:
         rating = lead.rating
-        summary = replace(summary, narrative=add_gaps(index, entries[lead.id].narrative))
+        summary = replace(summary, narrative=add_gaps(index, lead, entries[lead.id].narrative))
     else:
         findings = [index.findings[key] for key in summary.findings if key in index.findings]
         rating = rate_impact(index, findings, (), summary.status)

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.status import is_anything_checked
 from pveforensics.model import KeyFact, join_names
 from pveforensics.model.scope import CheckedArea, CheckedScope
 
@@ -32,6 +34,14 @@ def describe_scope(scope: CheckedScope) -> Iterator[KeyFact]:
         obstacles = (scope.firewall, scope.closed_ssh, scope.link_loss)
         lines = tuple(line for obstacle in obstacles if obstacle for line in obstacle.evidence)
         yield KeyFact("not_checked", unchecked, " ".join(_possible_obstacles(scope)), evidence=lines)
+
+
+def describe_needed_collection(index: CaseIndex) -> KeyFact | None:
+    """Return what to collect if no check of logs or state could run."""
+    if is_anything_checked(index):
+        return None
+    how = "`pveforensics analyze --ssh root@NODE` collects and analyzes both."
+    return KeyFact("collect", "The system journal and the current state of each node.", how)
 
 
 def _as_list(names: list[str]) -> str:

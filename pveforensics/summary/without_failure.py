@@ -9,12 +9,26 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import start_us
+from pveforensics.incidents.background_errors import is_new_at_requested_time
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.incident_view import is_same_failure
+from pveforensics.incidents.network_restarts import find_network_restart
 from pveforensics.incidents.notable import is_same_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Case, Course, Event, Finding, IncidentCategory, NodeState, Phrase, Status, StoryRow
+from pveforensics.incidents.status import is_anything_checked
+from pveforensics.model import (
+    Case,
+    Course,
+    Event,
+    Finding,
+    IncidentCategory,
+    NodeState,
+    Outcome,
+    Phrase,
+    Status,
+    StoryRow,
+)
 from pveforensics.model.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.headline import (
@@ -55,13 +69,18 @@ class Opening(Struct, frozen=True):
 
 def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
     """Return the most important thing to say if all incidents are risks, planned work or outdated."""
+    at_requested_time = [error for error in index.case.unexplained if is_new_at_requested_time(index.case, error)]
     return (
         _empty_window(index.case, times)
+        or _unrecognized_error(index, times, at_requested_time)
+        or _unreachable_nodes(index)
+        or _network_restart(index, times)
         or _worst_risk(index, times, incidents)
-        or _unrecognized_error(index, times)
+        or _unrecognized_error(index, times, index.case.unresolved_errors)
         or _planned_work(index, times, incidents)
         or _unexplained_restart(index, times)
         or _nothing_to_judge(index.case)
+        or _nothing_checked(index)
         or _healthy_logs(index, times)
     )
 
@@ -105,11 +124,34 @@ def _overlaps(first: Instant, last: Instant, since: Instant | None, until: Insta
     return (since is None or since.us <= last.us) and (until is None or first.us <= until.us)
 
 
-def _unrecognized_error(index: CaseIndex, times: TimePhrases) -> Opening | None:
-    """Quote the most serious message that no rule explains, without a claim about its cause."""
-    if not index.case.unresolved_errors:
+def _unreachable_nodes(index: CaseIndex) -> Opening | None:
+    """Return a headline about the nodes that could not be collected, which no all-clear would cover."""
+    names = [node.name for node in index.case.at_end.nodes if node.is_unreachable]
+    if not names:
         return None
-    error = index.case.unresolved_errors[0]
+    clause = Phrase(f"{start_with_nodes(list_nodes(names))} could not be collected", strong=True)
+    return Opening(
+        (clause, Phrase(" because the SSH login failed. The remaining logs do not show why.")), Status.UNKNOWN
+    )
+
+
+def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
+    """Return a headline about a restart of the network below running guests, whose effect no line shows."""
+    restart = find_network_restart(index)
+    if restart is None:
+        return None
+    clause = f"The network was stopped or restarted on {restart.node}"
+    effect = f", with {count_words(len(restart.guests), 'guest')} running. This can detach guests from their bridges."
+    row = StoryRow(restart.at, "", "", f"{clause}.", (restart.node,), evidence=restart.evidence)
+    headline = (Phrase(clause, strong=True), *times.at("at", restart.at), Phrase(effect))
+    return Opening(headline, Status.UNKNOWN, timeline=(row,))
+
+
+def _unrecognized_error(index: CaseIndex, times: TimePhrases, errors: Sequence[Event]) -> Opening | None:
+    """Quote the most serious message that no rule explains, without a claim about its cause."""
+    if not errors:
+        return None
+    error = errors[0]
     nodes = tuple(node for node in error.fields["nodes"].split() if node != UNKNOWN_NODE)
     subject = start_with_nodes(list_nodes(nodes, index.count_nodes())) or "The node"
     when = times.at("at" if error.count == 1 else "starting at", error.at) if error.at else ()
@@ -119,7 +161,7 @@ def _unrecognized_error(index: CaseIndex, times: TimePhrases) -> Opening | None:
     else:
         clause = f"{subject} logged an unrecognized error"
         begin: Sentence = (Phrase(clause, strong=True), *when)
-        if (kinds := len(index.case.unexplained)) > 1:
+        if (kinds := len(errors)) > 1:
             count = Phrase(f"The logs contain {kinds} kinds of unrecognized errors.", strong=True)
             begin = (count, Phrase(f" {subject} logged one"), *when)
         quote = quote_within(error.fields["text"], MOST_WORDS - count_headline_words(begin))
@@ -249,6 +291,20 @@ def _nothing_to_judge(case: Case) -> Opening | None:
         return None
     headline = (Phrase("The input could not be assessed.", strong=True), Phrase(" None of its lines was recognized."))
     return Opening(headline, Status.UNKNOWN)
+
+
+def _nothing_checked(index: CaseIndex) -> Opening | None:
+    """Return a headline that withholds the all-clear from files in which no failure could have shown."""
+    if is_anything_checked(index):
+        return None
+    statement = Phrase("No check of logs or state could run.", strong=True)
+    if any(check.outcome in (Outcome.CLEAR, Outcome.FOUND) for check in index.case.checks):
+        return Opening(
+            (statement, Phrase(" The bundle has no logs, so only its configuration was checked.")), Status.NO_FAILURE
+        )
+    return Opening(
+        (statement, Phrase(" The bundle has no logs, and does not show whether anything has failed.")), Status.UNKNOWN
+    )
 
 
 def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:

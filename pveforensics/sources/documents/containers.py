@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.model.evidence import TIME_LIMIT
 from pveforensics.resources import read_table
 from pveforensics.sources.documents import config_db, read_document
 from pveforensics.sources.documents.cut_lists import mark_cut
@@ -118,7 +119,7 @@ def _read_section(name: str, section: bytes, mtime: float | None) -> Document:
     """Return the document of a section. What a command printed before it timed out is only a part of its list."""
     document = read_document(name, section, mtime) or _bare_document(name, SECTION, section, mtime)
     if document.snapshots and _TIMEOUT.search(section):
-        return mark_cut(document, "the command was stopped at its time limit, so its output is incomplete")
+        return mark_cut(document, TIME_LIMIT)
     return document
 
 

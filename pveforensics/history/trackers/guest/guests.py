@@ -580,9 +580,12 @@ def _with_missing_logs(view: TimelineIndex, down: Interval) -> Interval:
 
 @remembered
 def _ha_guests(view: TimelineIndex) -> frozenset[str]:
-    """Return the guests that any HA message shows to be managed by HA."""
+    """Return the guests that a message or the status of HA shows to be managed by it."""
     events = view.events_of_all("ha_service_started", "ha_service_added", "crm_service_state_changed")
-    return frozenset(event.fields.get("sid", "") for _, event in events)
+    # Only the master logs its decisions, and its node may be missing from the bundle.
+    rows = (row for dump in view.dumps("ha_status", "manager_status") for row in dump.rows)
+    listed = (row["name"] for row in rows if row.get("type") == "service" and "ignored" not in row.values())
+    return frozenset(event.fields.get("sid", "") for _, event in events).union(listed)
 
 
 def configured_guests(view: TimelineIndex) -> dict[str, Snapshot]:

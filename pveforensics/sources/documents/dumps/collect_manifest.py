@@ -11,6 +11,7 @@ from pveforensics.bundle.names import printable
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.stored_formats import require_known_format, stated_schema
 from pveforensics.model import LIMIT, NOT_COLLECTED, join_names
+from pveforensics.model.evidence import TIME_LIMIT
 from pveforensics.sources.documents.cut_lists import mark_cut
 from pveforensics.sources.documents.dumps.command_output import prompt_command
 from pveforensics.sources.documents.dumps.dates import WrittenDate, find_date
@@ -160,7 +161,7 @@ _BEGAN_LINE = LazyPattern(r"# began (?P<moment>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[+-
 _ENDED_LINE = LazyPattern(r"# ended \S+, (?P<outcome>\w+), exit (?P<code>\w+)", re.ASCII)
 _UNFINISHED = {
     "cut": "the output is cut off before the end of the command",
-    "limit": "the command was stopped at its time limit, so its output is incomplete",
+    "limit": TIME_LIMIT,
     "hangs": "the command hung, so its output is incomplete",
 }
 
