@@ -631,6 +631,15 @@ class NarrativeSentence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     starts_paragraph: bool = False
 
 
+class Lead(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """An action, a login or a new message that preceded a failure whose cause is unknown. It is not a cause."""
+
+    at: Time = None
+    node: str = ""
+    text: str = ""
+    evidence: list[str] = []
+
+
 class IncidentCause(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     text: str = ""
     brief: str = ""
@@ -656,6 +665,7 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     impact_reason: str = ""
     chart_label: str = ""
     narrative: list[NarrativeSentence] = []
+    leads: list[Lead] = []
     headline: str = ""
     cause: IncidentCause = IncidentCause()
     category: str = "warning"

@@ -127,8 +127,8 @@ class Phrase(Struct, frozen=True):
 class KeyFact(Struct, frozen=True):
     """One answer on the first screen, with the findings and lines that it rests on.
 
-    `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence`, `scope`, `working` or
-    `not_checked`.
+    `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence`, `scope`, `working`,
+    `not_checked`, `collect`, `latest_evidence`, `new_messages` or `requested_time`.
     """
 
     topic: str
@@ -200,6 +200,15 @@ class IncidentCause(Struct, frozen=True, gc=False):
     finding: str = ""
 
 
+class Lead(Struct, frozen=True, gc=False):
+    """Something that preceded a failure whose cause is unknown. Only its time and place connect the two."""
+
+    at: Instant | None
+    node: str
+    text: str
+    evidence: tuple[Evidence, ...] = ()
+
+
 class IncidentSummary(Struct, frozen=True, gc=False):
     """One incident. `title` and `start` describe its main failure `head`, and equal incidents share a `kind`.
 
@@ -222,6 +231,7 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     impact_reason: str = ""
     chart_label: str = ""
     narrative: tuple[NarrativeSentence, ...] = ()
+    leads: tuple[Lead, ...] = ()
     headline: str = ""
     cause: IncidentCause = IncidentCause()
     category: IncidentCategory = IncidentCategory.WARNING

@@ -17,7 +17,7 @@ from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.guest_groups import GuestGroup, group_guests
-from pveforensics.report.labels import NARRATIVE_PARTS, STATUSES, label_of
+from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import times_in
 from pveforensics.report.repairs import (
@@ -72,6 +72,13 @@ def paragraphs_of(narrative: Sequence[schema.NarrativeSentence], clock: ReportCl
             shared_clock = clock.for_list(times)
             paragraphs += [Paragraph(label, part, shared_clock) for part in _split_paragraphs(sentences)]
     return paragraphs
+
+
+def paragraph_of_leads(incident: schema.IncidentSummary | None, clock: ReportClock) -> list[Paragraph]:
+    """Return the paragraph that follows what is still unknown, if the incident has leads."""
+    leads = incident.leads if incident else []
+    sentences = [schema.NarrativeSentence(text=lead.text, evidence=lead.evidence) for lead in leads]
+    return [paragraph._replace(label=LEADS) for paragraph in paragraphs_of(sentences, clock)]
 
 
 def _split_paragraphs(sentences: Sequence[schema.NarrativeSentence]) -> list[list[schema.NarrativeSentence]]:
@@ -228,7 +235,12 @@ class ReportContent:
     def paragraphs(self) -> list[Paragraph]:
         """Return the narrative of the leading incident, without the effects that the headline has word for word."""
         news = [sentence for sentence in self.summary.narrative if not self._repeats_headline(sentence)]
-        return paragraphs_of(news, self.clock)
+        return [*paragraphs_of(news, self.clock), *paragraph_of_leads(self.lead, self.clock)]
+
+    @property
+    def unrecognized_errors(self) -> list[schema.UnexplainedLine]:
+        """Return those that bear on the subject of the report. Only the page and the JSON report have the others."""
+        return [error for error in self.doc.unexplained if not error.background]
 
     def _repeats_headline(self, sentence: schema.NarrativeSentence) -> bool:
         is_dispensable = sentence.role == NarrativeRole.EFFECT and not sentence.starts_paragraph
@@ -387,6 +399,8 @@ class ReportContent:
         """Return what replaces the steps for now if there are none. Only evidence of a good state justifies "nothing"."""
         if self.repairs:
             return ""
+        if any(fact.topic == "collect" for fact in self.summary.facts):
+            return "Collect the logs and the state, because these files cannot show a failure."
         if self.doc.summary.status == "no_failure" and not self.actions:
             return "No action required."
         has_steps = any(action.purpose == Purpose.NOW and not action.is_caution for action in self.actions)

@@ -10,7 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.model import FindingRole, IncidentCategory, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.report.cards import Card
-from pveforensics.report.content import ReportContent, paragraphs_of
+from pveforensics.report.content import ReportContent, paragraph_of_leads, paragraphs_of
 from pveforensics.report.guest_groups import GuestGroup, group_guests
 from pveforensics.report.impact_table import ImpactCells, impact_cells
 from pveforensics.report.labels import status_of_incident
@@ -39,6 +39,7 @@ class IncidentPart:
         timeline = report.timelines[incident]
         summary = report.summaries.get(incident)
         self.paragraphs = paragraphs_of(summary.narrative if summary else (), report.clock)
+        self.paragraphs += paragraph_of_leads(summary, report.clock)
         self.key_rows = [row for row in timeline if row.key]
         if incident == report.lead_id:
             impact, self.guest_groups = report.lead_impact, report.guest_groups

@@ -8,6 +8,7 @@ from pveforensics.report.phrases import capitalize
 
 STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown", "no_failure": "No failure"}
 
+LEADS = "Leads"
 LONG_STANDING = "Long-standing"
 OTHER_PROBLEMS = "Also wrong now"
 
@@ -22,7 +23,6 @@ TOPICS = {
     "working": "Found working",
     "not_checked": "Not checked",
     "collect": "What to collect",
-    "leads": "Leads",
     "requested_time": "Around the requested time",
     "new_messages": "New messages",
     "latest_evidence": "Latest evidence",

@@ -131,7 +131,7 @@ class _Postmortem:
             yield "Some files could not be read completely, so events may be missing. They are listed under Evidence."
         # A narrative states how certain each of its sentences is.
         yield from () if report.paragraphs else self._facts("confidence")
-        yield from self._facts("scope", "accepted")
+        yield from self._facts("latest_evidence", "requested_time", "new_messages", "collect", "scope", "accepted")
         if outline.other_outages:
             yield "### Other outages"
             yield _bullets(map(self._other_outage, outline.other_outages))
@@ -367,9 +367,9 @@ class _Postmortem:
             yield MARKDOWN.block(quotations, "text")
         else:
             yield "No finding cites a log line."
-        if doc.unexplained:
+        if errors := self.report.unrecognized_errors:
             yield "### Unrecognized errors"
-            yield _bullets(self._unrecognized_error(each) for each in doc.unexplained)
+            yield _bullets(map(self._unrecognized_error, errors))
         if damaged := [each for each in doc.not_read if each.damage]:
             yield "### Reading problems"
             yield _bullets(f"{MARKDOWN.code(as_one_line(each.path))}: {_literal(each.reason)}" for each in damaged)

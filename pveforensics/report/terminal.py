@@ -8,7 +8,7 @@ from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.impact_table import impact_sentence, worst_first
-from pveforensics.report.labels import LONG_STANDING, OTHER_PROBLEMS, TOPICS, label_of
+from pveforensics.report.labels import LEADS, LONG_STANDING, OTHER_PROBLEMS, TOPICS, label_of
 from pveforensics.report.overview import describe_later_warning, overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
@@ -51,6 +51,7 @@ _BRIEF_EXTENTS = (
     _AnswerExtent(has_fallbacks=False, has_notes=False, has_story=False),
 )
 _WIDEST = 100
+_ESSENTIAL_TOPICS = frozenset({"latest_evidence", "requested_time"})
 _BACKGROUND_TOPICS = frozenset({"risk", "recurrence"})
 
 
@@ -138,11 +139,13 @@ class _Screen:
         report = self.report
         # Without a recognized failure, the unrecognized errors are the best lead that there is.
         shows_errors = report.lead is None or report.lead.status == Status.NO_FAILURE
-        story = self.story(has_background=extent.has_background, has_notes=extent.has_notes)
+        story = self.story(
+            has_background=extent.has_background, has_notes=extent.has_notes, has_events=extent.has_story
+        )
         later = () if report.first_repairs.whole else map(self.wrap, describe_later_warning(report))
         return _join_blocks(
             *self.opening(has_status_label=False),
-            "\n".join(story) if extent.has_story else "",
+            "\n".join(story),
             "\n".join(self.guest_groups(most_named=3)),
             "\n".join(self.other_incidents() if extent.has_other_incidents else later),
             _section("WHAT TO DO", self.urgent_actions(extent)),
@@ -159,8 +162,8 @@ class _Screen:
         omitted = []
         if report.other_outages and not extent.has_other_incidents:
             omitted.append(count_words(len(report.other_outages), "other outage"))
-        if report.doc.unexplained and not shows_errors:
-            omitted.append(count_words(len(report.doc.unexplained), "unrecognized error"))
+        if report.unrecognized_errors and not shows_errors:
+            omitted.append(count_words(len(report.unrecognized_errors), "unrecognized error"))
         if report.later_actions or self._urgent_groups(extent) != report.what_to_do:
             omitted.append("further steps")
         pointer = f"The report lists {join_names(omitted)}. " if omitted else ""
@@ -243,17 +246,21 @@ class _Screen:
         if action.expected:
             yield self.wrap(action.expected, "   ", action.near)
 
-    def story(self, *, has_background: bool, has_notes: bool = True) -> Iterator[str]:
+    def story(self, *, has_background: bool, has_notes: bool = True, has_events: bool = True) -> Iterator[str]:
+        """Yield the story. Its leads and quotations always stay, because they stand in for an unknown cause."""
         report = self.report
         paragraphs = report.paragraphs_with_metrics if has_background else report.paragraphs
         for position, paragraph in enumerate(paragraphs):
-            if paragraph.label and not has_notes:
+            is_wanted = has_notes if paragraph.label else has_events
+            if not is_wanted and paragraph.label != LEADS:
                 continue
             if position > 0 and not paragraph.label:
                 yield ""
             text = f"{paragraph.label}: {paragraph.text}" if paragraph.label else paragraph.text
             yield from wrap_lines(plain_prose(text, paragraph.clock), self.width)
-        for fact in report.facts if has_notes else ():
+        for fact in report.facts:
+            if fact.topic not in _ESSENTIAL_TOPICS and not has_notes:
+                continue
             if fact.topic in _BACKGROUND_TOPICS and not has_background:
                 continue
             text = f"{label_of(TOPICS, fact.topic)}: {fact.answer} {fact.detail}"
@@ -291,7 +298,7 @@ class _Screen:
             yield self.quote(line.text)
 
     def unrecognized_errors(self) -> Iterator[str]:
-        errors = self.report.doc.unexplained
+        errors = self.report.unrecognized_errors
         for error in errors[:_MOST_ERRORS]:
             yield self.wrap(describe_occurrences(error))
             yield self.quote(error.text)

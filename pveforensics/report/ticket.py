@@ -235,7 +235,7 @@ class _Ticket:
         return self._section("Evidence", [self.markup.block(quoted)]) if quoted else ""
 
     def _unrecognized_errors(self, most: int) -> str:
-        errors = self.report.doc.unexplained
+        errors = self.report.unrecognized_errors
         items = [
             f"{self.markup.verbatim(_shortened(each.text, 200))} {self._prose(describe_occurrences(each))}"
             for each in errors[:most]
