@@ -31,7 +31,7 @@
   says: An SSH session was opened or closed. Nodes also use SSH for migration and replication.
   source: Linux-PAM, pam_unix_sess.c
   samples:
-    - "Mar 14 02:20:00 alpha sshd[1411]: pam_unix(sshd:session): session closed for user root"
+    - "Mar 14 02:20:00 alpha sshd[1411]: pam_unix(sshd:session): session opened for user root(uid=0) by (uid=0)"
 
 - id: routine.login-session
   program: systemd-logind
