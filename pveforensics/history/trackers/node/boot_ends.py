@@ -55,6 +55,8 @@ CLEAN: dict[str, float] = _MARKS["worth"]
 FINAL, DAEMONS, ORDERS = (frozenset(_MARKS[name].split()) for name in ("final", "daemons", "orders"))
 _MERE_REQUESTS = frozenset(_MARKS["mere_requests"].split())
 _DAEMON_MARKS = frozenset((*_MARKS["daemons"].split(), DAEMON_STOP))
+_UNDONE_BY: dict[str, str] = _MARKS["undone_by"]
+_AFTER_LAST_STOP_US = 4 * MINUTE  # systemd gives a unit 90 s to stop, and as long again after it was killed.
 REQUEST_US = 30 * MINUTE
 _REQUESTS = ("clean_reboot_requested", "clean_poweroff_requested", "clean_kexec_requested", *NODE_SHUTDOWN)
 
@@ -72,7 +74,13 @@ def _find_shutdown_marks(view: TimelineIndex, life: NodeLife, end: Instant) -> S
     near = view.events_between(life.node, max(first, end.us - REQUEST_US), end.us + SECOND, *CLEAN)
     near = [(at, event) for at, event in near if event.kind != DAEMON_STOP or not _was_collected_after(view, life, at)]
     timely = ((at, event) for at, event in near if event.kind in _REQUESTS or end.us - at.us <= 10 * MINUTE)
-    return [(at, event) for at, event in timely if _indicates_node_shutdown(view, life, at, event)]
+    marks = [(at, event) for at, event in timely if _indicates_node_shutdown(view, life, at, event)]
+    return [] if life.next is not None and _have_expired(marks, end) else marks
+
+
+def _have_expired(marks: ShutdownMarks, end: Instant) -> bool:
+    """Return whether only services were stopped, and the node kept logging for longer than a shutdown would take."""
+    return all(event.kind in _DAEMON_MARKS and end.us - at.us > _AFTER_LAST_STOP_US for at, event in marks)
 
 
 def _indicates_node_shutdown(view: TimelineIndex, life: NodeLife, at: Instant, event: Event) -> bool:
@@ -102,7 +110,7 @@ def _indicates_node_shutdown(view: TimelineIndex, life: NodeLife, at: Instant, e
             # An upgrade also restarts daemons, and only those of Proxmox VE reliably log their start.
             is_conclusive = fields.get("what", "").startswith(("closing", "stopped", "shutdown")) or is_at_end
             return is_conclusive and _stays_stopped(view, life, at, event)
-    return True
+    return event.kind not in _UNDONE_BY or _stays_stopped(view, life, at, event)
 
 
 def _was_collected_after(view: TimelineIndex, life: NodeLife, at: Instant) -> bool:
@@ -114,9 +122,9 @@ def _was_collected_after(view: TimelineIndex, life: NodeLife, at: Instant) -> bo
 def _stays_stopped(view: TimelineIndex, life: NodeLife, at: Instant, event: Event) -> bool:
     """Return whether a stopped daemon logged no restart before the next boot."""
     next_us = life.next_at.us if life.next_at is not None else FOREVER_US
-    is_back = event.program in (
-        start.program for _, start in view.events_between(life.node, at.us, next_us - 1, "service.daemon_start")
-    )
+    last_us = min(next_us - 1, life.end.us if life.end is not None else FOREVER_US)
+    starts = view.events_between(life.node, at.us, last_us, *_UNDONE_BY[event.kind].split())
+    is_back = any(start.program == event.program for _, start in starts)
     return not is_back and "restart" not in event.fields.get("what", "")
 
 
