@@ -331,6 +331,19 @@ def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[P
     if rows and is_slightly_old:
         source = "an older replica" if len(rows) == 1 else "older replicas"
         yield Phrase(f" {list_guests(row.guest for row in rows)} restarted from {source}.", strong=True)
+    yield from _slight_loss_in_brief(rows)
+
+
+def _slight_loss_in_brief(rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
+    """Yield the shortest sentences on a finished outage in which some of the guests lost a few writes."""
+    rolled_back = [row.guest for row in rows if row.data_age_s]
+    if not rolled_back or _has_old_data(rows) or any(row.ongoing for row in rows):
+        return
+    down = [row for row in rows if row.effect == "down"]
+    loss = f"{list_guests(rolled_back, 1)} lost recent writes"
+    if len(down) > len(rolled_back):
+        yield Phrase(f" {len(down):,} guests were down, and {loss}.", strong=True)
+    yield Phrase(f" {loss}.", strong=True)
 
 
 def _affected_in_brief(rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
