@@ -12,7 +12,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import nodes_of
+from pveforensics.incidents.failures import is_failed_start, nodes_of
 from pveforensics.incidents.impact_level import interrupts_backups
 from pveforensics.incidents.long_standing import WEEK_US, findings_of_trouble
 from pveforensics.incidents.record import AssessedIncident, Priority, Standing
@@ -138,7 +138,7 @@ class _Situation:
         if not _has_touched_guests(incident):
             return self._has_outage_today or self._has_lasting_harm
         may_be_weeks_old = _onset_us(incident) is None and _can_go_unnoticed(incident)
-        return may_be_weeks_old and self._has_outage_today
+        return self._has_outage_today and (may_be_weeks_old or _is_harmless_attempt(incident))
 
 
 def _start_of_newest_trouble_us(incidents: Sequence[AssessedIncident]) -> int:
@@ -159,6 +159,14 @@ def _has_touched_guests(incident: AssessedIncident) -> bool:
     if incident.impact or incident.rating.level.rank >= ImpactLevel.MAJOR.rank:
         return True
     return any(map(_concerns_data, incident.view.problems))
+
+
+def _is_harmless_attempt(incident: AssessedIncident) -> bool:
+    """Return whether only operations failed, such as a migration, which left their guests and data as they were."""
+    problems = incident.view.problems
+    has_cost = any(_concerns_data(problem) or is_failed_start(problem) for problem in problems)
+    are_operations = all(problem.class_ in ("task_failure", "ha_failure") for problem in problems)
+    return are_operations and not has_cost and incident.rating.level.rank < ImpactLevel.MAJOR.rank
 
 
 def _concerns_data(failure: Finding) -> bool:
