@@ -1239,6 +1239,44 @@
   only_related: true
   because: the logs and the collected state show the same fault
 
+- causes: storage_failure
+  effects: stuck_lock
+  effect_rules: lock-held
+  shared: storage
+  within: 7d
+  after_recovery: 7d
+  logged_late: 10m
+  because: a backup keeps its guest locked while it waits for its storage
+
+- causes: stuck_lock
+  effects: [task_failure, stuck_lock]
+  cause_rules: lock-held
+  effect_rules: [task-failed, guest-start, container-start, guest-action, guest-locked, lock-file]
+  shared: guest
+  within: 5s
+  logged_late: 15s
+  because: a guest lock blocks other tasks for that guest
+
+- causes: task_failure
+  effects: stuck_lock
+  cause_rules: [backup-, migration-]
+  effect_rules: lock-held
+  shared: line
+  within: 30d
+  after_recovery: 30d
+  logged_late: 1d
+  because: an aborted task can leave its lock on the guest
+
+- causes: network_failure
+  effects: [task_failure, network_failure]
+  cause_rules: guest-ports
+  effect_rules: [guest-start, guest-action, task-failed, guest-ports]
+  shared: same
+  within: 5s
+  logged_late: 1m
+  only_related: true
+  because: a guest cannot start while its bridge is missing
+
 - causes: network_failure
   effects: network_failure
   cause_rules: no-route-out

@@ -980,6 +980,16 @@
   fix:
     - text: "Install openvswitch-switch[[ on {node}]], or use a Linux bridge"
 
+- id: id-range-not-delegated
+  means: missing
+  match: 'new(?P<kind>[ug]id)map: [ug]id range \[[0-9-]+\) -> \[(?P<first>[0-9]+)-[0-9]+\) not allowed'
+  because: "/etc/sub{error.fields.kind} did not allow mapping host ID {error.fields.first}"
+  sample: 'newgidmap failed to write mapping "newgidmap: gid range [44-45) -> [44-45) not allowed"'
+  fix:
+    - text: "Add a line of the form `root:FIRST:COUNT` to /etc/sub{error.fields.kind} for each range of host IDs that the container maps"
+      on: "{node}"
+      command: "cat /etc/subuid /etc/subgid"
+
 - id: bridge-missing
   means: missing
   match: 'bridge ''(?P<bridge>[^'']+)'' does not exist'

@@ -265,6 +265,8 @@ states:
 
   bridge:
     without_port: {fields: bridge port how unconfigured successor iface file number unused guests partly count closed_by}
+    lost_guest: {fields: bridge guest closed_by}
+    regained_guest: {fields: bridge guest closed_by}
     cuts_off_guests: {fields: guest_ports bridge how port host tag vlans guests, shown_by: ip_addresses}
 
   card:
@@ -366,6 +368,7 @@ states:
 
   lock:
     set: {fields: guest vmid lock action held reason why task task_node status cleared_by written ha tool, shown_by: guest_config}
+    held: {fields: guest why task type user began refused storage closed_by}
     met: {fields: guest vmid lock held count closed_by}
 
   volume:

@@ -154,15 +154,29 @@ def _find_path_faults(
     for unmet in dependencies_of_view(view).all_unmet(ResourceKind.GUEST):
         guest = configuration.guests[unmet.user.name]
         node = unmet.user.node
-        if unmet.purpose is RequirementPurpose.REACH and unmet.key.startswith("net") and _is_running(view, guest, node):
+        if not unmet.key.startswith("net") or not _is_running(view, guest, node):
+            continue
+        if unmet.purpose is RequirementPurpose.REACH or _has_lost_bridge(view, guest, unmet):
             yield (
                 _PathFault(node, bridge_of(guest.options[unmet.key]), _how_cut_off(unmet), unmet.defect.expected),
                 unmet,
             )
 
 
+def _has_lost_bridge(view: TimelineIndex, guest: Guest, unmet: UnmetRequirement) -> bool:
+    """Return whether a bridge was removed under a running guest. A guest can also still be on its former bridge."""
+    network = network_of(view, unmet.user.node)
+    is_gone = unmet.resource.kind is ResourceKind.BRIDGE and unmet.resource.name not in network.live
+    number = unmet.key.removeprefix("net")
+    names = (f"fwpr{guest.vmid}p{number}", f"tap{guest.vmid}i{number}", f"veth{guest.vmid}i{number}")
+    ports = filter(None, map(network.live.get, names))
+    return is_gone and len(unmet.chain) == 1 and any(not port.master for port in ports)
+
+
 def _how_cut_off(unmet: UnmetRequirement) -> str:
     """Return the kind of a network fault. With `unplugged`, the guest itself is not attached to its bridge."""
+    if unmet.purpose is RequirementPurpose.START:
+        return "no_bridge"
     if unmet.resource.kind is ResourceKind.VLAN_TAG:
         return "vlan"
     if unmet.defect.kind is DefectKind.DOWN:
@@ -208,7 +222,7 @@ def _cut_off_interval(view: TimelineIndex, bridge: str, how: str, chains: Sequen
     fields = {"bridge": bridge, "how": how, "guests": " ".join(dict.fromkeys(unmet.user.name for unmet in chains))}
     if how == "vlan":
         fields |= {"tag": first.defect.expected, "vlans": first.defect.actual}
-    elif how != "unplugged":
+    elif how not in ("unplugged", "no_bridge"):
         fields["port"] = first.resource.name
         of_node = dependencies_of_view(view).unmet(NodeFunction.NETWORK.on(first.user.node))
         fields["host"] = first.user.node if any(unmet.resource == first.resource for unmet in of_node) else ""

@@ -44,8 +44,14 @@ steps:
     text: Reboot {label}, which attaches it to the bridge with its VLAN and firewall settings.
     on: "{node}"
     command: "{tool} reboot {vmid}"
+  - role: change
+    when: cut.fields.how=no_bridge
+    text: >-
+      Select an existing bridge in the network device of {guests}, which takes effect at once. If you restore {cut.fields.bridge} instead,
+      each of these guests needs a reboot to be attached to it.
+    on: "{node}"
   - role: verify
-    when: cut.fields.how=unplugged
+    when: cut.fields.how=unplugged|no_bridge
     text: Verify the ports of the bridges.
     on: "{node}"
     command: bridge link show

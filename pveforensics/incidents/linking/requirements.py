@@ -28,6 +28,7 @@ class RequirementLinks:
         by_rule = group_by_key((failure.rule, failure) for failure in failures)
         self._cut_off_nodes = {failure.nodes[0]: failure for failure in by_rule["no-route-out"]}
         self._pauses = by_rule[_PAUSE_RULE]
+        self._cut_off_guests = by_rule["guests-without-network"]
         self._undated = [failure for failure in failures if failure.start is None]
 
     def extend(self, links: Sequence[Link]) -> list[Link]:
@@ -60,10 +61,18 @@ class RequirementLinks:
         for need in self._needs:
             if need.fields["role"] == "next":
                 yield from _pairs(self._report_of(need), self._symptoms_of(need))
+        yield from self._pairs_of_lost_bridges()
         outages = filter(_is_open_storage_failure, self._undated)
         by_file = group_by_key((line.path, outage) for outage in outages for line in outage.proof[:1])
         for start in filter(is_failed_start, self._undated):
             yield from _pairs((outage for line in start.proof[:1] for outage in by_file[line.path]), [start])
+
+    def _pairs_of_lost_bridges(self) -> Iterator[tuple[str, str]]:
+        """Yield the running guests that a bridge has cut off together with those that cannot start without it."""
+        by_resource = group_by_key((need.fields["needs"], need) for need in self._needs)
+        for failure in self._cut_off_guests:
+            needs = (need for match in failure.facts for need in by_resource[match.first.subject])
+            yield from _pairs((report for need in needs for report in self._report_of(need)), [failure])
 
     def _report_of(self, need: Interval) -> list[Finding]:
         report = self._reports.get(_key(need.fields))

@@ -14,6 +14,7 @@ headline:
   consequence: "[[{cut.fields.host} itself is unreachable too.]]"
 phrases:
   cut.fields.how:
+    no_bridge: "that bridge does not exist[[ on {node}]]"
     no_link: "port {cut.fields.port} has no link"
     port_down: "port {cut.fields.port} is administratively down"
     unplugged: "the guest ports are not attached to it"
@@ -53,6 +54,23 @@ examples:
         2: eno1: <NO-CARRIER,BROADCAST,MULTICAST,UP> mtu 1500 qdisc mq master vmbr0 state DOWN group default qlen 1000
         3: vmbr0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP group default qlen 1000
         4: tap100i0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel master vmbr0 state UNKNOWN group default qlen 1000
+    expect: {fires: {nodes: [alpha], count: 1}}
+  - name: the bridge of a running guest was renamed
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        net0: virtio=BC:24:11:00:01:00,bridge=vmbr1
+      alpha/etc/network/interfaces: |
+        auto lo
+        iface lo inet loopback
+        auto vmbr10
+        iface vmbr10 inet manual
+            bridge-ports eno1
+      alpha/ip-address.txt: |
+        1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN group default qlen 1000
+            inet 127.0.0.1/8 scope host lo
+        2: eno1: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc mq master vmbr10 state UP group default qlen 1000
+        4: tap100i0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UNKNOWN group default qlen 1000
+        5: vmbr10: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP group default qlen 1000
     expect: {fires: {nodes: [alpha], count: 1}}
   - name: the only guest on that bridge is stopped
     files:

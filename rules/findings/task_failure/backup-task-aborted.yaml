@@ -23,6 +23,7 @@ per: node
 find:
   - {as: run, state: backup.aborted, on: same}
 guests: "{run.fields.guest}"
+storages: "{run.fields.target}"
 diagnose:
   - text: "Find the task, then run `pvenode task log` with its UPID to see which guests it completed"
     on: "{node}"

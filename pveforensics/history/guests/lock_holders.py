@@ -1,0 +1,163 @@
+"""Finds the task whose lock kept a guest from being started or stopped. The task lists still show it after a repair."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, index_intervals
+from pveforensics.history.backups.aborted_runs import interrupted_vmid
+from pveforensics.history.backups.runs import BackupRun, runs_of_node
+from pveforensics.history.trackers.guest.guest_requests import requests_between
+from pveforensics.history.trackers.guest.task_ends import why_ended
+from pveforensics.history.trackers.guest.tasks import SETTERS, NodeTask, tasks_of_node
+from pveforensics.index.by_node import first_lines, remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import ClosedBy, Interval
+from pveforensics.rulepack.errors import look_up_error
+from pveforensics.timebase import FOREVER_US, Instant
+
+_POWER_ACTIONS = {
+    "start": "started",
+    "stop": "stopped",
+    "shutdown": "shut down",
+    "reset": "reset",
+    "reboot": "rebooted",
+}
+_PARTICIPLES = {prefix + action: word for action, word in _POWER_ACTIONS.items() for prefix in ("qm", "vz")}
+_TASK_NOUNS = {prefix + action: action for action in _POWER_ACTIONS for prefix in ("qm", "vz")}
+_TASK_NOUNS |= {task: lock for lock, tasks in reversed(SETTERS.items()) for task in tasks}
+_LOCK_FILE = "file"
+"""A task that starts or stops a guest holds its lock file throughout. Others write a lock into its configuration."""
+_GUEST_LOCK_FILES = ("/qemu-server/lock-", "/lxc/pve-config-")
+_MOST_CITED = 4
+
+
+class _Refusal(NamedTuple):
+    """A failed task, when it failed, and the task whose lock it met."""
+
+    task: Interval
+    at: Instant
+    holder: NodeTask
+
+
+def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `lock:<sid>@<n>` held, from the first refused task until the lock was gone."""
+    attempts = (task for task in intervals if task.state == "failed" and task.fields.get("type") in _PARTICIPLES)
+    refusals = sorted(filter(None, (_read_refusal(view, task) for task in attempts)), key=lambda refusal: refusal.at.us)
+    if not refusals:
+        return
+    offline = index_intervals(state for state in intervals if state.state == "offline")
+    by_holder = group_by_key(((refusal.holder.upid, refusal.task.fields["guest"]), refusal) for refusal in refusals)
+    for own in by_holder.values():
+        yield from _describe_hold(view, own, offline)
+
+
+def _lock_in_error(error: str) -> str:
+    """Return the guest lock that an error names, `_LOCK_FILE` for a guest's lock file, or an empty string."""
+    known = look_up_error(error)
+    if known is not None and known.meaning.id == "guest-locked":
+        return known.fields.get("lock", "")
+    is_timeout = known is not None and known.meaning.id == "lock-file"
+    return _LOCK_FILE if is_timeout and any(path in error for path in _GUEST_LOCK_FILES) else ""
+
+
+def _read_refusal(view: TimelineIndex, task: Interval) -> _Refusal | None:
+    """Return a failed task with the holder of the lock that it met, if the task lists show one."""
+    lock = _lock_in_error(task.fields["reason"])
+    if not lock or task.start is None or task.end is None:
+        return None
+    candidates = _possible_holders(view, task.node, lock).get(task.fields["tid"])
+    holder = candidates.last_until(task.start.us) if candidates else None
+    if holder is None:
+        return None
+    if lock == _LOCK_FILE or holder.has_succeeded:
+        was_running = holder.end >= task.end if holder.end else not why_ended(view, holder)
+        return _Refusal(task, task.end, holder) if was_running else None
+    unlocked = _next_success(view, task.fields["guest"], holder.end or holder.start or task.end)
+    return None if unlocked and unlocked < task.end else _Refusal(task, task.end, holder)
+
+
+@remembered
+def _possible_holders(view: TimelineIndex, node: str, lock: str) -> Mapping[str, TimeSequence[NodeTask]]:
+    """Return the tasks that acquired a kind of lock by VMID. A backup job counts for the guest that it did not finish."""
+    types = _PARTICIPLES.keys() if lock == _LOCK_FILE else SETTERS.get(lock, frozenset())
+    tasks = [(task.tid, task) for task in tasks_of_node(view, node) if task.type in types and task.tid and task.upid]
+    if lock == "backup":
+        jobs = (run for run in runs_of_node(view, node) if not run.task.tid and not run.task.has_succeeded)
+        tasks += ((interrupted_vmid(run), run.task) for run in jobs)
+    tasks.sort(key=lambda pair: pair[1].start or Instant(0))
+    by_vmid = group_by_key(
+        (vmid, task) for vmid, task in tasks if task.has_succeeded or not _lock_in_error(task.reason)
+    )
+    return {vmid: TimeSequence(own, lambda task: task.start) for vmid, own in by_vmid.items()}
+
+
+def _next_success(view: TimelineIndex, guest: str, after: Instant) -> Instant | None:
+    """Return when a guest was next started, stopped or backed up, which proves that its lock was gone."""
+    later = requests_between(view, guest, after.us + 1, FOREVER_US)
+    proofs = (task for task in later if task.has_succeeded and task.type in (*_PARTICIPLES, "vzdump"))
+    return next((task.at for task in proofs), None)
+
+
+def _describe_hold(
+    view: TimelineIndex, refusals: Sequence[_Refusal], offline: SpanIndex[Interval]
+) -> Iterator[Interval]:
+    """Yield the state of a lock, unless it was the ordinary lock of a task that made progress."""
+    first = refusals[0]
+    holder = first.holder
+    guest = first.task.fields["guest"]
+    end, closed_by = _end_of_hold(view, refusals[-1])
+    stall = _outage_of_target(view, holder, offline)
+    why = "storage" if stall else _why_held(refusals, closed_by)
+    if not why:
+        return
+    refused = dict.fromkeys(_PARTICIPLES[refusal.task.fields["type"]] for refusal in refusals)
+    fields = {
+        "guest": guest,
+        "why": why,
+        "task": _TASK_NOUNS.get(holder.type, holder.type),
+        "type": holder.type,
+        "user": holder.user,
+        "began": holder.start.utc_words() if holder.start else "",
+        "refused": " or ".join(refused),
+        "storage": stall.fields["storage"] if stall else "",
+        "closed_by": closed_by,
+    }
+    errors = first_lines((refusal.task for refusal in refusals), _MOST_CITED)
+    lines = distinct_lines(*errors, *holder.evidence[:1])
+    yield Interval(f"lock:{guest}@{holder.node}", "held", first.at, end, fields, lines)
+
+
+def _why_held(refusals: Sequence[_Refusal], closed_by: ClosedBy) -> str:
+    """Return `unfinished` or `interrupted`. A lock that is still in the configuration has a finding of its own."""
+    holder = refusals[0].holder
+    if all(refusal.task.fields.get("ordinary") for refusal in refusals):
+        return ""
+    if holder.type in _PARTICIPLES:
+        return "unfinished"
+    was_left = holder.end is None or holder.end <= refusals[-1].at
+    return "interrupted" if was_left and closed_by is ClosedBy.SUCCEEDED else ""
+
+
+def _end_of_hold(view: TimelineIndex, last: _Refusal) -> tuple[Instant | None, ClosedBy]:
+    """Return when a lock is known to have been gone. A lock file is released when its holder ends in any way."""
+    holder = last.holder
+    if holder.end and (holder.has_succeeded or holder.type in _PARTICIPLES):
+        return holder.end, ClosedBy.BACK
+    if unlocked := _next_success(view, last.task.fields["guest"], last.at):
+        return unlocked, ClosedBy.SUCCEEDED
+    is_running = not holder.status and not why_ended(view, holder)
+    return (None, ClosedBy.NOTHING) if is_running else (last.at, ClosedBy.LAST_MESSAGE)
+
+
+def _outage_of_target(view: TimelineIndex, task: NodeTask, offline: SpanIndex[Interval]) -> Interval | None:
+    """Return the outage of the storage to which a backup was writing."""
+    if task.type != "vzdump" or task.start is None:
+        return None
+    scope = BackupRun(view, task, task.start).scope
+    end = task.end or view.ends_of_boots(task.node).after(task.start.us)
+    during = offline.touching(task.start.us, end.us if end else FOREVER_US)
+    of_node = (outage for outage in during if outage.node == task.node)
+    return next((outage for outage in of_node if scope and outage.fields.get("storage") == scope.storage), None)

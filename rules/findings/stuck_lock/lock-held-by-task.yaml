@@ -1,0 +1,83 @@
+id: lock-held-by-task
+class: stuck_lock
+title: "The {lock.fields.task} task of {guests}[[ on {node}]] kept it locked"
+summary: "{guests} stayed locked because {lock.fields.why}. It could not be {lock.fields.refused}.[[ {lock.fields.user} had started that task at {lock.fields.began}.]]"
+course: outage
+intermittent: true
+headline:
+  subject: "{guests}"
+  says: "stayed locked"
+  since: "has been locked"
+  now: "is locked"
+  recovered: "was no longer locked"
+  because: "{lock.fields.why}"
+  consequence: "It could not be {lock.fields.refused}."
+  reason: "the {lock.fields.task} task of {guests} kept it locked"
+  weight: 45  # The storage of a backup matters less than the guest that it keeps locked.
+phrases:
+  lock.fields.why:
+    unfinished: "its {lock.fields.task} task did not finish"
+    interrupted: "an interrupted {lock.fields.task} task had left it locked"
+    storage: "{lock.fields.storage} went offline during its backup"
+impact: {effect: unknown, text: "Could not be {lock.fields.refused}"}
+check: {name: "Tasks that kept a guest locked", fallback: true}
+criticality: medium
+severity_reason: "the guest can be neither started nor stopped while it is locked"
+confidence: 0.95
+per: node
+find:
+  - {as: lock, state: lock.held, on: same}
+guests: "{lock.fields.guest}"
+storages: "{lock.fields.storage}"
+diagnose: []
+avoid:
+  - text: "Do not unlock {guests} or delete its lock file while its {lock.fields.task} task is running"
+    while: lasting
+fix:
+  - text: "Stop the {lock.fields.task} task of {guests} in the task list of {node}, which releases the lock, and then repeat the request"
+    caution: "A guest that ignores a shutdown has to be stopped, which loses its unsaved data. Try to shut it down from its console first."
+    where: {why: unfinished}
+    while: lasting
+prevent:
+  - text: "Install and enable the QEMU guest agent in {guests}, so that its shutdown does not depend on the ACPI power button"
+    where: {type: [qmshutdown, qmreboot]}
+why: |
+  A task locks its guest until it ends. A shutdown waits for the guest, and a backup waits for its storage, so either can
+  block all other tasks for a long time.
+not_to_confuse:
+  - "The lock of a backup or migration that is making progress."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-qm.html#_locks
+examples:
+  - name: a VM ignores its shutdown
+    files:
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:qmshutdown:100:root@pam: 0
+        UPID:alpha:00001100:00008000:69B3D010:qmstop:100:root@pam: 1 69B3D01A can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout
+    expect: {fires: {nodes: [alpha], count: 1}}
+  - name: a killed snapshot left a lock, which was then removed
+    files:
+      alpha/var/log/pve/tasks/index: |
+        UPID:alpha:00001000:00002000:69B3CF10:vzsnapshot:200:root@pam: 69B3CF20 unexpected status
+        UPID:alpha:00001100:00008000:69B3D010:vzstart:200:root@pam: 69B3D011 CT is locked (snapshot)
+        UPID:alpha:00001200:00070000:69B3E010:vzstart:200:root@pam: 69B3E012 OK
+    expect: {fires: {nodes: [alpha], count: 1}}
+  - name: the shutdown had ended before the timeout
+    lines:
+      alpha: |
+        Mar 13 08:40:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 13 08:47:28 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00001000:00002000:69B3CF10:qmshutdown:100:root@pam: OK
+        Mar 13 08:51:38 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00001100:00008000:69B3D010:qmstart:100:root@pam: can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout
+    expect: {fires: false}
+  - name: a start during a backup that succeeds
+    lines:
+      alpha: |
+        Mar 13 08:40:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 13 08:51:29 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00001100:00008000:69B3D010:vzstart:200:root@pam: CT is locked (backup)
+        Mar 13 08:55:00 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00001000:00002000:69B3CF10:vzdump:200:root@pam: OK
+    expect: {fires: false}
+  - name: the log of one other daemon
+    lines:
+      alpha: |
+        Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+    expect: {could_not_check: true}
