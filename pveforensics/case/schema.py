@@ -720,6 +720,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     other_problems: list[OtherProblem] = []
     selection: str = ""
     news_status: str | None = None
+    worse_outage: str = ""
 
 
 class DowntimeRow(ImpactRow, frozen=True, kw_only=True, gc=False):

@@ -303,7 +303,9 @@ class Summary(Struct, frozen=True):
     selection: str = ""
     """The sentence that says which incident `--at` selected."""
     news_status: Status | None = None
-    """The status without long-standing trouble, if there is any. It is the one that people read."""
+    """The status that people read below the headline, if long-standing trouble or other incidents decide `status`."""
+    worse_outage: str = ""
+    """A sentence on a recent outage that was worse than the leading incident."""
 
 
 class DowntimeRow(ImpactRow, frozen=True):

@@ -293,6 +293,8 @@ class ReportContent:
             return "Still stopped"
         if self.summary.news_status == Status.NO_FAILURE:
             return "No new failure"
+        if self.summary.status == Status.RECOVERED and self.summary.other_problems and self.ongoing:
+            return "Recovered from this incident"
         if self.summary.status == "no_failure" and self.has_accepted_failure:
             return "No other failure"
         return label_of(STATUSES, self.summary.status)
@@ -316,7 +318,11 @@ class ReportContent:
 
     @property
     def impact_line(self) -> str:
-        """Return the rating for the first screen, with its reason unless the rest of that screen gives it."""
+        """Return the rating for the first screen, followed by a recent outage that was worse."""
+        return f"{self._describe_rating()} {self.summary.worse_outage}".strip()
+
+    def _describe_rating(self) -> str:
+        """Return the rating, with its reason unless the rest of the first screen gives it."""
         level = self.summary.impact_level
         if self._is_about_requested_stop:
             return self.summary.impact_reason

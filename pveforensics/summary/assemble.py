@@ -25,7 +25,7 @@ from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, Standing
 from pveforensics.incidents.selection import find_requested
-from pveforensics.incidents.status import overall_status
+from pveforensics.incidents.status import overall_status, rests_on_partial_export
 from pveforensics.model import Case, Criticality, Finding, IncidentSummary, KeyFact, Status, StoryRow, Summary
 from pveforensics.model.wording import name_guests
 from pveforensics.summary import key_facts
@@ -127,7 +127,7 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     summary = add_overview(index, summary, incidents, opening.counted)
     old = findings_of_trouble(incident for incident in incidents if incident is not lead)
     news = index.without_ongoing(old)
-    news_status = _status_of_news(news, opening, incidents)
+    news_status = _status_of_lead(index, lead, status) or _status_of_news(news, opening, incidents)
     stated = _stated_above_status(index, opening, summary, incidents)
     brief = write_brief_status(news, news_status or status, leading, stated, case.impact)
     brief = f"{brief} {describe_ongoing_accepted(case)}".strip()
@@ -138,6 +138,14 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
         at_end=replace(index.case.at_end, statement=statement, detail=detail, brief=brief),
         steps=defer_steps(steps, old) if old else steps,
     )
+
+
+def _status_of_lead(index: CaseIndex, lead: AssessedIncident | None, overall: Status) -> Status | None:
+    """Return the status of a leading failure if only other incidents, which are listed with it, are ongoing."""
+    is_past_failure = lead is not None and lead.has_failed and not lead.long_standing and not lead.ongoing
+    if lead is None or not is_past_failure or overall is not Status.ONGOING or index.case.guest_story is not None:
+        return None
+    return Status.UNKNOWN if rests_on_partial_export(index) else lead.status
 
 
 def _status_of_news(news: CaseIndex, opening: Opening, incidents: Sequence[AssessedIncident]) -> Status | None:

@@ -14,7 +14,7 @@ from pveforensics.incidents.durations import duration_of
 from pveforensics.incidents.impact_level import outage_rows
 from pveforensics.incidents.outages import OutageLength
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import ImpactLevel, Overview, OverviewRow, Phrase, Status, Summary
+from pveforensics.model import ImpactLevel, IncidentCategory, Overview, OverviewRow, Phrase, Status, Summary
 from pveforensics.model.wording import count_words, date_words, time_words
 from pveforensics.summary.cause import word_cause
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
@@ -28,9 +28,9 @@ from pveforensics.timebase import DAY, HOUR, MINUTE
 def add_overview(
     index: CaseIndex, summary: Summary, incidents: Sequence[AssessedIncident], counted: Sequence[AssessedIncident] = ()
 ) -> Summary:
-    """Return the summary with its overview, and with the impact of an incident that is worse than the leading one.
+    """Return the summary with its overview. Its rating stays that of the leading incident, but names a worse outage.
 
-    That incident must be ongoing, or one of the outages that the headline has `counted`.
+    That outage must be of the last day, or one of those that the headline has `counted`.
     """
     if index.case.guest_story is not None:
         return summary
@@ -38,11 +38,24 @@ def add_overview(
     summary = replace(summary, overview=_write_overview(index, failures))
     if summary.selection:  # The user asked about one incident.
         return summary
-    ongoing = list(filter(_is_ongoing_news, failures))
-    worst = max(ongoing or counted, key=_harm, default=None)
-    if worst is None or worst.rating.level.rank <= max(summary.impact_level.rank, ImpactLevel.MINOR.rank):
+    worst = max(counted or _recent_outages(index, failures), key=_harm, default=None)
+    if worst is None or worst.id == summary.incident or not _is_worse(worst, summary):
         return _with_other_downtime(summary, failures)
-    return replace(summary, impact_level=worst.rating.level, impact_reason=_introduce(index, worst))
+    return replace(summary, worse_outage=_introduce(index, worst))
+
+
+def _recent_outages(index: CaseIndex, failures: Sequence[AssessedIncident]) -> list[AssessedIncident]:
+    """Return the outages that ended on the last day. Those that are ongoing are listed below the headline."""
+    since_us = index.end.us - DAY if index.end else 0
+    past = (outage for outage in _dated_outages(failures) if not outage.ongoing)
+    return [outage for outage in past if outage.end and outage.end.us >= since_us]
+
+
+def _is_worse(outage: AssessedIncident, summary: Summary) -> bool:
+    """Return whether an outage is rated higher than the leading incident, or is the only one beside a mere warning."""
+    lead = next((row for row in summary.incidents if row.incident == summary.incident), None)
+    is_unlisted = lead is not None and lead.category is IncidentCategory.WARNING and not summary.overview.rows
+    return is_unlisted or outage.rating.level.rank > max(summary.impact_level.rank, ImpactLevel.MINOR.rank)
 
 
 def _with_other_downtime(summary: Summary, failures: Sequence[AssessedIncident]) -> Summary:
@@ -55,13 +68,13 @@ def _with_other_downtime(summary: Summary, failures: Sequence[AssessedIncident])
     return replace(summary, impact_reason=f"{summary.impact_reason} Guests were unavailable in {others}.")
 
 
-def _introduce(index: CaseIndex, worst: AssessedIncident) -> str:
-    """Return the reason for the impact level of an incident that the headline is not about."""
-    if worst.status is Status.ONGOING or worst.at is None:
-        title = as_sentence(describe(worst.view.group, index.count_nodes()))
-        return f"{title} {worst.rating.reason}"
-    when = f"{date_words(worst.at, index.clock)} at about {time_words(worst.at, index.clock)}"
-    return f"This rating is for the worst outage, which was on {when}. {worst.rating.reason}"
+def _introduce(index: CaseIndex, outage: AssessedIncident) -> str:
+    """Return a sentence on an outage that the headline is not about."""
+    clause = in_mid_sentence(_title(index, outage), index.nodes)
+    when = (
+        f" on {date_words(outage.at, index.clock)} at about {time_words(outage.at, index.clock)}" if outage.at else ""
+    )
+    return f"In a separate outage{when} (impact: {outage.rating.level}), {clause}."
 
 
 def _write_overview(index: CaseIndex, failures: Sequence[AssessedIncident]) -> Overview:
@@ -199,7 +212,7 @@ def count_outages_in_headline(
     outages = _dated_outages(incidents)
     is_countable = _count_periods(outages) == sum(incident.is_outage for incident in incidents) > 1
     is_grave = lead.rating.level is ImpactLevel.CRITICAL or any(row.data_age_s for row in lead.impact)
-    if not is_countable or lead is not outages[-1] or index.ongoing or is_grave:
+    if not is_countable or not _is_most_recent(lead, outages) or index.ongoing or is_grave:
         return ()
     span_us = lead.start_us - outages[0].start_us
     if (span_us < DAY and not _is_outranked(lead, outages)) or doubt_about(lead.view.head):
@@ -213,6 +226,12 @@ def count_outages_in_headline(
     opening = Phrase(introduction + in_mid_sentence(first.text, index.nodes))
     headline = (count, opening, *(Phrase(part.text, quiet=part.quiet) for part in rest))
     return headline if count_headline_words(headline) <= MOST_WORDS else ()
+
+
+def _is_most_recent(lead: AssessedIncident, outages: Sequence[AssessedIncident]) -> bool:
+    """Return whether no other outage began later, or took a guest down later."""
+    others = (row for outage in outages[:-1] for row in outage_rows(outage.impact))
+    return lead is outages[-1] and not any(row.start and row.start.us > lead.start_us for row in others)
 
 
 def _is_outranked(lead: AssessedIncident, outages: Sequence[AssessedIncident]) -> bool:

@@ -67,7 +67,7 @@ def mail_parts(report: ReportContent, incidents: Sequence[schema.IncidentSummary
 
 
 def _select(report: ReportContent, own_ids: set[str]) -> schema.Document:
-    """Return the report without the first screen's parts about other incidents. Its status still covers them all."""
+    """Return the report without the first screen's parts about other incidents."""
     rated = report.lead or report.summary
     summary = replace(
         report.summary,
@@ -75,6 +75,7 @@ def _select(report: ReportContent, own_ids: set[str]) -> schema.Document:
         impact_reason=rated.impact_reason,
         facts=[fact for fact in report.summary.facts if fact.topic != "risk"],
         overview=schema.Overview(),
+        worse_outage="",
     )
     owners = incidents_by_finding(report.doc)
     unrelated = {finding_id for finding_id, incident in owners.items() if incident.incident not in own_ids}

@@ -138,6 +138,26 @@ def test_stops_of_services_alone_do_not_show_a_plan(report):
     assert "oak was shut down after a clean stop of its services" in text_of(report({"oak": rows}))
 
 
+@pytest.mark.parametrize(
+    "later",
+    [
+        pytest.param(
+            ["02:12:05 pvestatd[58]: starting server", "02:12:05 pvedaemon[17]: restarting server"], id="restart"
+        ),
+        pytest.param(["02:17:01 CRON[71]: (root) CMD (true)"], id="five more minutes of the log"),
+    ],
+)
+def test_stops_of_services_expire_as_signs_of_a_shutdown(report, later):
+    rows = [
+        "02:12:00 pvestatd[18]: server stopped",
+        "02:12:01 pvedaemon[17]: server closing",
+        "02:12:01 pveproxy[19]: server closing",
+        *later,
+        "05:14:30 kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP",
+    ]
+    assert report({"oak": rows}).nodes[0].boots[0].ended_by == "unclean_unknown"
+
+
 def test_each_boot_of_a_journal_without_known_messages_has_its_own_time(report):
     boots = [f"2026-0{month}-11T08:00:00+00:00 birch backup-agent[61]: ready\n" for month in (1, 2, 3)]
     journal = f"{boots[0]}-- Boot {'a' * 32} --\n{boots[1]}-- Boot {'b' * 32} --\n{boots[2]}"

@@ -6,7 +6,8 @@ from msgspec.structs import replace
 from small_cases import DAY_S, at, downtime, finding, reset, weeks
 
 from pveforensics.case.document import make_document
-from pveforensics.model import Course, Criticality, Ending, GuestEffect, Headline, Options
+from pveforensics.model import Course, Criticality, Ending, GuestEffect, Headline, Options, RuleTraits
+from pveforensics.report.terminal import terminal_answer
 from pveforensics.summary.migration import complete_document, lead_with_time
 
 NOW = 21 * DAY_S
@@ -31,6 +32,7 @@ LAST_NIGHT = reset(start=NOW - 8 * HOUR_S, end=NOW - 8 * HOUR_S + 120)
 LAST_WEEK = reset(start=NOW - 5 * DAY_S, end=NOW - 5 * DAY_S + 120)
 OLD_JOB = failure("beta", DAY_S, None, "replication_failure", course=Course.FAULT, guests=("vm:101",))
 NEW_JOB = failure("beta", NOW - DAY_S, None, "replication_failure", course=Course.FAULT, guests=("vm:101",))
+FAILED_BACKUP = replace(failed_task(NOW - HOUR_S), traits=RuleTraits(interrupts="backups"))
 WRONG_CLOCK = failure("beta", NOW - HOUR_S, None, "clock_jump")
 RISK = failure("beta", None, None, "ha_replication_mismatch", course=Course.FAULT, guests=("vm:102",))
 HUNG_GUEST = failure("beta", NOW - 2 * DAY_S, None, "storage_failure", guests=("vm:101",), impact=GuestEffect("hung"))
@@ -41,7 +43,9 @@ HUNG_GUEST = failure("beta", NOW - 2 * DAY_S, None, "storage_failure", guests=("
     [
         pytest.param(HUNG_GUEST, LAST_NIGHT, False, id="a guest that is out now"),
         pytest.param(LAST_NIGHT, OLD_JOB, True, id="a failure of weeks hides no outage"),
-        pytest.param(failed_task(NOW - HOUR_S), LAST_NIGHT, False, id="a newer failure of a guest"),
+        pytest.param(FAILED_BACKUP, LAST_NIGHT, False, id="a newer failure that cost a backup"),
+        pytest.param(LAST_NIGHT, failed_task(NOW - HOUR_S), False, id="a newer failure that cost nothing"),
+        pytest.param(failed_task(NOW - HOUR_S), LAST_WEEK, False, id="that failure after an older outage"),
         pytest.param(LAST_NIGHT, failed_task(NOW - 2 * DAY_S), False, id="a newer outage"),
         pytest.param(LAST_NIGHT, WRONG_CLOCK, True, id="a newer failure that touched no guest"),
         pytest.param(WRONG_CLOCK, LAST_WEEK, False, id="the same after an older outage"),
@@ -122,3 +126,18 @@ def test_a_second_fault_that_keeps_a_guest_down_is_named_with_its_reason():
 def test_a_risk_that_only_delayed_a_restart_is_not_why_there_was_an_outage():
     summary = lived_in_case("power-loss-and-missing-bridge").summary
     assert "contributing" not in {sentence.role for sentence in summary.narrative}
+
+
+def test_the_status_below_the_headline_is_that_of_its_incident():
+    case = weeks(LAST_NIGHT, NEW_JOB)
+    lead = next(incident for incident in case.summary.incidents if incident.head == LAST_NIGHT.id)
+    screen = " ".join(terminal_answer(make_document(case)).split())
+    assert (case.summary.incident, case.summary.status) == (lead.incident, "ongoing")
+    assert (case.summary.news_status, case.summary.impact_level) == (lead.status, lead.impact_level)
+    assert "Also wrong now" in screen
+    assert "Ongoing" not in screen
+
+
+def test_a_failed_backup_that_leads_does_not_hide_the_outage_of_that_night():
+    screen = " ".join(terminal_answer(make_document(weeks(FAILED_BACKUP, LAST_NIGHT))).split())
+    assert "In a separate outage on" in screen

@@ -32,11 +32,11 @@ def test_outages_are_listed_by_impact_and_repeats_share_a_row():
     assert len(overview.warnings) == 2
 
 
-def test_the_headline_names_the_newest_outage_and_the_impact_is_that_of_the_worst():
+def test_the_headline_names_the_newest_outage_and_the_first_screen_also_the_worst():
     summary = several_outages().summary
     assert summary.headline.startswith("4 outages in 14 days. Most recently, alpha was reset by its watchdog on 29 Mar")
-    assert summary.impact_level == "major"
-    assert summary.impact_reason.startswith("This rating is for the worst outage, which was on 18 Mar")
+    assert summary.impact_level == "unknown"
+    assert "(impact: major)" in summary.worse_outage
 
 
 @pytest.mark.parametrize("output", [terminal_summary, markdown_summary])
