@@ -12,6 +12,7 @@ from pveforensics.history.trackers.guest.guest_explanations import end_of_logs_u
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.web_requests import web_requests
 from pveforensics.model import Evidence
 from pveforensics.setup.collected.interfaces import parse_ip, parse_subnets
 from pveforensics.setup.dependencies.listings import ListedRow, last_change_of, listing_of
@@ -63,8 +64,7 @@ def _is_applied(view: TimelineIndex, node: str) -> bool:
 def times_of_enabling(view: TimelineIndex, node: str) -> Sequence[Instant]:
     """Return when the firewall of the datacenter may have been enabled. Most edits of its file only change rules."""
     times = [edit.at for edit in find_edits(view) if (edit.subject, edit.key) == ("firewall:cluster", "enable")]
-    requests = view.events_of_all("web.change")
-    times += (at for at, request in requests if "cluster/firewall/options" in request.fields["what"])
+    times += (request.at for request in web_requests(view) if request.path == "cluster/firewall/options")
     rows = [row for section in _firewall_files(view, node).get("", {}).values() for row in section]
     if all(row["key"] == "enable" for row in rows):
         times.append(last_change_of(view, node, CLUSTER_FIREWALL.removeprefix("/")))

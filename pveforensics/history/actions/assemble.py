@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.actions import cluster, commands, edits, nodes, tasks
+from pveforensics.history.actions import cluster, collected, commands, edits, nodes, tasks
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change
@@ -23,6 +23,12 @@ SOURCES: tuple[Callable[[TimelineIndex], Iterable[Action]], ...] = (
     nodes.find_unit_actions,
     nodes.find_unmounts,
     nodes.find_power_actions,
+    collected.find_changed_files,
+    collected.find_changed_paths,
+    collected.find_network_runs,
+    collected.find_storage_commands,
+    collected.find_web_requests,
+    collected.find_updates_without_journal,
 )
 """Each source yields what it sees, even if another one shows the same action."""
 

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.resources import resource_on
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.web_requests import web_requests
 from pveforensics.model import Boot, BootManner, Event
 from pveforensics.model.actions import SYSTEMD, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
@@ -82,18 +83,12 @@ def find_unmounts(view: TimelineIndex) -> Iterator[Action]:
 
 def find_power_actions(view: TimelineIndex) -> Iterator[Action]:
     """Yield the reboots and shutdowns of nodes, and each boot that no reboot accounts for."""
-    for at, event in view.events_of_all("web.node_command"):
-        target = resource_on("", ResourceKind.NODE, view.resolve(event.fields["target"]))
-        # The request is logged when it has ended, and without saying whether the node is to come back.
-        yield Action(
-            at.plus(-1),
-            target.name,
-            Verb.SHUT_DOWN,
-            target,
-            ActionTrace.REQUEST,
-            event.evidence[:1],
-            event.fields["user"],
-        )
+    for at, user, _, path, lines in web_requests(view):
+        match path.split("/"):
+            case ["nodes", name, "status"]:
+                target = resource_on("", ResourceKind.NODE, view.resolve(name))
+                # The request is logged when it has ended, and without saying whether the node is to come back.
+                yield Action(at.plus(-1), target.name, Verb.SHUT_DOWN, target, ActionTrace.REQUEST, lines, user)
     for node in view.nodes:
         for boot, following in pairwise((*view.boots_of(node), None)):
             if boot:

@@ -7,12 +7,12 @@ from msgspec.structs import replace
 
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.web_requests import web_requests
 from pveforensics.model.change_wording import name_subject
 from pveforensics.model.changes import Change
 from pveforensics.setup.versions.settings import CLUSTER_FIREWALL, HOSTS, INTERFACES, STORAGE_CFG
 from pveforensics.timebase import SECOND
 
-_API_PREFIX = re.compile(r"^/api2/\w+/+")
 _NODE = r"nodes/(?P<node>[\w.-]+)"
 _SUBJECTS_OF_REQUESTS = (
     (rf"{_NODE}/lxc/(?P<id>\d+)/config", r"guest:ct:\g<id>"),
@@ -51,16 +51,13 @@ def add_authors(view: TimelineIndex, changes: Sequence[Change]) -> list[Change]:
 
 def _web_requests(view: TimelineIndex) -> Iterator[tuple[int, Change]]:
     """Yield the second of each request, and its record. The web interface gets status 200 even for a refusal."""
-    for at, event in view.events_of_all("web.change"):
-        path = _API_PREFIX.sub("", event.fields["what"]).partition("?")[0]
+    for at, user, _, path, lines in web_requests(view):
         for pattern, template in _SUBJECTS_OF_REQUESTS:
             if found := re.match(pattern, path):
                 subject = found.expand(template)
                 node = "" if "/etc/pve/" in subject else view.resolve(found["node"])
                 what = f"a change of {name_subject(subject)} was requested"
-                change = Change(
-                    at, node, what, "config", event.evidence[:1], actor=event.fields["user"], subject=subject
-                )
+                change = Change(at, node, what, "config", lines, actor=user, subject=subject)
                 yield at.us // SECOND, replace(change, guest=change.name if subject.startswith("guest:") else "")
 
 

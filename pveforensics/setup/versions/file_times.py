@@ -48,7 +48,7 @@ def modification_times(view: TimelineIndex) -> Mapping[str, Instant]:
     times = {}
     for manifest in manifests_with_times(view):
         for row in manifest.rows:
-            if "modified_us" in row and row["what"].startswith("etc/"):
+            if "modified_us" in row and row["what"].startswith(("etc/", "var/log/ifupdown2/")):
                 times[_path_in_bundle(manifest, row["what"])] = Instant(int(row["modified_us"]), SECOND)
     return times
 

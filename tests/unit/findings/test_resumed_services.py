@@ -1,8 +1,8 @@
 """Whether a service worked again after an error that no rule explains."""
 
 import pytest
-
 from pveforensics.findings.resumed_services import ResumedServices
+
 from pveforensics.model import Cluster, Event, Facts, History, Interval
 from pveforensics.timebase import SECOND, Instant
 

@@ -62,13 +62,14 @@ sub query_changed_files {
     my @paths = (paths_in_etc(\%mounts), paths_outside_etc(\%mounts));
     my $has_pmxcfs_responded = -s "$copies/etc/pve/.members";
     push @paths, map { "/etc/pve/$_.cfg" } qw(user domains notifications) if $has_pmxcfs_responded;
+    my %user_of = reverse map { /^([^:]+):[^:]*:(\d+):/ } lines_of('etc/passwd');
     my @rows;
     for my $path (distinct(@paths)) {
         my %file = describe_file(".$path");
         next if $file{state} ne 'present';
         my $is_written_routinely = $file{type} eq 'directory' || $path =~ m{^/var/log/};
         next if $is_written_routinely && $file{changed} == $file{modified};
-        push @rows, [changed => $file{changed}, path => $path, %file{qw(type mode uid gid modified)}];
+        push @rows, [changed => $file{changed}, path => $path, %file{qw(type mode uid gid modified)}, user => $user_of{ $file{uid} }];
     }
     print_newest($MOST_CHANGED_FILES, @rows);
 }

@@ -1,0 +1,161 @@
+"""The actions that no system log has, and whose traces `collect` takes from other places."""
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.actions.commands import interpret_command
+from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
+from pveforensics.history.changes.actions import changes_zfs_setup
+from pveforensics.history.changes.edits import find_edits
+from pveforensics.history.changes.packages import find_package_changes
+from pveforensics.history.trackers.guest.guest_changes import name_guest
+from pveforensics.index.evidence import lines_of_rows, whole_number
+from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.web_requests import web_requests
+from pveforensics.model import Evidence
+from pveforensics.model.actions import Action, ActionTrace, Verb
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+
+_LONGEST_COMMAND = 200
+_SAME_LINE_US = 2 * SECOND
+_WRITTEN_BY_PMXCFS = "/etc/corosync/corosync.conf"
+_GUEST_VOLUME = LazyPattern(r"(?<![a-z])(?:vm|base|subvol)-(?P<vmid>\d+)-")
+_GUEST_UPDATE = LazyPattern(r"update (?P<type>VM|CT) (?P<vmid>\d+):")
+_HA_GUEST = r"cluster/ha/resources/((?:vm|ct):\d+)"
+_REQUESTS = (
+    (rf"DELETE {_HA_GUEST}", Verb.REMOVE, ResourceKind.GUEST, "from HA"),
+    (rf"POST {_HA_GUEST}/(?:migrate|relocate)", Verb.MIGRATE, ResourceKind.GUEST, ""),
+    (r"POST nodes/[^/]+/replication/(\d+-\d+)/schedule_now", Verb.START, ResourceKind.JOB, ""),
+    (r"PUT access/users/([\w.@-]+)(?:/unlock-tfa)?", Verb.CHANGE, ResourceKind.ACCOUNT, ""),
+)
+"""The requests whose user neither a task nor a change of a configuration file names."""
+
+
+class _DatedRow(NamedTuple):
+    at: Instant
+    node: str
+    row: Mapping[str, str]
+    evidence: tuple[Evidence, ...]
+
+
+def _dated_rows(view: TimelineIndex, kind: str, column: str) -> Iterator[_DatedRow]:
+    """Yield the rows that have a time in a column, once for all collections of a node."""
+    seen = set()
+    for dump in view.dumps(kind):
+        for row in dump.rows:
+            identity = (row.get("node", dump.node), row.get(column), row["text"])
+            if identity not in seen and (at := row_time(view, dump.node, row.get(column, ""))):
+                seen.add(identity)
+                yield _DatedRow(at, dump.node, row, lines_of_rows(dump, row))
+
+
+def find_changed_files(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the last change of each listed file, unless a package or an edit with known values accounts for it."""
+    packages = list(find_package_changes(view))
+    upgrades = {
+        node: SortedTimes.build(change.at for change in packages if change.at and change.node == node)
+        for node in view.nodes
+    }
+    # Older times may merely be those of the installation.
+    logs_begin_us = {boot.node: boot.start.us for boot in reversed(view.boots) if boot.start}
+    compared = {(edit.node, edit.file, edit.at.us) for edit in find_edits(view) if edit.at}
+    for listed in _dated_rows(view, "changed_files", "changed"):
+        at, node, row, _ = listed
+        if row["path"] == _WRITTEN_BY_PMXCFS or at.us < logs_begin_us.get(node, FOREVER_US):
+            continue
+        is_unpacked = not _was_written(row) and upgrades[node].any_between(at.us - MINUTE, at.us + MINUTE)
+        if not is_unpacked and (node, row["path"], at.us) not in compared:
+            yield _file_action(listed, ResourceKind.FILE)
+
+
+def find_changed_paths(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the changes of what guests and jobs refer to. They write to their directories and images themselves."""
+    for listed in _dated_rows(view, "referenced_paths", "changed"):
+        row = listed.row
+        is_script = row["type"] == "file" and (":snippets/" in row["volume"] or not row["volume"])
+        if not row["path"].startswith("/dev/") and (is_script or not _was_written(row)):
+            yield _file_action(listed, ResourceKind.PATH)
+
+
+def _was_written(row: Mapping[str, str]) -> bool:
+    """Return whether the last change of a file was to its content. An editor renames it just after writing it."""
+    return abs(whole_number(row["changed"]) - whole_number(row["modified"])) <= 1
+
+
+def _file_action(listed: _DatedRow, kind: ResourceKind) -> Action:
+    at, node, row, lines = listed
+    resource = resource_on(node, kind, row["path"])
+    action = Action(at, resource.node, Verb.CHANGE, resource, ActionTrace.FILE_TIME, lines, is_inferred=True)
+    if _was_written(row):
+        return action
+    # The times cannot distinguish chown from chmod or mv.
+    owner = row.get("user") or f"UID {row['uid']}"
+    return replace(action, part="the metadata", detail=f"(now owner {owner}, mode {row['mode']})")
+
+
+def find_network_runs(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the runs of ifupdown2. After an error it still applies the rest, so its exit status proves no failure."""
+    for at, node, row, lines in _dated_rows(view, "network_runs", "time"):
+        # The networking unit runs ifup and ifdown for all interfaces, and the journal shows that.
+        if row["program"] == "ifreload" or row["interfaces"] not in ("", "lo"):
+            command = f"{row['program']} {row['interfaces'] or '-a'}"[:_LONGEST_COMMAND]
+            action = Action(at, node, Verb.RUN, None, ActionTrace.EFFECT, lines, command=command)
+            yield from interpret_command(view, replace(action, has_succeeded=True if row["exit"] == "0" else None))
+
+
+def find_storage_commands(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the commands that LVM archived, and those in `zpool history` that are not listed as changes."""
+    for listed in _dated_rows(view, "lvm_commands", "time"):
+        yield _storage_action(view, listed, listed.row["program"], ResourceKind.VOLUME_GROUP, listed.row["vg"])
+    for listed in _dated_rows(view, "zpool_history", "at"):
+        at, node, row, _ = listed
+        if row["of_job"] or not row["arguments"] or changes_zfs_setup(row):
+            continue
+        is_booting = view.starts_of_boots(node).any_between(at.us - 2 * MINUTE, at.us + MINUTE)
+        if not (is_booting and row["action"] == "zpool import"):
+            pool = re.split(r"[/@ ]", row["arguments"])[0]
+            yield _storage_action(view, listed, row["action"], ResourceKind.POOL, pool)
+
+
+def _storage_action(view: TimelineIndex, listed: _DatedRow, program: str, kind: ResourceKind, name: str) -> Action:
+    """Return a command as an action on the guest whose volume it names, or else on its pool or volume group."""
+    at, node, row, lines = listed
+    volume = _GUEST_VOLUME.search(row["arguments"])
+    frees_space = program in ("zfs destroy", "lvremove")
+    if volume and not frees_space:
+        resource = guest_resource(name_guest(view, volume["vmid"]))
+    else:
+        resource = resource_on(node, kind, name)
+    command = f"{program} {row['arguments']}".strip()[:_LONGEST_COMMAND]
+    is_routine = program.startswith("zfs snap") or "_vzdump" in command
+    return Action(at, node, Verb.RUN, resource, ActionTrace.EFFECT, lines, command=command, is_routine=is_routine)
+
+
+def find_web_requests(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the requests that only the access log attributes to a user."""
+    for request in web_requests(view):
+        for pattern, verb, kind, detail in _REQUESTS:
+            if found := re.fullmatch(pattern, f"{request.method} {request.path}"):
+                resource = resource_on("", kind, found[1])
+                yield Action(
+                    request.at, "", verb, resource, ActionTrace.REQUEST, request.evidence, request.user, detail=detail
+                )
+
+
+def find_updates_without_journal(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the edits of guests that only the cluster log has, because the journal of their node is missing."""
+    logged = SortedTimes.build(at for at, _ in view.events_of_all("guest.updated"))
+    for at, _, row, lines in _dated_rows(view, "clusterlog", "time"):
+        update = _GUEST_UPDATE.match(row["msg"])
+        if update and not logged.any_between(at.us - _SAME_LINE_US, at.us + _SAME_LINE_US):
+            node = view.resolve(row.get("node", ""))
+            guest = guest_resource(f"{update['type'].lower()}:{update['vmid']}")
+            cited = tuple(replace(line, text=update[0], derived=True) for line in lines)  # The values may be secret.
+            yield Action(at, node, Verb.CHANGE, guest, ActionTrace.TASK, cited, row.get("user", ""), part=CONFIGURATION)

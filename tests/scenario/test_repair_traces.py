@@ -1,0 +1,68 @@
+"""The actions that only the traces of `collect` show."""
+
+from edited_node import START, EditedNode, stamp
+from query_outputs import query_output
+
+from pveforensics.model import Options
+from pveforensics.model.action_wording import describe_actions
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
+
+AT = START + 600
+FILE = {"type": "file", "mode": "0644", "uid": 33, "changed": AT, "modified": AT}
+REQUEST = {"time": AT, "user": "ada@pve", "method": "PUT", "status": 200}
+ROWS = {
+    "changed_files": [
+        FILE | {"path": "/etc/written.conf"},
+        FILE | {"path": "/etc/owned.conf", "modified": START, "user": "www-data"},
+        FILE | {"path": "/etc/installed.conf", "changed": START - 9000},
+    ],
+    "referenced_paths": [
+        FILE | {"path": "/srv/media", "type": "directory", "modified": START},
+        FILE | {"path": "/ssd/images/101/vm-101-disk-0.raw", "volume": "ssd:101/vm-101-disk-0.raw"},
+    ],
+    "web_changes": [
+        REQUEST | {"path": "nodes/alpha/lxc/200/config"},
+        REQUEST | {"path": "nodes/alpha/lxc/200/config", "time": AT + 1},
+        REQUEST | {"path": "nodes/alpha/lxc/201/config", "status": 403},
+        REQUEST | {"path": "cluster/ha/resources/vm%3A102", "method": "DELETE"},
+    ],
+    "network_runs": [{"time": AT, "program": "ifreload", "exit": 1}, {"time": AT + 50, "program": "ifup", "exit": 0}],
+    "lvm_commands": [{"time": AT, "vg": "pve", "program": "lvextend", "arguments": "-L+5G pve/data"}],
+    "zpool_history": [
+        {"at": stamp(AT), "action": "zfs destroy", "arguments": "tank@old"},
+        {"at": stamp(AT), "action": "zfs destroy", "arguments": "tank@vzdump", "of_job": "yes"},
+    ],
+}
+CLUSTER_LOG = """{{"data": [
+{{"uid": 2, "time": {0}, "node": "beta", "user": "bo@pve", "msg": "update VM 300: -cores 2"}},
+{{"uid": 1, "time": {1}, "node": "alpha", "user": "bo@pve", "msg": "update VM 103: -cores 2"}}
+]}}
+"""
+
+
+def test_each_trace_becomes_one_action_and_routine_work_becomes_none(tmp_path):
+    node = EditedNode()
+    node.now = AT + 100
+    node.update(103, "cores", 2, "bo@pve")
+    for kind, rows in ROWS.items():
+        node.write(f"commands/{kind}.txt", query_output("alpha", kind, rows, began=stamp(node.now)))
+    node.write("etc/pve/.clusterlog", CLUSTER_LOG.format(AT, node.now))
+    case = analyze([node.collect(tmp_path)], load_pack(examples=False), Options(logs=False))
+    actions = (
+        action
+        for action in case.history.actions
+        if action.guest not in ("vm:101", "vm:102", "vm:103") or action.at.us >= AT * 10**6
+    )
+    assert sorted(describe_actions([action], names_node=False) for action in actions if action.verb != "boot") == [
+        "/etc/written.conf was changed",
+        "The metadata of /etc/owned.conf was changed (now owner www-data, mode 0644)",
+        "The metadata of path /srv/media was changed (now owner UID 33, mode 0644)",
+        "The network was reloaded",
+        "`lvextend -L+5G pve/data` was run",
+        "`zfs destroy tank@old` was run",
+        "ada@pve changed the configuration of CT 200",
+        "ada@pve removed VM 102 from HA",
+        "bo@pve changed the configuration of VM 300",
+        "bo@pve set the cores option of VM 103 to 2",
+    ]
