@@ -31,6 +31,7 @@ _GUEST_UPDATE = LazyPattern(r"update (?P<type>VM|CT) (?P<vmid>\d+):")
 _HA_GUEST = r"cluster/ha/resources/((?:vm|ct):\d+)"
 _REQUESTS = (
     (rf"DELETE {_HA_GUEST}", Verb.REMOVE, ResourceKind.GUEST, "from HA"),
+    (rf"PUT {_HA_GUEST}", Verb.CHANGE, ResourceKind.GUEST, "in HA"),
     (rf"POST {_HA_GUEST}/(?:migrate|relocate)", Verb.MIGRATE, ResourceKind.GUEST, ""),
     (r"POST nodes/[^/]+/replication/(\d+-\d+)/schedule_now", Verb.START, ResourceKind.JOB, ""),
     (r"PUT access/users/([\w.@-]+)(?:/unlock-tfa)?", Verb.CHANGE, ResourceKind.ACCOUNT, ""),

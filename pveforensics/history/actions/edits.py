@@ -22,6 +22,7 @@ from pveforensics.timebase import SECOND, Instant
 
 _OPTION = LazyPattern(r"(?:^| )-([a-z][\w-]*) ")
 _BOOKKEEPING_KEYS = frozenset({"digest", "background_delay", "skiplock"})
+_HA_RESOURCES = "/etc/pve/ha/resources.cfg"
 _LONGEST_VALUE = 60
 _KINDS_OF_SUBJECTS = {
     **{kind.value: kind for kind in ResourceKind if kind is not ResourceKind.SERVICE},
@@ -103,6 +104,8 @@ def actions_of_changes(changes: Iterable[Change]) -> Iterator[Action]:
             continue
         if change.guest and not change.is_time_exact:
             continue  # Proxmox VE rewrites these files itself, so the edit may be much older.
+        if change.actor and name == _HA_RESOURCES:
+            continue  # The request itself names the guest.
         trace = ActionTrace.REQUEST if change.actor else ActionTrace.FILE_TIME
         action = Action(
             change.at, change.node, Verb.CHANGE, resource_on(change.node, kind, name), trace, change.evidence
