@@ -391,13 +391,10 @@ def _copy_was_written_to(pair: VolumePair) -> Iterator[CopyFault]:
     if not _has_snapshot(pair.away, pair.dataset):
         return  # ZFS then counts all data of the volume as written.
     written = pair.away.listing.datasets.get(pair.dataset, {}).get("written", "")
-    found = _SIZE.fullmatch(written)
-    # The position of the unit in the string is the power of 1024, so `1.5M` gives 1.5 * 1024**2 bytes.
-    size = float(found["number"]) * 1024 ** " KMGTP".index(found["unit"] or " ") if found else 0
     # The replica of a container is mounted, and merely reading it writes a small amount of data.
     is_container_volume = pair.disk.name.startswith(("subvol", "basevol"))
     tolerated_bytes = 1024 * 1024 if is_container_volume else 0
-    if size > tolerated_bytes:
+    if _bytes_of(written) > tolerated_bytes:
         lines = distinct_lines(pair.away.listing.evidence.get(pair.dataset))
         facts = {
             "written": f"{written} bytes" if written.isdigit() else written,
@@ -407,13 +404,17 @@ def _copy_was_written_to(pair: VolumePair) -> Iterator[CopyFault]:
 
 
 def _has_snapshot(copy: CopyAtNode, dataset: str) -> bool:
-    """Return whether a dataset is taken to have a snapshot. Without one, its `written` equals its `refer`."""
-    if copy.snapshots:
-        return True
+    """Return whether a dataset is shown to have a snapshot. Without one, its `written` is about all of its data."""
+    if copy.snapshots or copy.listing.lists_snapshots:
+        return bool(copy.snapshots)
     row = copy.listing.datasets.get(dataset, {})
-    if referenced := row.get("refer"):
-        return referenced != row.get("written")
-    return not copy.listing.snapshots
+    return 2 * _bytes_of(row.get("written", "")) < _bytes_of(row.get("refer") or row.get("used", ""))
+
+
+def _bytes_of(size: str) -> float:
+    found = _SIZE.fullmatch(size)
+    # The position of the unit in the string is the power of 1024, so `1.5M` gives 1.5 * 1024**2 bytes.
+    return float(found["number"]) * (1 << 10 * " KMGTP".index(found["unit"] or " ")) if found else 0
 
 
 def _copies_without_job(

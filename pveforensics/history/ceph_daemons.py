@@ -39,7 +39,7 @@ def find_crashed_daemons(view: TimelineIndex) -> dict[str, str]:
 
 def _node_of_bucket(view: TimelineIndex, bucket: str) -> str:
     """Return the node of a CRUSH host, which can have any name, such as `pve1-ssd`. It is empty if unknown."""
-    members = {member.name for member in view.cluster.members}
+    members = {member.name for member in view.members}
     if len(members) < 2 or bucket in members or bucket in view.nodes:
         return bucket
     named = [node for node in members if f"-{node}-" in f"-{bucket}-".replace("_", "-")]

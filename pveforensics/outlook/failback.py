@@ -8,9 +8,9 @@ from collections.abc import Iterator, Sequence
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
-from pveforensics.setup.collected.affinity import affinity_of, node_priorities
+from pveforensics.setup.collected.affinity import affinity_of
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.parts import HaResource
+from pveforensics.setup.parts import HaResource, node_priorities
 
 
 def track(_view: TimelineIndex, configuration: Configuration, _intervals: Sequence[Interval]) -> Iterator[Interval]:

@@ -12,6 +12,7 @@ from pveforensics.checks import (
     diverged_replicas,
     dumped_states,
     full_backup_storages,
+    missed_runs,
     node_requirements,
     node_tasks,
     replication_runs,
@@ -23,17 +24,17 @@ from pveforensics.checks.checked_scope import find_scope
 from pveforensics.checks.diagnosis import backup_freezes, disconnected_guests, ended_pauses, storages_and_jobs
 from pveforensics.checks.diagnosis import guests as guest_diagnosis
 from pveforensics.checks.last_backups import find_guest_backups, find_outdated_backups
+from pveforensics.checks.replicas import recovered_guests, unused_replicas
+from pveforensics.checks.storage_servers import find_lost_servers
 from pveforensics.history.actions.assemble import find_actions
 from pveforensics.history.actions.logins import find_logins
 from pveforensics.history.actions.notifications import find_notifications
-from pveforensics.history.backups import aborted_runs, missed_runs
+from pveforensics.history.backups import aborted_runs
 from pveforensics.history.backups.good_backups import find_good_backups
 from pveforensics.history.backups.repeats import find_repeated_backups
 from pveforensics.history.changes.assemble import find_changes, newest_changes
 from pveforensics.history.guests import bridge_uplinks, exclusions, refused_moves
 from pveforensics.history.guests.starts import find_guest_starts_us
-from pveforensics.history.replicas import recovered_guests, unused_replicas
-from pveforensics.history.storage.storage_servers import find_lost_servers
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
 from pveforensics.history.trackers.guest.guest_changes import container_numbers
 from pveforensics.history.trackers.guest.guest_listings import listed_names

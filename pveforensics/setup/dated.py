@@ -1,6 +1,6 @@
 """Answers what was configured at a time. It is the only way in which `history` reads the configuration."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Cluster, Member
@@ -13,7 +13,14 @@ from pveforensics.setup.dependencies.backup_jobs import backup_jobs
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.disks import disk_resource
 from pveforensics.setup.dependencies.network_users import is_spare_interface, networks_above
-from pveforensics.setup.earlier.guests import disks_at, guest_at, known_guests, option_at, possible_users
+from pveforensics.setup.earlier.guests import (
+    disks_at,
+    guest_at,
+    guests_by_address,
+    known_guests,
+    option_at,
+    possible_users,
+)
 from pveforensics.setup.earlier.ha import constraints_at, resource_at
 from pveforensics.setup.earlier.replication import ReplicaSearch, has_synced_since, jobs_at
 from pveforensics.setup.earlier.requirements import network_written_at, requirements_at
@@ -34,7 +41,7 @@ class Setup:
         self._view = view
 
     @property
-    def guest_ids(self) -> Iterable[str]:
+    def guest_ids(self) -> Collection[str]:
         """The guests of which any version of the configuration is known."""
         return known_guests(self._view).keys()
 
@@ -43,9 +50,18 @@ class Setup:
         """Whether the bundle has a complete copy of /etc/pve."""
         return configuration_of_view(self._view).whole
 
+    @property
+    def last_nodes(self) -> dict[str, str]:
+        """The node that has each guest in the end, from which its moves are traced back. It is empty after a removal."""
+        return {sid: guest.node for sid, guest in known_guests(self._view).items()}
+
     def id_of(self, vmid: str) -> str:
         """Return the ID of the configured VM or container with this number, or an empty string."""
         return next((sid for sid in (f"vm:{vmid}", f"ct:{vmid}") if sid in known_guests(self._view)), "")
+
+    def ids_with_address(self, address: str) -> Sequence[str]:
+        """Return the guests that an IP address may stand for."""
+        return guests_by_address(self._view).get(address, ())
 
     def name_of(self, guest: str) -> str:
         """Return the configured name of a guest, or an empty string."""

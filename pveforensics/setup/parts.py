@@ -187,6 +187,10 @@ class Storage(Struct, frozen=True):
         return self.id == "local" or self.nodes is None or node in self.nodes
 
 
+LOCAL_STORAGE = Storage("local", "dir", options={"path": "/var/lib/vz"})
+"""This storage exists even if storage.cfg does not define it."""
+
+
 class ReplicationJob(Struct, frozen=True):
     """A storage replication job."""
 
@@ -280,6 +284,8 @@ class NodeDatasets(Struct, frozen=True, dict=True):
     snapshots: Mapping[str, tuple[DatasetSnapshot, ...]] = field(default_factory=dict)
     evidence: Mapping[str, Evidence] = field(default_factory=dict)
     latest: int = 0
+    lists_snapshots: bool = False
+    """Whether snapshots were listed, so that a dataset without one has none."""
 
     @cached_property
     def _datasets_by_job(self) -> Mapping[str, list[str]]:
@@ -352,3 +358,13 @@ def copied_runs(snapshots: Iterable[DatasetSnapshot], job: str) -> dict[int, Evi
         if job_id == job:
             runs.setdefault(started_s, snapshot.evidence)
     return runs
+
+
+def node_priorities(rule: AffinityRule | None, nodes: Iterable[str]) -> dict[str, int]:
+    """Return those of the nodes that a group or node affinity rule allows, each with its priority."""
+    if rule is None:
+        return dict.fromkeys(nodes, 0)
+    if rule.strict:
+        return {node: rule.nodes[node] for node in nodes if node in rule.nodes}
+    # A node that the group or rule does not name has the lowest priority (NodeAffinity.pm).
+    return {node: rule.nodes.get(node, -1) for node in nodes}

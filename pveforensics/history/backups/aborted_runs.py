@@ -7,19 +7,20 @@ from pveforensics.history.backups.runs import BackupRun, runs_of_node
 from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.task_ends import killed_at
 from pveforensics.history.trackers.guest.tasks import NO_RESULT, is_outside_window
+from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.by_node import first_lines
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.model.wording import count_words, list_guests
 from pveforensics.setup.backup_scopes import BackupScope
-from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import Instant, Meaning
 
 _RESULTS = ("backup.guest_end", "backup.guest_failed")
 
 
-def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interval]) -> Iterator[Interval]:
+def track(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `backup:<vmid>@<n>` aborted for each run that was killed, or was stopped before it reached all guests."""
     for node in view.nodes:
         runs = runs_of_node(view, node)
@@ -29,7 +30,7 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
                 continue
             # The task list reaches back for months. Without its log, a run matters only until the next success.
             if run.start.us > last_success_us or run.lines("backup.guest_start"):
-                yield from _describe_abort(view, configuration, run)
+                yield from _describe_abort(view, run)
 
 
 def _has_ended_early(run: BackupRun) -> bool:
@@ -79,7 +80,7 @@ def _end_of_run(view: TimelineIndex, run: BackupRun) -> tuple[str, Instant]:
     return "killed", task.end.meant_as(Meaning.DETECTED)
 
 
-def _describe_abort(view: TimelineIndex, configuration: Configuration, run: BackupRun) -> Iterator[Interval]:
+def _describe_abort(view: TimelineIndex, run: BackupRun) -> Iterator[Interval]:
     interrupted, skipped = interrupted_vmid(run), _skipped_vmids(run)
     how, at = _end_of_run(view, run)
     unsaved = list(filter(None, (interrupted, *skipped)))
@@ -87,7 +88,7 @@ def _describe_abort(view: TimelineIndex, configuration: Configuration, run: Back
     if is_all_saved or (how == "stopped" and not skipped):
         return
     scope = run.scope or BackupScope()
-    pending = (vmid for vmid in unsaved if _is_pending(view, configuration, run, vmid))
+    pending = (vmid for vmid in unsaved if _is_pending(view, run, vmid))
     fields = {
         "how": how,
         "guest": " ".join(_guests(view, unsaved)),
@@ -103,10 +104,11 @@ def _describe_abort(view: TimelineIndex, configuration: Configuration, run: Back
     yield Interval(f"backup:{interrupted}@{run.task.node}", "aborted", at, at, fields, distinct_lines(*lines))
 
 
-def _is_pending(view: TimelineIndex, configuration: Configuration, run: BackupRun, vmid: str) -> bool:
+def _is_pending(view: TimelineIndex, run: BackupRun, vmid: str) -> bool:
     """Return whether a guest still lacks the backup, and a plain command on the same node can make up for it."""
-    guest = configuration.guest_of(vmid)
-    is_local = guest.node == run.task.node if guest else not configuration.whole
+    setup = setup_of(view)
+    guest = setup.guest(setup.id_of(vmid), newest_time(view)).value
+    is_local = guest.node == run.task.node if guest else not setup.has_all_guests
     scope = run.scope or BackupScope()
     if not is_local or not scope.plain_storage:
         return False
@@ -118,7 +120,7 @@ def _guests(view: TimelineIndex, vmids: Iterable[str]) -> list[str]:
 
 
 def find_guests_of_failed_jobs(
-    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+    view: TimelineIndex, intervals: Sequence[Interval]
 ) -> Iterator[tuple[int, dict[str, str]]]:
     """Yield the position of each failed backup task, with its storage, its guests and those that still need a backup."""
     runs = {f"UPID:{run.task.upid}:{run.task.user}:": run for node in view.nodes for run in runs_of_node(view, node)}
@@ -127,7 +129,7 @@ def find_guests_of_failed_jobs(
         if run is not None and run.scope is not None and not task.fields.get("failed_part"):
             guests = task.fields["guest"].split() or _guests(view, _vmids_of_failed_start(run))
             vmids = (guest.partition(":")[2] for guest in guests)
-            pending = ",".join(vmid for vmid in vmids if _is_pending(view, configuration, run, vmid))
+            pending = ",".join(vmid for vmid in vmids if _is_pending(view, run, vmid))
             target = task.fields["target"] or run.scope.storage
             shared = {} if task.fields["guest"] else {"same_error": "yes"}
             fields = {"guest": " ".join(guests), "target": target, "pending": pending}

@@ -1,17 +1,17 @@
-"""When guests were created, moved and removed, which decides whether a backup run should have included them."""
+"""When guests were created and removed, which decides whether a backup run should have included them."""
 
 from collections.abc import Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.moves import MoveKind, moves_of
+from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.tasks import NodeTask, tasks_of_node
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.setup.parts import Guest
 from pveforensics.timebase import Instant
 
 _CREATIONS = ("qmcreate", "vzcreate")
 _REMOVALS = ("qmdestroy", "vzdestroy")
-_MIGRATIONS = ("qmigrate", "vzmigrate")
 
 
 @remembered
@@ -36,18 +36,13 @@ def last_removal(view: TimelineIndex, vmid: str) -> NodeTask | None:
     return next((task for _, task in reversed(_tasks_of(view, vmid)) if task.type in _REMOVALS), None)
 
 
-def node_at(view: TimelineIndex, guest: Guest, moment: Instant) -> str:
-    """Return the node that had a guest, judging by its next task, or an empty string if it was created later."""
-    if created_us(view, guest.vmid) > moment.us:
-        return ""
-    later = (task.node for at, task in _tasks_of(view, guest.vmid) if at > moment and task.type in _MIGRATIONS)
-    return next(later, guest.landed or guest.node)
-
-
 def first_sign_on_node(view: TimelineIndex, vmid: str, node: str, signs: Sequence[Instant]) -> Instant | None:
     """Return since when a guest has been on a node, from its tasks and other `signs` of its presence."""
     tasks = _tasks_of(view, vmid)
-    absent_us = max((at.us for at, task in tasks if task.type in (*_MIGRATIONS, *_REMOVALS)), default=0)
+    migrations = moves_of(view, name_guest(view, vmid)).between(MoveKind.MIGRATION, 0)
+    removals = (at for at, task in tasks if task.type in _REMOVALS)
+    absent_us = max((at.us for at in (*removals, *(move.at for move in migrations))), default=0)
+    arrivals = [move.at.plus(1) for move in migrations if move.target == node]
     # HA requests can be made on any node.
     local = (at for at, task in tasks if task.node == node and not task.type.startswith("ha"))
-    return min((at for at in (*local, *signs) if at.us > absent_us), default=None)
+    return min((at for at in (*local, *arrivals, *signs) if at.us > absent_us), default=None)

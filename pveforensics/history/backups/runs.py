@@ -4,15 +4,14 @@ from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime
 from functools import cached_property
 
-from pveforensics.history.backups.guest_lives import node_at
+from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.trackers.guest.tasks import NodeTask, lines_of_backup, tasks_of_node
 from pveforensics.index.by_node import remembered
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, NodeClock
 from pveforensics.setup.backup_scopes import BackupJob, BackupScope, scope_of_command
-from pveforensics.setup.collected.build import configuration_of_view
-from pveforensics.setup.dependencies.backup_jobs import backup_jobs
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.schedules import next_scheduled
 from pveforensics.timebase import SECOND, Instant, load_zone
 
@@ -50,14 +49,14 @@ class BackupRun:
         """The scope according to the logged command, the only job that was due, or the ID of the task."""
         for event in self.lines("backup.job_start"):
             return scope_of_command(event.fields["cmd"])
-        due_jobs = list(filter(self._may_be_run_of, backup_jobs(self._view)))
+        due_jobs = list(filter(self._may_be_run_of, setup_of(self._view).backup_jobs(self.start).or_else(())))
         if len(due_jobs) == 1:
             return due_jobs[0].scope
         return BackupScope(frozenset({self.task.tid}), self.task.target) if self.task.tid else None
 
     def _may_be_run_of(self, job: BackupJob) -> bool:
         task = self.task
-        if not job.is_enabled or task.user != "root@pam" or job.scope.node not in ("", task.node):
+        if task.user != "root@pam" or job.scope.node not in ("", task.node):
             return False
         if task.tid and job.scope.selects(self._view, task.tid, task.node) is False:
             return False
@@ -71,8 +70,10 @@ class BackupRun:
             return {self.task.tid}
         if scope is None:
             return set()
-        local = (guest for guest in configuration_of_view(view).guests.values() if self._is_selected(guest.vmid, scope))
-        return {guest.vmid for guest in local if node_at(view, guest, self.start) == node}
+        setup = setup_of(view)
+        selected = (sid for sid in setup.guest_ids if self._is_selected(sid.partition(":")[2], scope))
+        existing = filter(None, (setup.guest(sid, self.start).value for sid in selected))
+        return {guest.vmid for guest in existing if moves_of(view, guest.sid).node_at(self.start, guest.node) == node}
 
     def _is_selected(self, vmid: str, scope: BackupScope) -> bool:
         is_selected = scope.selects(self._view, vmid, self.task.node)

@@ -8,14 +8,13 @@ from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval
-from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.collected.interfaces import GUEST_PORT, network_of
-from pveforensics.setup.dependencies.network_users import networks_above
+from pveforensics.setup.collected.interfaces import GUEST_PORT
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Guest
 from pveforensics.timebase import Instant
 
 
-def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield the `no_network` state of `guest:<sid>@<node>`, from the loss of the link to the start of a downtime.
 
     The `basis` is `configured` if the configurations of the node and the guest show it. Otherwise it is `logged`.
@@ -25,12 +24,12 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         if down.state != "down" or down.start is None or down.fields.get("planned") == "yes" or not node:
             continue
         sid = down.subject.removeprefix("guest:")
-        guest = configuration.guests.get(sid)
+        guest = setup_of(view).guest(sid, down.start).value
         losses = _open_link_losses(view, node, down.start)
         bridges = _bridges_of_guest(view, node, sid, guest) if losses else set()
         loss = next((loss for loss in losses if bridges.issubset(_bridges_that_lose_uplink(view, loss))), None)
         if bridges and loss is not None:
-            is_configured = guest is not None and guest.options and network_of(view, node).stanzas
+            is_configured = guest is not None and guest.options and _configured_bridges(view, loss) is not None
             fields = {"guest": sid, "nic": loss.fields["ifname"], "basis": "configured" if is_configured else "logged"}
             fields["bridges"] = " ".join(sorted(bridges))
             lines = distinct_lines(*loss.evidence, guest.evidence if guest else None)
@@ -53,11 +52,17 @@ def _bridges_of_guest(view: TimelineIndex, node: str, sid: str, guest: Guest | N
     return {bridge for bridge, port in ports if port and port["vmid"] == sid.partition(":")[2]} or {"vmbr0"}
 
 
+def _configured_bridges(view: TimelineIndex, loss: Event) -> Sequence[str] | None:
+    """Return the bridges above a NIC, or None if the network configuration is missing or was edited afterward."""
+    dated = setup_of(view).networks_above(loss.node, loss.fields["ifname"], loss.at)
+    return None if dated.rewritten else dated.value
+
+
 def _bridges_that_lose_uplink(view: TimelineIndex, loss: Event) -> list[str]:
     """Return the bridges whose only uplink lost its link. Without a configuration, the logged ports show them."""
     nic = loss.fields["ifname"]
-    if network_of(view, loss.node).stanzas:
-        return networks_above(view, loss.node, nic)
+    if (configured := _configured_bridges(view, loss)) is not None:
+        return list(configured)
     uplinks = group_by_key(entry for entry in _logged_ports(view, loss.node) if not GUEST_PORT.fullmatch(entry[1]))
     return [bridge for bridge, ports in uplinks.items() if set(ports) == {nic}]
 

@@ -13,10 +13,8 @@ from pveforensics.index.setting_lines import lines_of_options
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, join_names
 from pveforensics.model.wording import name_guests, sort_names
-from pveforensics.setup.collected.affinity import affinity_of, node_priorities
-from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.dependencies.listings import last_change_of
-from pveforensics.setup.parts import AffinityRule, HaResource
+from pveforensics.setup.dated import setup_of
+from pveforensics.setup.parts import AffinityRule, HaConstraints, node_priorities
 from pveforensics.timebase import MINUTE, Instant
 
 _RETRY_GAP_US = 10 * MINUTE
@@ -43,33 +41,32 @@ class _Exclusion(NamedTuple):
     evidence: tuple[Evidence, ...] = ()
 
 
-def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield the `excluded` state of `guest:<sid>@<fenced node>` if there is a reason against every other node."""
     failures = sorted(view.events_of_all("ha_service_recovery_failed"), key=lambda dated: dated[0])
     if not failures:
         return
-    by_guest = group_by_key((event.fields.get("sid"), (at, event)) for at, event in failures)
-    records = location_records(
-        intervals, {sid: guest.landed or guest.node for sid, guest in configuration.guests.items()}
-    )
+    setup = setup_of(view)
+    records = location_records(intervals, setup.last_nodes)
     absences = index_intervals(filter(_is_absence, intervals))
-    for resource in configuration.resources or ():
-        for attempts in group_neighbours(by_guest[resource.sid], _continues_attempts):
+    for sid, of_guest in group_by_key((event.fields.get("sid", ""), (at, event)) for at, event in failures).items():
+        for attempts in group_neighbours(of_guest, _continues_attempts):
             at, failure = attempts[-1]
-            neighbors = _guests_kept_apart(configuration, records, resource.sid, at)
+            dated = setup.ha_constraints(sid, at)
+            if dated.value is None or dated.rewritten:
+                continue
             absent = {absence.node: absence for absence in absences.touching(at.us, at.us)}
-            nodes = [node for node in sort_names(configuration.nodes) if node != failure.fields.get("node")]
-            exclusions = list(_find_exclusions(configuration, resource, nodes, absent, neighbors))
-            if nodes and len(exclusions) == len(nodes) and not _were_rules_changed(view, failure.node, at):
-                yield _excluded_interval(view, configuration, attempts, exclusions)
+            nodes = sort_names({member.name for member in setup.members(at)} - {failure.fields.get("node")})
+            exclusions = list(
+                _find_exclusions(dated.value, nodes, absent, _guests_kept_apart(dated.value, records, at))
+            )
+            if nodes and len(exclusions) == len(nodes):
+                yield _excluded_interval(view, dated.value, attempts, exclusions)
 
 
-def _guests_kept_apart(
-    configuration: Configuration, records: Mapping[str, GuestRecord], sid: str, at: Instant
-) -> dict[str, str]:
+def _guests_kept_apart(constraints: HaConstraints, records: Mapping[str, GuestRecord], at: Instant) -> dict[str, str]:
     """Return the HA guests that a guest must be kept apart from, by the node that had them at a time."""
-    others = sorted(configuration.apart.get(sid, frozenset()) & configuration.sids_to_keep_running)
-    return {records[other].node_at(at): other for other in others if other in records}
+    return {records[other].node_at(at): other for other in sorted(constraints.running) if other in records}
 
 
 def _continues_attempts(attempts: Sequence[tuple[Instant, Event]], attempt: tuple[Instant, Event]) -> bool:
@@ -84,20 +81,14 @@ def _is_absence(interval: Interval) -> bool:
     return interval.state == "maintenance" and interval.subject.startswith("ha:")
 
 
-def _were_rules_changed(view: TimelineIndex, node: str, since: Instant) -> bool:
-    changes = (last_change_of(view, node, f"etc/pve/ha/{name}") for name in ("rules.cfg", "groups.cfg"))
-    return any(change is not None and change.us > since.us for change in changes)
-
-
 def _find_exclusions(
-    configuration: Configuration,
-    resource: HaResource,
+    constraints: HaConstraints,
     nodes: Sequence[str],
     absent: Mapping[str, Interval],
     neighbors: Mapping[str, str],
 ) -> Iterator[_Exclusion]:
     """Yield the reason against each node that has one, in the order in which the HA manager narrows them down."""
-    rule = affinity_of(configuration, resource)
+    rule = constraints.affinity
     allowed = node_priorities(rule, nodes)
     highest = max((priority for node, priority in allowed.items() if node not in absent), default=0)
     for node in nodes:
@@ -107,21 +98,15 @@ def _find_exclusions(
         elif node not in allowed:
             yield _Exclusion(node, ExclusionReason.STRICT, rule)
         elif node in neighbors:
-            separation = _separating_rule(configuration, resource.sid, neighbors[node])
+            separation = constraints.separations.get(neighbors[node])
             yield _Exclusion(node, ExclusionReason.APART, separation, neighbors[node])
         elif allowed[node] < highest:
             yield _Exclusion(node, ExclusionReason.PRIORITY, rule)
 
 
-def _separating_rule(configuration: Configuration, *sids: str) -> AffinityRule | None:
-    """Return the rule that keeps two guests apart, or the guests that each of them is kept together with."""
-    sides = [{sid, *configuration.together.get(sid, ())} for sid in sids]
-    return next((rule for rule in configuration.separations if all(rule.resources & side for side in sides)), None)
-
-
 def _excluded_interval(
     view: TimelineIndex,
-    configuration: Configuration,
+    constraints: HaConstraints,
     attempts: Sequence[tuple[Instant, Event]],
     exclusions: Sequence[_Exclusion],
 ) -> Interval:
@@ -134,9 +119,9 @@ def _excluded_interval(
         "guest": failure.fields["sid"],
         "how": main.reason.value,
         "rule": main.rule.id if main.rule else "",
-        "is_group": "yes" if _is_group(configuration, main.rule) else "",
+        "is_group": "yes" if constraints.is_group and main.rule is constraints.affinity else "",
         "nodes": join_names([exclusion.node for exclusion in alike[0]]),
-        "why": ", and ".join(_describe(configuration, group) for group in alike),
+        "why": ", and ".join(_describe(constraints, group) for group in alike),
     }
     rule_lines = (
         line
@@ -149,11 +134,7 @@ def _excluded_interval(
     return Interval(subject, "excluded", start, attempts[-1][0], fields, lines[:12])
 
 
-def _is_group(configuration: Configuration, rule: AffinityRule | None) -> bool:
-    return rule is not None and (configuration.groups or {}).get(rule.id) is rule
-
-
-def _describe(configuration: Configuration, alike: Sequence[_Exclusion]) -> str:
+def _describe(constraints: HaConstraints, alike: Sequence[_Exclusion]) -> str:
     """Return the clause about nodes that are excluded for the same reason."""
     rule = alike[0].rule
     nodes = join_names([exclusion.node for exclusion in alike], 9)
@@ -163,7 +144,7 @@ def _describe(configuration: Configuration, alike: Sequence[_Exclusion]) -> str:
     if alike[0].reason is ExclusionReason.APART:
         neighbors = join_names([f"{name_guests(exclusion.neighbor)} on {exclusion.node}" for exclusion in alike], 9)
         return f"the negative affinity rule {rule.id} keeps the guest apart from {neighbors}"
-    kind, strict = ("HA group", "restricted") if _is_group(configuration, rule) else ("node affinity rule", "strict")
+    kind, strict = ("HA group", "restricted") if constraints.is_group else ("node affinity rule", "strict")
     if alike[0].reason is ExclusionReason.STRICT:
         return f"the {strict} {kind} {rule.id} does not allow {nodes}"
     return f"the {kind} {rule.id} gives {nodes} a lower priority, which HA does not try"

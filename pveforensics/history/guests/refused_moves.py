@@ -7,23 +7,24 @@ from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.model.wording import sort_names
-from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import DAY
 
 
-def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interval]) -> Iterator[Interval]:
+def track(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `guest:<sid>` kept_apart for each pair of guests in a refusal that a configured rule separates."""
-    refusals = (event.fields for _, event in view.events_of_all("ha_move_refused_by_affinity"))
-    for sid, other in sorted({(refusal["sid"], refusal["other"]) for refusal in refusals}):
-        # A guest inherits the negative rules of the guests with which it is kept together.
-        sides = [{guest, *configuration.together.get(guest, ())} for guest in (sid, other)]
-        for rule in configuration.separations:
-            if all(side & rule.resources for side in sides):
-                fields = {"guest": sid, "other": other, "rule": rule.id}
-                yield Interval(f"guest:{sid}", "kept_apart", None, None, fields, distinct_lines(rule.evidence))
+    refusals = {
+        (event.fields["sid"], event.fields["other"]): at
+        for at, event in view.events_of_all("ha_move_refused_by_affinity")
+    }
+    for (sid, other), at in sorted(refusals.items()):
+        constraints = setup_of(view).ha_constraints(sid, at).value
+        if constraints and (rule := constraints.separations.get(other)):
+            fields = {"guest": sid, "other": other, "rule": rule.id}
+            yield Interval(f"guest:{sid}", "kept_apart", None, None, fields, distinct_lines(rule.evidence))
 
 
-def track_maintenance(view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+def track_maintenance(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `ha:<n>` refusing_moves for the requests of the last day that a node's current maintenance made HA drop."""
     for mode in (interval for interval in intervals if interval.state == "left_in_maintenance"):
         changes_us = [at.us for at, _ in view.events_of_all_with("node", mode.node, "crm_node_state_changed")]

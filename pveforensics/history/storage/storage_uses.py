@@ -3,20 +3,19 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.guests.records import GuestRecord, location_records
 from pveforensics.history.trackers.episodes import boot_end_after
 from pveforensics.history.trackers.storage.disks import count_failed_writes
 from pveforensics.history.trackers.storage.storages import SURE_SOURCES
-from pveforensics.index.by_node import remembered
+from pveforensics.index.bundle_time import newest_time
+from pveforensics.index.finished_tasks import finished_tasks
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Interval, join_names
+from pveforensics.model import LAPSED_AT, Interval, join_names
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.dependencies.build import dependencies_of_view
-from pveforensics.setup.dependencies.disks import disk_resource
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Guest, Storage, name_guests, split_words
-from pveforensics.timebase import HOUR, MINUTE
+from pveforensics.setup.dated import setup_of
+from pveforensics.setup.parts import LOCAL_STORAGE, Guest, Storage, name_guests, split_words
+from pveforensics.timebase import HOUR, MINUTE, Instant
 
 _IO_OF_FILE_SYSTEM = {"readonly": "unwritable", "stopped": "blocked"}
 _BLOCKING_KINDS = frozenset({"nfs", "cifs", "iscsi", "multipath", "fc", "raid"})
@@ -24,32 +23,37 @@ _MANY_FAILED_WRITES = 5
 _MAINTENANCE_US = 12 * HOUR  # An outage this soon after the last guest was shut down counts as maintenance.
 
 
-def find_uses(
-    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
-) -> Iterator[tuple[int, dict[str, str]]]:
+def find_uses(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
     """Yield additional fields for intervals, each with the index of its interval.
 
     Storage outages, failing disks and damaged file systems get the affected guests and other content. Replication
     jobs get the `sid` of their guest.
     """
-    backup_targets = _backup_targets(view)
+    setup = setup_of(view)
     shutdowns = _planned_shutdowns(intervals)
-    homes = {guest.sid: guest.landed or guest.node for guest in configuration.guests.values()}
-    records = location_records(intervals, homes)
+    records = location_records(intervals, setup.last_nodes)
     for index, each in enumerate(intervals):
-        if each.subject.startswith("job:") and (replicated := configuration.guest_of(each.fields.get("guest", ""))):
-            yield index, {"sid": replicated.sid}
+        if each.subject.startswith("job:") and (replicated := setup.id_of(each.fields.get("guest", ""))):
+            yield index, {"sid": replicated}
         elif each.subject.startswith("storage:"):
-            for fields in _impact_of_outage(view, configuration, each, records, shutdowns, backup_targets):
+            for fields in _impact_of_outage(view, each, records, shutdowns):
                 yield index, fields
         elif (each.subject.partition(":")[0], each.state) in (("filesystem", "damaged"), ("disk", "failing")):
-            yield index, _impact_of_device(view, configuration, each, records)
+            yield index, _impact_of_device(view, each, records)
 
 
-def _backup_targets(view: TimelineIndex) -> dict[str, str]:
-    """Return the target storage of each enabled backup job."""
-    jobs = [row for dump in view.uncut_dumps("jobs_cfg") for row in dump.rows if row["_type"] == "vzdump"]
-    return {job["_id"]: job.get("storage", "") for job in jobs if is_set({"enabled": "1", **job}, "enabled")}
+def _defined(view: TimelineIndex, names: Iterable[str], at: Instant | None) -> list[Storage]:
+    """Return those of the storages that were defined at a time."""
+    storages = {"local": LOCAL_STORAGE, **setup_of(view).storages(at).or_else({})}
+    return [storages[name] for name in names if name in storages]
+
+
+def _users(view: TimelineIndex, ids: Sequence[str], fault: Interval) -> dict[str, Guest]:
+    """Return the guests with disks on these storages when a fault began or ended."""
+    setup = setup_of(view)
+    is_over = fault.end is not None or LAPSED_AT in fault.fields
+    last = (fault.end or fault.start) if is_over else newest_time(view)
+    return setup.guests_on(ids, fault.start) | setup.guests_on(ids, last)
 
 
 def _planned_shutdowns(intervals: Sequence[Interval]) -> Mapping[str, Sequence[Interval]]:
@@ -60,39 +64,36 @@ def _planned_shutdowns(intervals: Sequence[Interval]) -> Mapping[str, Sequence[I
 
 def _impact_of_outage(
     view: TimelineIndex,
-    configuration: Configuration,
     outage: Interval,
     records: Mapping[str, GuestRecord],
     shutdowns: Mapping[str, Sequence[Interval]],
-    backup_targets: Mapping[str, str],
 ) -> Iterator[dict[str, str]]:
     """Yield the fields that name the guests and other content on a failed storage, and the guest that serves it.
 
-    `shutdowns` maps each guest to its planned downtimes, and `backup_targets` maps each backup job to its storage.
-    Up to three sets of fields are yielded: the affected guests,
+    `shutdowns` maps each guest to its planned downtimes. Up to three sets of fields are yielded: the affected guests,
     other content such as backups (`serves`), and the guest that provides the storage if its node was down.
     """
     names = outage.fields.get("ids", "").split() or [outage.fields.get("storage", "")]
-    defined = list(filter(None, map(configuration.storage, names)))
+    setup = setup_of(view)
+    defined = _defined(view, names, outage.start)
     enabled = [storage for storage in defined if not storage.disabled]
     # Without storage.cfg, the disks in the guest configurations still name their storage.
     ids = (
         sorted({storage.id for storage in enabled})
         if defined
-        else [name for name in names if configuration.guests_on(name)]
+        else [name for name in names if _users(view, [name], outage)]
     )
-    if ids and configuration.guests:
-        guests = configuration.guests_on(*ids)
+    if ids and setup.guest_ids:
+        guests = _users(view, ids, outage)
         off = {sid: since for sid in guests if (since := _off_since(shutdowns.get(sid, ()), outage))}
-        yield _guests_on_storages(configuration, guests, records, outage, off) | {"guest_io": _io_on_storage(outage)}
+        yield _guests_on_storages(view, guests, records, outage, off) | {"guest_io": _io_on_storage(outage)}
+    backup_targets = {job.id: job.scope.storage for job in setup.backup_jobs(outage.start).or_else(()) if job.id}
     if serves := _other_uses(enabled, backup_targets):
         yield {"serves": serves}
-    yield _server_that_was_off(view, configuration, enabled, outage)
+    yield _server_that_was_off(view, enabled, outage)
 
 
-def find_ceph_users(
-    _: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
-) -> Iterator[tuple[int, dict[str, str]]]:
+def find_ceph_users(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
     """Yield the guests of all nodes whose disks are on a slow or blocked Ceph cluster, with the index of its interval.
 
     The field `guests` holds their service IDs for the rules, and `lying` names up to nine of them for the reader.
@@ -106,9 +107,9 @@ def find_ceph_users(
     for index, health in enumerate(intervals):
         delays_io = health.fields.get("io") == "blocked" or health.fields.get("how") == "slow"
         if health.subject.startswith("ceph:health@") and delays_io:
-            storages = filter(None, map(configuration.storage, health.fields["ids"].split()))
+            storages = _defined(view, health.fields["ids"].split(), health.start)
             ids = {storage.id for storage in storages if _is_blocked_by(health, storage)}
-            users = list(configuration.guests_on(*sorted(ids)).values())
+            users = list(_users(view, sorted(ids), health).values())
             sids = " ".join(guest.sid for guest in users)
             yield index, {"guests": sids, "lying": name_guests(users, 9), "storages": min(ids) if len(ids) == 1 else ""}
             if _stops_all_writes(health, ids):
@@ -133,17 +134,15 @@ def _is_blocked_by(health: Interval, storage: Storage) -> bool:
     return not is_external and health.fields["quota_pool"] in ("", storage.options.get("pool", "rbd"))
 
 
-def _server_that_was_off(
-    view: TimelineIndex, configuration: Configuration, storages: Sequence[Storage], outage: Interval
-) -> dict[str, str]:
+def _server_that_was_off(view: TimelineIndex, storages: Sequence[Storage], outage: Interval) -> dict[str, str]:
     """Return the `server` and `host` fields if a guest of this cluster serves the storage and its node was down.
 
     The guest must have the server's address in its configuration. Its node must have gone down when the outage began
     and booted before the outage ended.
     """
     servers = {storage.options.get("server", "") for storage in storages}
-    sids = {sid for server in servers for sid in _guests_by_address(view).get(server, ())}
-    guest = configuration.guests.get(sids.pop()) if len(sids) == 1 else None
+    sids = {sid for server in servers for sid in setup_of(view).ids_with_address(server)}
+    guest = setup_of(view).guest(sids.pop(), outage.start).value if len(sids) == 1 else None
     # A guest with disks on the storage may mention the server's address, but it cannot be the server.
     if (
         guest is None
@@ -151,23 +150,14 @@ def _server_that_was_off(
         or {disk.storage for disk in guest.disks} & {storage.id for storage in storages}
     ):
         return {}
-    went_down = view.ends_of_boots(guest.node).any_between(outage.start.us - 10 * MINUTE, outage.start.us + 5 * MINUTE)
-    came_back = outage.end is None or view.starts_of_boots(guest.node).any_between(outage.start.us, outage.end.us)
-    return {"server": guest.sid, "host": guest.node} if went_down and came_back else {}
-
-
-@remembered
-def _guests_by_address(view: TimelineIndex) -> Mapping[str, list[str]]:
-    """Return the service IDs of the guests whose configuration mentions each IP address."""
-    guests = (dump.fields for dump in view.dumps("guest_config"))
-    return group_by_key(
-        (address, f"{guest['type']}:{guest['vmid']}") for guest in guests for address in guest["addresses"].split()
-    )
+    host = moves_of(view, guest.sid).node_at(outage.start, guest.node)
+    went_down = view.ends_of_boots(host).any_between(outage.start.us - 10 * MINUTE, outage.start.us + 5 * MINUTE)
+    came_back = outage.end is None or view.starts_of_boots(host).any_between(outage.start.us, outage.end.us)
+    return {"server": guest.sid, "host": host} if went_down and came_back else {}
 
 
 def _impact_of_device(
     view: TimelineIndex,
-    configuration: Configuration,
     fault: Interval,
     records: Mapping[str, GuestRecord],
 ) -> dict[str, str]:
@@ -177,11 +167,12 @@ def _impact_of_device(
     is_current = boot_end_after(view, fault.node, fault.start) is None
     if not is_current and fault.fields.get("how") not in _IO_OF_FILE_SYSTEM:
         return {}
-    users = dependencies_of_view(view).users_of(disk_resource(view, fault.node, device))
+    setup = setup_of(view)
+    users = setup.users_of(setup.disk_named(fault.node, device), fault.start).or_else(())
     if any(user.kind is ResourceKind.POOL for user in users):
-        users = []  # ZFS reports the state of its pools itself.
+        users = ()  # ZFS reports the state of its pools itself.
     ids = [user.name for user in users if user.kind is ResourceKind.STORAGE]
-    guests = _guests_of_node(configuration.guests_on(*ids), records, fault)
+    guests = _guests_of_node(_users(view, ids, fault), records, fault)
     if not is_current:
         return guests
     mounts = [user.name for user in users if user.kind is ResourceKind.MOUNT]
@@ -231,7 +222,7 @@ def _off_since(shutdowns: Iterable[Interval], outage: Interval) -> int:
 
 
 def _guests_on_storages(
-    configuration: Configuration,
+    view: TimelineIndex,
     users: Mapping[str, Guest],
     records: Mapping[str, GuestRecord],
     outage: Interval,
@@ -256,8 +247,16 @@ def _guests_on_storages(
         )
         fields["holds"] = "resting" if is_maintenance else "guests"
     elif outage.fields.get("holds") == "guests":  # It allows disks, but no known guest has one there.
-        fields["holds"] = "nothing" if configuration.whole else "perhaps"
+        fields["holds"] = (
+            "nothing" if setup_of(view).has_all_guests and not _were_disks_moved(view, outage) else "perhaps"
+        )
     return fields
+
+
+def _were_disks_moved(view: TimelineIndex, outage: Interval) -> bool:
+    """Return whether any disk was moved or deleted after an outage began, so that it may have been on that storage."""
+    by_guest = finished_tasks(view, "qmmove", "move_volume", "qmdestroy", "vzdestroy").values()
+    return any(outage.start and tasks[-1].end > outage.start for tasks in by_guest)
 
 
 def _other_uses(storages: Sequence[Storage], targets: Mapping[str, str]) -> str:

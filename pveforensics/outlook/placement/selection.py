@@ -7,9 +7,9 @@ from typing import NamedTuple
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from pveforensics.setup.collected.affinity import affinity_of, node_priorities, nodes_taken_by_others, possible_nodes
+from pveforensics.setup.collected.affinity import affinity_of, nodes_taken_by_others, possible_nodes
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.parts import AffinityRule, HaResource
+from pveforensics.setup.parts import AffinityRule, HaResource, node_priorities
 
 
 class ChoiceReason(StrEnum):

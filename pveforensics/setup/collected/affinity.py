@@ -13,7 +13,7 @@ from pveforensics.index.evidence import whole_number
 from pveforensics.model import Evidence, join_names
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import AffinityRule, HaResource, split_words
+from pveforensics.setup.parts import AffinityRule, HaResource, node_priorities, split_words
 
 
 def read_affinity_rules(lines: Iterable[tuple[Mapping[str, str], Evidence | None]]) -> list[AffinityRule]:
@@ -221,16 +221,6 @@ def nodes_taken_by_others(configuration: Configuration, resource: HaResource) ->
     apart = configuration.apart.get(resource.sid, frozenset())
     others = sorted(apart & configuration.sids_to_keep_running)
     return {configuration.guests[sid].node: sid for sid in others if sid in configuration.guests}
-
-
-def node_priorities(rule: AffinityRule | None, nodes: Iterable[str]) -> dict[str, int]:
-    """Return those of the nodes that a group or node affinity rule allows, each with its priority."""
-    if rule is None:
-        return dict.fromkeys(nodes, 0)
-    if rule.strict:
-        return {node: rule.nodes[node] for node in nodes if node in rule.nodes}
-    # A node that the group or rule does not name has the lowest priority (NodeAffinity.pm).
-    return {node: rule.nodes.get(node, -1) for node in nodes}
 
 
 def possible_nodes(configuration: Configuration, resource: HaResource, home: str) -> dict[str, int]:

@@ -11,6 +11,7 @@ from msgspec import Struct, field
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Evidence
 from pveforensics.setup.parts import (
+    LOCAL_STORAGE,
     RECOVERY_CLEARS,
     AffinityRule,
     Disk,
@@ -90,7 +91,7 @@ class Configuration(Struct, frozen=True, dict=True):
     def storage(self, name: str) -> Storage | None:
         """Return a storage by name. `local` exists even if undefined (pve-storage:src/PVE/Storage/Plugin.pm)."""
         found = (self.storages or {}).get(name)
-        return found or (Storage("local", "dir", options={"path": "/var/lib/vz"}) if name == "local" else None)
+        return found or (LOCAL_STORAGE if name == "local" else None)
 
     def storages_on(self, node: str) -> list[Storage]:
         """Return the storages that are neither disabled nor restricted to other nodes."""

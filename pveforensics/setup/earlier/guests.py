@@ -151,3 +151,12 @@ def possible_users(view: TimelineIndex) -> Mapping[str, Sequence[str]]:
         earlier = (bridge_of(value) or value.partition(":")[0].rpartition("=")[2] for value in values)
         uses += [(name, sid) for name in {*(disk.storage for disk in guest.disks), *guest.bridges, *earlier}]
     return dict(group_by_key(uses))
+
+
+@remembered
+def guests_by_address(view: TimelineIndex) -> Mapping[str, list[str]]:
+    """Return the guests whose configuration mentions each IP address in any copy."""
+    guests = (dump.fields for dump in view.dumps("guest_config"))
+    return group_by_key(
+        (address, f"{guest['type']}:{guest['vmid']}") for guest in guests for address in guest["addresses"].split()
+    )

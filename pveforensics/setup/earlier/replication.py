@@ -1,6 +1,6 @@
 """The replication jobs that a guest had at a time, and the replica that they had left on a node."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
@@ -227,8 +227,14 @@ class ReplicaSearch:
         return self._lost is not None and 0 <= self._lost.us - run.us <= _OLDEST_RUN_US
 
     def _last_sync(self, job: ReplicationJob | None) -> Instant | None:
-        runs = (own.successes.last_until(self._lost.us) for own in self._traces_of_job(job) if self._lost)
-        return max((run for run in runs if run and self._is_before_loss(run)), default=None)
+        """Return the last run of the job. If it is one of several, the oldest of their last runs bounds the loss."""
+        if traces := self._traces_of_job(job):
+            return max(self._last_successes(traces), default=None)
+        return min(self._last_successes(self._traces.values()), default=None) if job and not job.id else None
+
+    def _last_successes(self, jobs: Iterable[_JobTraces]) -> list[Instant]:
+        runs = (traces.successes.last_until(self._lost.us) for traces in jobs if self._lost)
+        return [run for run in runs if run and self._is_before_loss(run)]
 
     def _last_copy(self) -> Instant | None:
         """Return the newest snapshot that any job had left on the target, however old it is."""

@@ -13,7 +13,7 @@ from pveforensics.outlook.placement.selection import (
     choose_by_count,
     choose_by_rules,
 )
-from pveforensics.setup.collected.affinity import node_priorities
+from pveforensics.setup.parts import node_priorities
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.engine.service import ManagedService
 

@@ -80,7 +80,7 @@ def _address(event: Event) -> str:
 def _owners_of_addresses(view: TimelineIndex) -> dict[str, str]:
     """Return the node of each corosync address. Addresses in the logs override those in the configuration."""
     logged = {event.fields["addr"]: event.node for _, event in view.events_of_all("knet_link_configured")}
-    return {address: member.name for member in view.cluster.members for address in member.addresses} | logged
+    return {address: member.name for member in view.members for address in member.addresses} | logged
 
 
 def _odd_node(view: TimelineIndex, refusals: Sequence[_Refusal]) -> str:

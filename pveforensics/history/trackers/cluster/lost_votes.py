@@ -12,7 +12,8 @@ from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.rings import RingMembership, ring_memberships
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import BootManner, Event, Interval
+from pveforensics.model import BootManner, Cluster, Event, Interval
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.quorum_votes import quorum_by_votes
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
@@ -105,7 +106,8 @@ def _earlier_departures(view: TimelineIndex, ring: RingMembership) -> list[Inter
     present = {*ring.members, *ring.departed}
     seen = (loss for loss in _all_losses(view).around(ring.at) if ring.node in loss.fields["seen_by"].split())
     earlier = [each for each in seen if each.node not in present and _spans(each, ring.at)]
-    with_them = quorum_by_votes(view.cluster, tuple({*ring.members, *(each.node for each in earlier)}))
+    cluster = setup_of(view).votes(ring.at).or_else(Cluster())
+    with_them = quorum_by_votes(cluster, tuple({*ring.members, *(each.node for each in earlier)}))
     return [] if with_them.quorate is False else earlier
 
 

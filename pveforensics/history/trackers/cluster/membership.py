@@ -17,8 +17,9 @@ from pveforensics.index.rings import RingMembership, leaves_by_node, losses_by_r
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedSpans, SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot, join_names
+from pveforensics.model import ClosedBy, Cluster, Evidence, Interval, Snapshot, join_names
 from pveforensics.model.wording import sort_names
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 
@@ -166,7 +167,7 @@ def _unlisted_members(view: TimelineIndex, dump: Snapshot, missing_votes: int) -
 
     Members with an unknown node ID are included only if they account for exactly the remaining missing votes.
     """
-    members = view.cluster.members
+    members = setup_of(view).members(dump.at)
     listed = {row.get("nodeid") for row in dump.rows}
     unlisted = [member.name for member in members if member.nodeid and str(member.nodeid) not in listed]
     without_id = [member.name for member in members if not member.nodeid]
@@ -385,9 +386,9 @@ def _losses(view: TimelineIndex, node: str, leaves: Mapping[str, SortedTimes]) -
     """
     ends = SortedTimes.build(run.end for run in corosync_runs(view, node) if run.end is not None)
     windows = SortedSpans.build(windows_without_quorum(view, node))
-    is_quorum_known = view.cluster.quorum is not None or bool(view.events_of(node, *LOST, *GAINED))
+    logs_quorum = bool(view.events_of(node, *LOST, *GAINED))
     for ring, losses in losses_by_ring(ring_memberships(view, node), node):
-        if is_quorum_known:
+        if logs_quorum or setup_of(view).votes(ring.at).or_else(Cluster()).quorum is not None:
             side = "inquorate" if windows.at((ring.settled or ring.at).us + SECOND) else "quorate"
         else:
             # Without quorum data, the observer is presumed quorate if it lost one peer or at most half of the nodes.

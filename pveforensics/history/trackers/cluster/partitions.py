@@ -14,7 +14,15 @@ from pveforensics.index.rings import RingMembership, ring_memberships, rings_by_
 from pveforensics.index.sorted_times import SortedSpans, SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Belief, Cluster, Evidence, Group, Interval, Partition
-from pveforensics.setup.quorum_votes import needed_votes, number_in_dump, quorum_by_votes, tie_breakers, votes_of
+from pveforensics.setup.dated import setup_of
+from pveforensics.setup.quorum_votes import (
+    QuorumByVotes,
+    needed_votes,
+    number_in_dump,
+    quorum_by_votes,
+    tie_breakers,
+    votes_of,
+)
 from pveforensics.setup.totem_timeouts import totem_timeouts
 from pveforensics.timebase import SECOND, Instant
 
@@ -90,6 +98,7 @@ def _groups(
     at_us: int,
 ) -> Iterator[Group]:
     """Yield the groups of nodes that share a ring, given each node's current ring and the last stop of its corosync."""
+    cluster = setup_of(view).votes(Instant(at_us)).or_else(Cluster())
     reporters_by_ring: dict[tuple[str, tuple[str, ...]], list[str]] = {}
     for node, ring in sorted(now.items()):
         # A ring whose ID is not in the log is identified by its members.
@@ -98,9 +107,9 @@ def _groups(
         nodes = tuple(sorted(view.without_doubles(_members_of_ring(reporters, now, ended))))
         # The logs of the members decide if any of them mentions quorum. Otherwise the votes are counted.
         inquorate_spans = [windows[node] for node in reporters if node in windows]
-        by_votes = quorum_by_votes(view.cluster, nodes, breakers=tie_breakers_of(view)).quorate
+        by_votes = _quorum_of(cluster, nodes).quorate
         is_quorate = not all(spans.at(at_us) for spans in inquorate_spans) if inquorate_spans else by_votes
-        yield Group(ring_id, nodes, votes_of(view.cluster, nodes), is_quorate)
+        yield Group(ring_id, nodes, votes_of(cluster, nodes), is_quorate)
 
 
 def _members_of_ring(
@@ -118,11 +127,8 @@ def _members_of_ring(
     return (without_ring - stopped) | set(reporters)
 
 
-@remembered
-def tie_breakers_of(view: TimelineIndex) -> frozenset[str] | None:
-    """Return the nodes that decide an even split, from the first configuration that names them."""
-    settings = (view.setting(node, "quorum.auto_tie_breaker_node") for node in view.nodes)
-    return tie_breakers(view.cluster, next((each for each in settings if each), None))
+def _quorum_of(cluster: Cluster, nodes: Sequence[str]) -> QuorumByVotes:
+    return quorum_by_votes(cluster, nodes, breakers=tie_breakers(cluster, cluster.auto_tie_breaker_node))
 
 
 _EDGE_US = 5 * SECOND
@@ -153,21 +159,23 @@ def _contradictions_in_partitions(
     view: TimelineIndex, intervals: tuple[Interval, ...], partitions: tuple[Partition, ...]
 ) -> Iterator[Interval]:
     """Yield a contradiction for each node whose log disagrees with the votes of its group about quorum."""
-    valid_from_us = _configuration_valid_from(view)
-    if valid_from_us is None:
-        return
     windows = {node: _inquorate_spans(intervals, node) for node in view.nodes}
     last_signs = filter(None, map(view.last_sign, view.nodes))
     logs_end_us = max((sign.us for sign in last_signs), default=0)
-    # A shorter partition is only a transition, because a node reports its quorum once the new membership has formed.
-    shortest_us = max(20 * SECOND, totem_timeouts(view.cluster).membership * 1000 + 2 * _EDGE_US)
     for partition in partitions:
         start = partition.start
         end_us = partition.end.us if partition.end is not None else logs_end_us
-        if start is None or start.us < valid_from_us or end_us - start.us < shortest_us:
+        cluster = _proven_votes(view, start) if start else None
+        if start is None or cluster is None:
+            continue
+        # A shorter partition is a transition, because a node reports its quorum once the new membership has formed.
+        shortest_us = max(20 * SECOND, totem_timeouts(cluster).membership * 1000 + 2 * _EDGE_US)
+        if end_us - start.us < shortest_us:
             continue
         for group in partition.groups:
-            yield from _contradictions_in_group(view, group, windows, _PartitionSpan(start, partition.end, end_us))
+            yield from _contradictions_in_group(
+                view, cluster, group, windows, _PartitionSpan(start, partition.end, end_us)
+            )
 
 
 class _PartitionSpan(NamedTuple):
@@ -178,16 +186,20 @@ class _PartitionSpan(NamedTuple):
     observed_until_us: int
 
 
-def _configuration_valid_from(view: TimelineIndex) -> int | None:
-    """Return the time of the first ring with exactly the configured members, or None if there is none.
-
-    corosync.conf is from the day of collection, so it may not apply to earlier parts of the logs.
-    """
-    names = {member.name for member in view.cluster.members}
-    if not view.timeline.clusters or not names:
+def _proven_votes(view: TimelineIndex, at: Instant) -> Cluster | None:
+    """Return the configured votes at a time, if a ring had had exactly the configured members by then."""
+    cluster = setup_of(view).votes(at).value
+    if cluster is None or not view.timeline.clusters:
         return None
+    complete = _first_rings(view).get(frozenset(member.name for member in cluster.members))
+    return cluster if cluster.members and complete and complete.us <= at.us else None
+
+
+@remembered
+def _first_rings(view: TimelineIndex) -> Mapping[frozenset[str], Instant]:
+    """Return when each set of nodes first formed a ring."""
     rings = (ring for node in view.nodes for ring in ring_memberships(view, node))
-    return min((ring.at.us for ring in rings if set(ring.members) == names), default=None)
+    return {frozenset(ring.members): ring.at for ring in sorted(rings, key=lambda ring: -ring.at.us)}
 
 
 def _inquorate_spans(intervals: Iterable[Interval], node: str) -> SortedSpans:
@@ -196,10 +208,10 @@ def _inquorate_spans(intervals: Iterable[Interval], node: str) -> SortedSpans:
 
 
 def _contradictions_in_group(
-    view: TimelineIndex, group: Group, windows: Mapping[str, SortedSpans], span: _PartitionSpan
+    view: TimelineIndex, cluster: Cluster, group: Group, windows: Mapping[str, SortedSpans], span: _PartitionSpan
 ) -> Iterator[Interval]:
     """Yield a contradiction for each member whose log disagrees with the group's votes at both ends of a partition."""
-    by_votes = quorum_by_votes(view.cluster, group.nodes, breakers=tie_breakers_of(view))
+    by_votes = _quorum_of(cluster, group.nodes)
     if by_votes.quorate is None or not by_votes.firm:
         return
     edges = (span.start.us + _EDGE_US, span.observed_until_us - _EDGE_US)
@@ -211,7 +223,7 @@ def _contradictions_in_group(
         lines = next((window.evidence for window in at_edges if window is not None), ())
         lines = lines or _lines_of_ring_near(view, node, span.start)
         found = _contradiction(node, (span.start, span.end), quorate=not by_votes.quorate, by="votes", evidence=lines)
-        yield _with_votes(found, view.cluster, group.nodes)
+        yield _with_votes(found, cluster, group.nodes)
 
 
 def _disagrees_with_votes(window: Interval | None, *, has_votes: bool) -> bool:
@@ -271,9 +283,10 @@ def _contradictions_in_dumps(view: TimelineIndex) -> Iterator[Interval]:
             yield _contradiction(
                 dump.node, (dump.at, dump.at), quorate=is_quorate, by="its own votes", evidence=dump.evidence[:1]
             )
-        configured_votes = view.cluster.expected_votes
+        cluster = setup_of(view).votes(dump.at).or_else(Cluster())
+        configured_votes = cluster.expected_votes
         version = number_in_dump(dump, "config_version")
-        is_same_config = view.timeline.clusters and version is not None and version == view.cluster.config_version
+        is_same_config = view.timeline.clusters and version is not None and version == cluster.config_version
         # With these options, corosync lowers the expected votes itself, so a lower number is no contradiction.
         if (
             expected is None

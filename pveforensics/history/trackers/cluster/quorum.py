@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.history.trackers.cluster.added_nodes import with_added_node
+from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.by_node import first_lines, for_every_node, group_neighbours, remembered
 from pveforensics.index.corosync_runs import DISCONNECTED, corosync_of, corosync_runs
 from pveforensics.index.evidence import whole_number
@@ -16,7 +17,8 @@ from pveforensics.index.rings import RingMembership, ring_memberships
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval, Snapshot, join_names
+from pveforensics.model import BootManner, ClosedBy, Cluster, Event, Evidence, Interval, Snapshot, join_names
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.quorum_votes import needed_votes, quorum_by_votes, votes_of
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
@@ -171,7 +173,8 @@ class _QuorumReader(Struct):
             return
         if self.corosync_stopped or self.quorate or (change.what == "members" and self._is_start(change)):
             return
-        if quorum_by_votes(self.view.cluster, change.members).quorate is False:
+        cluster = setup_of(self.view).votes(change.at).or_else(Cluster())
+        if quorum_by_votes(cluster, change.members).quorate is False:
             self._open(change, "lost" if change.what == "shrunk" else "first_line")
 
     def _read_gain(self, change: _QuorumChange) -> None:
@@ -236,29 +239,16 @@ def windows_without_quorum(view: TimelineIndex, node: str) -> tuple[Interval, ..
         if not (change.what == "pmxcfs_quorum_lost" and reader.quorate and change.at.us - gained_us <= _LAG_US):
             reader.read(change)
     windows = [*reader.done, reader.window] if reader.window is not None else reader.done
-    found, cluster = [], view.cluster
+    found = []
     for window in _add_dumps(view, node, windows, changes):
+        # A window that is still open lacks the votes that are configured now.
+        at = (window.start or window.end) if window.end else newest_time(view)
+        cluster = setup_of(view).votes(at).or_else(Cluster())
         names = tuple(window.fields["members"].split())
         votes = str(votes_of(cluster, names)) if names and cluster.expected_votes else ""
         numbers = {"votes": votes, "expected": str(cluster.expected_votes or ""), "needed": str(cluster.quorum or "")}
-        if window.end is not None and _predates_configuration(view, window.start):
-            numbers = dict.fromkeys(numbers, "")
         found.append(with_added_node(view, replace(window, fields={**numbers, **window.fields})))
     return tuple(found)
-
-
-def _predates_configuration(view: TimelineIndex, at: Instant | None) -> bool:
-    """Return whether an older corosync.conf, whose votes are unknown, was in effect at that time."""
-    written = _configuration_written_at(view)
-    return at is not None and written is not None and at.us < written.us - _LAG_US
-
-
-@remembered
-def _configuration_written_at(view: TimelineIndex) -> Instant | None:
-    """Return when the collected version of corosync.conf first reached a node, if that is logged."""
-    version = str(view.cluster.config_version)
-    writes = (write for node in view.nodes for write in view.dated_events(node, "pmxcfs_corosync_conf_written"))
-    return min((at for at, event in writes if event.fields.get("version") == version), default=None)
 
 
 def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
@@ -604,12 +594,12 @@ def is_short_of_votes(view: TimelineIndex, node: str, members: Sequence[str], at
     """
     if not members:
         return False
-    if 2 * len(members) > len(view.cluster.members) > 0 and _predates_configuration(view, at):
-        return False  # Most of the nodes may have had most of the votes back then.
-    if view.cluster.quorum is not None:
-        by_votes = quorum_by_votes(view.cluster, members)
+    setup = setup_of(view)
+    cluster = setup.votes(at).value
+    if cluster is not None and cluster.quorum is not None:
+        by_votes = quorum_by_votes(cluster, members)
         return by_votes.quorate is False and by_votes.firm
-    largest = _largest_membership(view, node)
+    largest = _largest_membership(view, node) if cluster else len(setup.members(at))
     has_qdevice = any(view.events_of_program(name, "corosync-qdevice") for name in view.nodes)
     has_shrunk = any(view.events_of(name, "change.node_removed") for name in view.nodes)
     return 2 * len(members) < largest and view.covered(node, at, at) and not has_qdevice and not has_shrunk

@@ -2,10 +2,12 @@
 
 from collections.abc import Iterator
 
+from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.rings import ring_memberships
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Interval
+from pveforensics.model import Cluster, Interval
+from pveforensics.setup.dated import setup_of
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
@@ -14,7 +16,8 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     joins = ((ring.at.us, name) for node in view.nodes for ring in ring_memberships(view, node) for name in ring.joined)
     last_join_us = {name: at_us for at_us, name in sorted(joins)} if signs else {}
     # A node that is still configured has been added again, or its removal failed.
-    members = {member.name for member in view.cluster.members} if view.cluster.is_from_corosync_conf else set()
+    cluster = setup_of(view).votes(newest_time(view)).or_else(Cluster())
+    members = {member.name for member in cluster.members} if cluster.is_from_corosync_conf else set()
     removals: dict[str, Interval] = {}
     for sign in signs:
         if sign.start and sign.start.us > last_join_us.get(sign.node, 0) and sign.node not in members:

@@ -6,7 +6,7 @@ from pveforensics.history.trackers.guest.guest_listings import guests_listed_as_
 from pveforensics.history.trackers.guest.guest_requests import GuestRequest, guest_requests, requests_between
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 
@@ -53,6 +53,6 @@ def _last_power_tasks(view: TimelineIndex) -> dict[str, GuestRequest]:
 @remembered
 def _starts_with_hooks(view: TimelineIndex) -> list[GuestRequest]:
     """Return the last start of each running guest that has a hook script."""
-    hooked = {sid for sid, guest in configuration_of_view(view).guests.items() if "hookscript" in guest.options}
-    hooked &= guests_listed_as_running(view)
-    return [task for sid, task in _last_power_tasks(view).items() if sid in hooked and _is_successful_start(task)]
+    running = guests_listed_as_running(view)
+    starts = (task for sid, task in _last_power_tasks(view).items() if sid in running and _is_successful_start(task))
+    return [start for start in starts if setup_of(view).option(start.guest, "hookscript", start.at).value]

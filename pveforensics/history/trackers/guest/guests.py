@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
+from pveforensics.history.guests.moves import find_stays, last_migrations
 from pveforensics.history.nodes import (
     LOCK_HOLDS_US,
     WATCHDOG_S,
@@ -51,12 +52,7 @@ from pveforensics.history.trackers.guest.guest_listings import (
 from pveforensics.history.trackers.guest.guest_reports import GuestReport, last_report
 from pveforensics.history.trackers.guest.guest_witnesses import find_idle_guests, witness_of_run
 from pveforensics.history.trackers.guest.recorded_starts import recorded_changes
-from pveforensics.history.trackers.guest.running_guests import (
-    find_stays,
-    last_migrations,
-    listed_at_end,
-    running_at_end,
-)
+from pveforensics.history.trackers.guest.running_guests import listed_at_end, running_at_end
 from pveforensics.history.trackers.guest.sampled_guests import SampledGuest
 from pveforensics.history.trackers.guest.second_copies import remaining_starts, without_second_copies
 from pveforensics.history.trackers.guest.unstarted_guests import find_unstarted

@@ -25,7 +25,7 @@ from pveforensics.model import ClosedBy, Event, Evidence, Interval, NodeClock, S
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error, what_error_means
 from pveforensics.rulepack.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
-from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.options import is_set
 from pveforensics.sources.documents.dumps.failed_starts import START_DETAILS
 from pveforensics.sources.documents.dumps.task_files import upid_of_file
@@ -351,7 +351,7 @@ def _successful_retry(view: TimelineIndex, task: NodeTask, failed_at: Instant) -
 
 
 def _tolerated_delay_us(view: TimelineIndex, start: NodeTask, previous: NodeTask | None) -> int:
-    guest = configuration_of_view(view).guest_of(start.tid)
+    guest = setup_of(view).guest(start.guest, start.start).value
     is_restart = previous is not None and previous.type in STOPPING_TASKS
     return _RESTART_RETRY_US if is_restart and guest and is_set(guest.options, "onboot") else _START_RETRY_US
 

@@ -40,6 +40,7 @@ from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Evidence, join_names
 from pveforensics.model.wording import sort_names
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import MINUTE, SECOND
 
 _ONSET_US = 45 * SECOND  # No watchdog fires this early, so a reset that no log shows cannot distort the picture.
@@ -314,7 +315,7 @@ def members_before(view: TimelineIndex, signs: Sequence[NetworkSign]) -> tuple[s
     if following is not None and following.departed and following.at.us - first.at.us <= MINUTE:
         stayed = (name for name in following.members if name not in following.joined)
         return tuple(dict.fromkeys((*stayed, *following.departed)))
-    return tuple(member.name for member in view.cluster.members) or tuple(view.nodes)
+    return tuple(member.name for member in setup_of(view).members(first.at)) or tuple(view.nodes)
 
 
 def count_lost_at_once(view: TimelineIndex, signs: Sequence[NetworkSign]) -> int:

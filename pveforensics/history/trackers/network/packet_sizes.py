@@ -48,5 +48,5 @@ def _next_fix(view: TimelineIndex, node: str, reductions: list[_Fix], since: Ins
 def _address(view: TimelineIndex, event: Event) -> str:
     """Return the configured address at the other end of the link, or the empty text if it is unknown."""
     link, number = int(event.fields["link"]), int(event.fields["node"])
-    member = next((each for each in view.cluster.members if each.nodeid == number), None)
+    member = next((each for each in view.members if each.nodeid == number), None)
     return member.addresses[link] if member is not None and link < len(member.addresses) else ""

@@ -19,7 +19,7 @@ Sign = tuple[Instant, Event]
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return `node:<n>` address_shared, as reported by the node itself or by other hosts in its network."""
     signs = group_by_key((event.fields["addr"], (at, event)) for at, event in view.events_of_all(REFUSED, CHANGED))
-    known = {*view.nodes, *(member.name for member in view.cluster.members)}
+    known = {*view.nodes, *(member.name for member in view.members)}
     users = ((view.resolve(address), address, seen) for address, seen in signs.items())
     return tuple(
         shared

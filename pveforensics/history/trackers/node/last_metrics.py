@@ -34,7 +34,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     CPUs, and `none` if it was lightly loaded. `charted` is `yes` if the lead-up describes the load before that end.
     """
     # The peers of a node that is missing from the bundle have copies of its metrics.
-    nodes = dict.fromkeys((*view.nodes, *(member.name for member in view.cluster.members)))
+    nodes = dict.fromkeys((*view.nodes, *(member.name for member in view.members)))
     return tuple(burden for node in nodes for burden in _burdens(view, node))
 
 

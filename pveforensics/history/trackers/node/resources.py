@@ -12,7 +12,7 @@ from pveforensics.index.by_node import for_every_node
 from pveforensics.index.sorted_times import line_times_of
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
-from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 PRESSURE_US = 15 * MINUTE
@@ -54,15 +54,16 @@ def track(view: TimelineIndex, node: str) -> Iterable[Interval]:
         each.fields["comm"]: each for each in exhausted if each.fields["scope"] == "group" and each.fields["guest"]
     }
     named = (_add_victim(_name_group(each, limited)) for each in exhausted)
-    zfs = {"has_zfs": "yes" if _has_zfs(view, node) else ""}
     memory = (*named, *_slowdowns_from_low_memory(view, node))
-    return (*(replace(period, fields={**period.fields, **zfs}) for period in memory), *_full_file_systems(view, node))
+    return (*(_with_zfs(view, period) for period in memory), *_full_file_systems(view, node))
 
 
-def _has_zfs(view: TimelineIndex, node: str) -> bool:
-    """Return whether the bundle shows a ZFS pool, whose ARC competes with the guests for memory."""
-    is_configured = bool(configuration_of_view(view).storages_of_type("zfspool"))
-    return is_configured or any(dump.fields.get("pool") for dump in view.snapshots_of(node, "zpool_status"))
+def _with_zfs(view: TimelineIndex, shortage: Interval) -> Interval:
+    """Add whether the bundle shows a ZFS pool, whose ARC competes with the guests for memory."""
+    storages = setup_of(view).storages(shortage.start).or_else({}).values()
+    is_listed = any(dump.fields.get("pool") for dump in view.snapshots_of(shortage.node, "zpool_status"))
+    has_zfs = is_listed or any(storage.type == "zfspool" for storage in storages)
+    return replace(shortage, fields={**shortage.fields, "has_zfs": "yes" if has_zfs else ""})
 
 
 def _add_victim(shortage: Interval) -> Interval:

@@ -21,7 +21,7 @@ from pveforensics.index.evidence import distinct_lines, evidence_of_row, lines_o
 from pveforensics.index.meanings import meaning_of
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot, join_names
-from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _CLOCKS = LazyPattern(r"clock skew")
@@ -370,7 +370,7 @@ def _complaints_of_event(event: Event) -> dict[str, str]:
 
 def _describe_event(view: TimelineIndex, event: Event) -> dict[str, str]:
     """Return the fields that describe the complaints in a log line."""
-    details = _describe_complaints(view, _complaints_of_event(event))
+    details = _describe_complaints(view, _complaints_of_event(event), event.at)
     return {**details, "mon_quorum": "lost"} if event.kind == "storage.ceph_mon_alone" else details
 
 
@@ -381,7 +381,7 @@ def _kind_of_row(dump: Snapshot, row: Mapping[str, str]) -> str:
     return "silent" if has_timed_out else meaning_of("ceph", row["what"])
 
 
-def _describe_complaints(view: TimelineIndex, kinds: Mapping[str, str]) -> dict[str, str]:
+def _describe_complaints(view: TimelineIndex, kinds: Mapping[str, str], at: Instant | None) -> dict[str, str]:
     """Return the fields that describe a set of complaints, or none if no complaint puts data at risk.
 
     `kinds` maps each text to its kind. `how` is the worst kind, and `who` lists the daemons that its complaints name.
@@ -392,6 +392,7 @@ def _describe_complaints(view: TimelineIndex, kinds: Mapping[str, str]) -> dict[
     worst = min(ranks.values())
     by_rank = sorted(ranks, key=lambda text: ranks[text])
     lost_osds = [" on ".join(filter(None, found.groups())) for found in map(_LOST_OSD.match, by_rank) if found]
+    storages = setup_of(view).storages(at).or_else({}).values()
     pool, quota = _exceeded_quota(by_rank)
     daemons = (name for text in by_rank if ranks[text] == worst for name in _names_in(text))
     return {
@@ -404,7 +405,7 @@ def _describe_complaints(view: TimelineIndex, kinds: Mapping[str, str]) -> dict[
         **_read_counts("; ".join(kinds)),
         "lost": ", ".join(lost_osds),
         "flags": next((found[1] for found in map(_FLAGS.search, kinds) if found), ""),
-        "ids": " ".join(storage.id for storage in configuration_of_view(view).storages_of_type("rbd", "cephfs")),
+        "ids": " ".join(storage.id for storage in storages if storage.type in ("rbd", "cephfs")),
     }
 
 
@@ -495,7 +496,7 @@ def _from_slow_osds(view: TimelineIndex, node: str) -> list[Interval]:
     """
     episodes = NodeEpisodes(view, node, _SLOW_OSD_QUIET_US, is_polled=True)
     for at, event in events_of_kinds(view, node, "storage.ceph_osd_slow"):
-        details = _describe_complaints(view, {f"osd.{event.fields['osd']} has slow ops": "slow"})
+        details = _describe_complaints(view, {f"osd.{event.fields['osd']} has slow ops": "slow"}, at)
         # Other OSDs may join later, so the period is not attributed to the first one.
         episodes.add(at, event, f"ceph:health@{node}", "unhealthy", details | {"who": ""})
     periods = episodes.close()
@@ -561,7 +562,9 @@ def _from_status(view: TimelineIndex, node: str) -> Interval | None:
     """
     dumps = _latest_statuses(view, node)
     rows = [(dump, row) for dump in dumps for row in dump.rows]
-    fields = _describe_complaints(view, {row["what"]: _kind_of_row(dump, row) for dump, row in rows})
+    fields = _describe_complaints(
+        view, {row["what"]: _kind_of_row(dump, row) for dump, row in rows}, dumps[-1].at if dumps else None
+    )
     if not fields:
         return None
     cited = [(dump, row) for dump, row in rows if row["what"] in fields["detail"]]

@@ -23,8 +23,7 @@ from pveforensics.index.meanings import meaning_of
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval, Snapshot, join_names
-from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.setup.dependencies.build import dependencies_of_view
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 KINDS = (
@@ -307,7 +306,7 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
             "phase": "starting" if is_starting(view, node, at) else "",
         }
         fields = episodes.add(at, event, f"disk:{dev}@{node}", "failing", initial).fields
-        if _has_time_near(_outages_that_can_affect(view, node, dev), at, before_us=NEAR_US, after_us=NEAR_US):
+        if _has_time_near(_outages_that_can_affect(view, node, dev, at), at, before_us=NEAR_US, after_us=NEAR_US):
             fields["remote"] = "yes"
         if _is_own_fault(event, explaining_outages):
             with_own_fault.append(fields)
@@ -324,9 +323,9 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
     return episodes.close()
 
 
-def _outages_that_can_affect(view: TimelineIndex, node: str, dev: str) -> SortedTimes:
+def _outages_that_can_affect(view: TimelineIndex, node: str, dev: str, at: Instant | None) -> SortedTimes:
     """Return the outages that may explain the errors of a disk. Neither NFS nor Ceph provides a local one."""
-    is_local = dependencies_of_view(view).state_of(Resource(ResourceKind.DISK, dev, node)).is_complete
+    is_local = setup_of(view).is_local_disk(node, dev, at).value
     return _outage_times(view, node, SAN_OUTAGES if is_local else REMOTE)
 
 

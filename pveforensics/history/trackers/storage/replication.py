@@ -8,9 +8,10 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.nodes import is_off_on_purpose
 from pveforensics.history.trackers.episodes import Episode, NodeEpisodes, boot_end_after, events_of_kinds
-from pveforensics.history.trackers.guest.guest_requests import requests_between
+from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.index.by_node import for_every_node
 from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.meanings import replication_cause
@@ -104,10 +105,11 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], **reason}
         key = (f"job:{jobid}@{node}", "failed")
         earlier = episodes.going_on.get(key)
+        moves = moves_of(view, name_guest(view, fields["guest"]))  # A job moves with its guest.
         if earlier and (success := _success_between(successes_of(jobid), earlier.last, at)):
             earlier.fields.update(recovered="yes", failed_again="yes", succeeded_at=success.utc_words())
             episodes.end(key, earlier.last, ClosedBy.SUCCEEDED)
-        elif earlier and _has_migrated(view, earlier, at):
+        elif earlier and earlier.last and at and moves.between(MoveKind.MIGRATION, earlier.last.us, at.us):
             earlier.fields["failed_again"] = "yes"
             episodes.end(key, earlier.last, ClosedBy.LAST_MESSAGE)
         elif earlier and _is_another_fault(earlier, at, reason["cause"]):
@@ -153,15 +155,6 @@ def _is_another_fault(earlier: Episode, at: Instant | None, cause: str) -> bool:
     """Return whether a later run fails for a lasting reason that the earlier failures of the job did not have."""
     is_later_run = at is not None and earlier.last is not None and at.us - earlier.last.us > _SAME_ERROR_US
     return is_later_run and cause in _LASTING_CAUSES and cause != earlier.fields["cause"]
-
-
-def _has_migrated(view: TimelineIndex, earlier: Episode, at: Instant | None) -> bool:
-    """Return whether the guest of a job has been migrated since the job last failed, which moves the job as well."""
-    if at is None or earlier.last is None:
-        return False
-    sids = (f"{kind}:{earlier.fields['guest']}" for kind in ("vm", "ct"))
-    tasks = (task for sid in sids for task in requests_between(view, sid, earlier.last.us, at.us))
-    return any(task.type in ("qmigrate", "vzmigrate") and task.has_succeeded for task in tasks)
 
 
 def _is_more_informative(cause: str, known: str) -> bool:

@@ -4,50 +4,19 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from pveforensics.history.replicas.finished_migrations import last_arrivals
-from pveforensics.history.trackers.guest.guest_changes import GuestChangeKind, changes_by_guest
+from pveforensics.history.guests.data_ages import RecoveredGuest
+from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.trackers.storage.replication import FAILED, QUIET_US, REFUSED
-from pveforensics.index.by_node import remembered
 from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.successful_runs import runs_copied_to
-from pveforensics.setup.parts import Disk, NodeDatasets, ReplicationJob, copied_runs
+from pveforensics.setup.parts import Disk, NodeDatasets, copied_runs
 from pveforensics.timebase import SECOND, Instant
 
 _DISKS_WITH_DATA = ("disk", "rootfs", "mount")
 _FIRST_RUN_S = 300
 """A job normally runs about a minute after its target has returned."""
-
-
-class RecoveredGuest(NamedTuple):
-    """A guest that HA moved from the node `before`, which failed at `lost`, to the node `after`.
-
-    It runs on the replica from the `last` run of `job`, or on a disk that is `left_over` without a job. `disks` holds
-    the age of each disk's data in seconds. The guest had left `before` by `left_by`, and that node was up again at
-    `returned`. If nobody saw it fail, `lost` is only its last record, and it may have run for `unseen_s` more seconds.
-    """
-
-    sid: str
-    job: ReplicationJob
-    before: str
-    after: str
-    lost: Instant | None
-    last: Instant | None
-    disks: dict[str, float]
-    left_over: bool = False
-    left_by: Instant | None = None
-    returned: Instant | None = None
-    unseen_s: float = 0.0
-
-    @property
-    def age(self) -> float | None:
-        """The greatest possible age of the data in seconds: of the oldest disk, or else since the last known run."""
-        if self.disks:
-            return max(self.disks.values()) + self.unseen_s
-        if self.lost is None or self.last is None:
-            return None
-        return self.lost.seconds_since(self.last) + self.unseen_s
 
 
 class SavedVolumes(NamedTuple):
@@ -72,7 +41,9 @@ def was_replicated_back(view: TimelineIndex, configuration: Configuration, found
         return True
     since = found.lost or found.left_by
     has_run = any(run.us > since.us for run in _runs_from_new_node(view, configuration, found))
-    return has_run or _was_migrated_back(view, found, found.left_by)
+    # A migration to the old node runs the job.
+    migrations = moves_of(view, found.sid).between(MoveKind.MIGRATION, found.left_by.us + 1)
+    return has_run or any(move.target == found.before for move in migrations)
 
 
 def _runs_from_new_node(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> Iterator[Instant]:
@@ -87,19 +58,16 @@ def _runs_from_new_node(view: TimelineIndex, configuration: Configuration, found
             yield run
 
 
-def _was_migrated_back(view: TimelineIndex, found: RecoveredGuest, since: Instant) -> bool:
-    """Return whether the guest was migrated to the old node, according to HA or both nodes. That runs the job."""
-    if last_arrivals(view, found.sid).get(found.before, since).us > since.us:
-        return True
-    last_us = _last_changes_us(view, found.sid)
-    steps = ((GuestChangeKind.MOVED, found.after), (GuestChangeKind.STARTED, found.before))
-    return all(last_us.get(step, since.us) > since.us for step in steps)
+def has_no_job_left(configuration: Configuration, found: RecoveredGuest) -> bool:
+    """Return whether all replication jobs of the guest have been deleted since its recovery."""
+    return configuration.jobs is not None and not configuration.jobs_of(found.job.vmid)
 
 
-@remembered
-def _last_changes_us(view: TimelineIndex, sid: str) -> dict[tuple[GuestChangeKind, str], int]:
-    """Return when each kind of change last happened to a guest on each node."""
-    return {(change.what, change.node): change.at.us for change in changes_by_guest(view).get(sid, ())}
+def _has_lost_volumes(configuration: Configuration, found: RecoveredGuest) -> bool:
+    """Return whether the old node lists no volume of the guest. Deleting a job deletes the volumes on its target."""
+    listing = configuration.listing(found.before)
+    is_listed = listing.datasets_of_job(found.job.id) or any(f"-{found.job.vmid}-" in name for name in listing.datasets)
+    return bool(listing.datasets) and not is_listed
 
 
 def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> bool:
@@ -110,6 +78,8 @@ def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found
     run would show, so it is enough that another log continues for a few minutes.
     """
     job = found.job
+    if has_no_job_left(configuration, found) and _has_lost_volumes(configuration, found):
+        return True
     if found.returned is None or job.disabled or configuration.sync(job.vmid, found.after, found.before).last_known:
         return False
     if runs_copied_to(configuration, found.before, job.id):

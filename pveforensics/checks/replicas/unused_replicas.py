@@ -2,7 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.replicas.data_on_old_node import RecoveredGuest, was_replicated_back
+from pveforensics.checks.replicas.data_on_old_node import was_replicated_back
+from pveforensics.history.guests.data_ages import recovered_by
+from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind, changes_by_guest
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
@@ -24,14 +26,15 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         recovery = _failed_recovery(changes_by_guest(view).get(sid, ()))
         if recovery is None or recovery.was == node:
             continue
-        home = recovery.was
-        jobs = (job for job in configuration.jobs_of(guest.vmid) if job.target in (home, node))
-        job = next(jobs, None)
-        if job is None:
+        moves = moves_of(view, sid).between(MoveKind.HA_RECOVERY, recovery.at.us, recovery.at.us)
+        replica = next((move.replica.value for move in moves if move.replica), None)
+        # Only a job that exists now can overwrite the old node, even if it is newer than the recovery.
+        job = next((job for job in configuration.jobs_of(guest.vmid) if job.target in (recovery.was, node)), None)
+        if replica is None or job is None:
             continue
-        recovered = RecoveredGuest(sid, job, home, node, lost=None, last=None, disks={}, left_by=recovery.at)
+        recovered = recovered_by(moves[0], replica)._replace(job=job, after=node)
         if not was_replicated_back(view, configuration, recovered):
-            fields = {"guest": sid, "node_before": home, "node_after": node, "jobid": job.id}
+            fields = {"guest": sid, "node_before": recovery.was, "node_after": node, "jobid": job.id}
             lines = distinct_lines(*recovery.evidence, job.evidence)
             yield Interval(f"guest:{sid}@{node}", "on_unused_replica", recovery.at, None, fields, lines)
 

@@ -1,0 +1,115 @@
+"""How old the data was with which a guest restarted after a recovery onto a replica or a leftover disk."""
+
+import math
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from pveforensics.history.guests.lost_nodes import seconds_unseen, when_node_returned, when_node_was_lost
+from pveforensics.history.guests.moves import Move, MoveKind, moves_of
+from pveforensics.history.trackers.guest.guest_listings import listed_names
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Evidence, Interval
+from pveforensics.setup.basis import Basis
+from pveforensics.setup.dated import setup_of
+from pveforensics.setup.parts import Replica, ReplicationJob
+from pveforensics.timebase import Instant
+
+
+class RecoveredGuest(NamedTuple):
+    """A guest that HA moved from the node `before`, which failed at `lost`, to the node `after`.
+
+    It runs on the replica from the `last` run of `job`, or on a disk that is `left_over` without a job. `disks` holds
+    the age of each disk's data in seconds. The guest had left `before` by `left_by`, and that node was up again at
+    `returned`. If nobody saw it fail, `lost` is only its last record, and it may have run for `unseen_s` more seconds.
+    """
+
+    sid: str
+    job: ReplicationJob
+    before: str
+    after: str
+    lost: Instant | None
+    last: Instant | None
+    disks: dict[str, float]
+    left_over: bool = False
+    left_by: Instant | None = None
+    returned: Instant | None = None
+    unseen_s: float = 0.0
+    basis: Basis = Basis.SHOWN
+    evidence: tuple[Evidence, ...] = ()
+
+    @property
+    def age(self) -> float | None:
+        """The greatest possible age of the data in seconds: of the oldest disk, or else since the last known run."""
+        if self.disks:
+            return max(self.disks.values()) + self.unseen_s
+        if self.lost is None or self.last is None:
+            return None
+        return self.lost.seconds_since(self.last) + self.unseen_s
+
+
+def find_data_ages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the index of each guest outage with the `name` of its guest, and `data_age_s` if it lost data."""
+    for index, down in enumerate(intervals):
+        if sid := _guest_of_downtime(down):
+            yield index, {"name": name_of_guest(view, sid)}
+            recovered = find_recovery(view, down)
+            if recovered is not None and recovered.age is not None:
+                yield index, {"data_age_s": str(math.ceil(recovered.age))}
+
+
+def name_of_guest(view: TimelineIndex, sid: str) -> str:
+    """Return the name of a guest from its configuration, or else from a guest list."""
+    return setup_of(view).name_of(sid) or listed_names(view).get(sid, "")
+
+
+def _guest_of_downtime(interval: Interval) -> str:
+    is_downtime = interval.state == "down" and interval.subject.startswith("guest:")
+    return interval.subject.removeprefix("guest:").partition("@")[0] if is_downtime else ""
+
+
+def find_recovery(view: TimelineIndex, down: Interval) -> RecoveredGuest | None:
+    """Return the older local data on which a guest was restarted, or None for any other interval."""
+    sid = _guest_of_downtime(down)
+    move = moves_of(view, sid).during(down) if sid else None
+    if move is None or move.replica is None or move.replica.value is None:
+        return None
+    replica = move.replica.value
+    has_job = bool(replica.job.id or replica.last_sync) and not replica.is_left_over
+    # Without a job, only a start that succeeded shows that the new node had any disks.
+    if not has_job and (move.kind is not MoveKind.HA_RECOVERY or down.fields["end_basis"] != "start_logged"):
+        return None
+    found = recovered_by(move, replica)._replace(
+        left_by=down.end, basis=move.replica.basis, evidence=move.replica.evidence
+    )
+    return _with_times(view, found, replica, down)
+
+
+def recovered_by(move: Move, replica: Replica) -> RecoveredGuest:
+    """Return the guest of a move onto a replica, without the times of its old node."""
+    return RecoveredGuest(
+        move.guest, replica.job, move.source, move.target, None, replica.last_sync, {}, replica.is_left_over, move.at
+    )
+
+
+def _with_times(view: TimelineIndex, found: RecoveredGuest, replica: Replica, down: Interval) -> RecoveredGuest:
+    if down.start is None:
+        return found
+    lost = when_node_was_lost(view, found.before, down.start)
+    returned = when_node_returned(view, found.before, lost)
+    # A guest that was merely seen on its new node had left the old one before that returned.
+    is_seen_late = down.fields["end_basis"] == "seen_running" and returned and down.end and returned < down.end
+    return found._replace(
+        lost=lost,
+        disks={key: lost.seconds_since(synced) for key, synced in replica.syncs_by_disk.items()},
+        returned=returned,
+        left_by=returned if is_seen_late else down.end,
+        unseen_s=max(seconds_unseen(view, found.before, lost, down.end), _seconds_while_cut_off(down, lost)),
+    )
+
+
+def _seconds_while_cut_off(down: Interval, lost: Instant) -> float:
+    """Return how long a guest may have written on a node that only its peers lost, until the watchdog reset it."""
+    lag_s = int(down.fields.get("lag_s", "0"))
+    if down.start is None or not lag_s:
+        return 0.0
+    return min(filter(None, (down.start.plus(lag_s), down.end))).seconds_since(lost)

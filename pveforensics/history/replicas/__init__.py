@@ -1,1 +1,0 @@
-"""What a recovery onto a replica meant for the data of a guest."""
