@@ -391,6 +391,8 @@ class History(Struct, frozen=True):
     """What needs what. It is neither masked nor stored, so it knows nothing in a restored or redacted case."""
     guest_labels: Mapping[str, GuestLabels] = {}
     guest_backups: tuple[GuestBackup, ...] = ()
+    settings_since: Mapping[str, Instant] = {}
+    """When the collected corosync.conf and datacenter.cfg took effect, by file name."""
 
     @property
     def backup_servers(self) -> frozenset[str]:

@@ -29,13 +29,11 @@ from pveforensics.checks.storage_servers import find_lost_servers
 from pveforensics.history.actions.assemble import find_actions
 from pveforensics.history.actions.logins import find_logins
 from pveforensics.history.actions.notifications import find_notifications
-from pveforensics.history.backups import aborted_runs
 from pveforensics.history.backups.good_backups import find_good_backups
 from pveforensics.history.backups.repeats import find_repeated_backups
 from pveforensics.history.changes.assemble import find_changes, newest_changes
-from pveforensics.history.guests import bridge_uplinks, exclusions, refused_moves
+from pveforensics.history.effects import with_effects
 from pveforensics.history.guests.starts import find_guest_starts_us
-from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
 from pveforensics.history.trackers.guest.guest_changes import container_numbers
 from pveforensics.history.trackers.guest.guest_listings import listed_names
 from pveforensics.history.trackers.guest.tasks import names_in_backup_logs
@@ -53,6 +51,7 @@ from pveforensics.outlook.risks import cluster, guests, storage_growth
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.guest_labels import find_guest_labels
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import Instant
 
 ABOUT = {
@@ -78,18 +77,13 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     recovered_guests.track,
     unused_replicas.track,
     failback.track,
-    refused_moves.track,
-    refused_moves.track_maintenance,
     full_backup_storages.track,
-    aborted_runs.track,
     missed_runs.track,
     bridge_ports.track,
-    bridge_uplinks.track,
     cut_off_guests.track,
     disconnected_guests.track,
     ended_pauses.track,
     backup_freezes.track,
-    exclusions.track,
     listed_ha_guests.track,
     node_tasks.locked_guests,
     node_tasks.incomplete_snapshots,
@@ -133,14 +127,10 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     new_intervals = [*_placement_intervals(guest_placements)]
     for tracker in CONFIGURATION_TRACKERS:
         new_intervals += attempt(notes, (), tracker, view, configuration, history.intervals)
-    intervals = list(history.intervals)
+    intervals = with_effects(view, history.intervals, notes)
     for find in (
-        recovered_guests.find_data_ages,
-        find_uses,
         find_lost_servers,
         cut_off_guests.find_guests_behind_nics,
-        find_ceph_users,
-        aborted_runs.find_guests_of_failed_jobs,
         backup_freezes.find_unsafe_retries,
         replication_runs.find_refused_keys,
         replication_runs.find_recovered_jobs,
@@ -178,6 +168,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         backups=backups,
         guest_backups=guest_backups,
         scope=attempt(notes, history.scope, find_scope, view, configuration),
+        settings_since=setup_of(view).settings_since(),
         limits=limits,
     )
 

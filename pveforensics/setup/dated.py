@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
+from pveforensics.index.copies_of_etc_pve import written_files
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Cluster, Member
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -14,6 +15,7 @@ from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.disks import disk_resource
 from pveforensics.setup.dependencies.network_users import is_spare_interface, networks_above
 from pveforensics.setup.earlier.guests import (
+    creation_of,
     disks_at,
     guest_at,
     guests_by_address,
@@ -21,13 +23,15 @@ from pveforensics.setup.earlier.guests import (
     option_at,
     possible_users,
 )
-from pveforensics.setup.earlier.ha import constraints_at, resource_at
+from pveforensics.setup.earlier.ha import constraints_at, later_addition, resource_at
 from pveforensics.setup.earlier.replication import ReplicaSearch, has_synced_since, jobs_at
 from pveforensics.setup.earlier.requirements import network_written_at, requirements_at
 from pveforensics.setup.earlier.storages import storages_at
-from pveforensics.setup.earlier.votes import earlier_members, votes_at
+from pveforensics.setup.earlier.votes import collected_since, earlier_members, votes_at
 from pveforensics.setup.parts import Disk, Guest, HaConstraints, HaResource, Replica, ReplicationJob, Storage
-from pveforensics.setup.versions.write_times import written_at
+from pveforensics.setup.versions.earlier_values import differences_at
+from pveforensics.setup.versions.settings import file_of_guest
+from pveforensics.setup.versions.write_times import write_times, written_at
 from pveforensics.timebase import Instant
 
 
@@ -53,7 +57,7 @@ class Setup:
     @property
     def last_nodes(self) -> dict[str, str]:
         """The node that has each guest in the end, from which its moves are traced back. It is empty after a removal."""
-        return {sid: guest.node for sid, guest in known_guests(self._view).items()}
+        return {sid: "" if guest.node == "unknown" else guest.node for sid, guest in known_guests(self._view).items()}
 
     def id_of(self, vmid: str) -> str:
         """Return the ID of the configured VM or container with this number, or an empty string."""
@@ -72,9 +76,18 @@ class Setup:
         """Return the configuration of a guest. Its `node` is the last one, which `history.guests.moves` traces back."""
         return guest_at(self._view, guest, at)
 
+    def created(self, guest: str) -> Instant | None:
+        """Return when the guest that has an ID now was created, if that is known."""
+        known = known_guests(self._view).get(guest)
+        return creation_of(self._view, known) if known else None
+
     def option(self, guest: str, key: str, at: Instant | None) -> Dated[str]:
         """Return an option of a guest, which is empty if it was not set."""
         return option_at(self._view, guest, key, at)
+
+    def was_edited_since(self, guest: str, key: str, at: Instant) -> bool:
+        """Return whether a request or an earlier copy shows that an option of a guest was changed after a time."""
+        return (f"guest:{guest}", key) in differences_at(self._view, file_of_guest(guest), at)
 
     def disks(self, guest: str, at: Instant | None) -> Dated[tuple[Disk, ...]]:
         """Return the disks that held the data of a guest."""
@@ -112,6 +125,10 @@ class Setup:
         """Return the HA resource of a guest."""
         return resource_at(self._view, guest, at)
 
+    def was_added_to_ha_after(self, guest: str, at: Instant | None) -> bool:
+        """Return whether the logs show that HA took on a guest only after a time."""
+        return later_addition(self._view, guest, at) is not None
+
     def ha_constraints(self, guest: str, at: Instant | None) -> Dated[HaConstraints]:
         """Return the HA group or rules of a guest."""
         return constraints_at(self._view, guest, at)
@@ -134,6 +151,13 @@ class Setup:
     def votes(self, at: Instant | None) -> Dated[Cluster]:
         """Return the members, votes and quorum options. They are never assumed across an edit of corosync.conf."""
         return votes_at(self._view, at)
+
+    def settings_since(self) -> dict[str, Instant]:
+        """Return when each file with settings of the whole cluster took effect. Only an admin writes these files."""
+        copied = (at for path, at in write_times(self._view).items() if path.endswith("/datacenter.cfg"))
+        stored = (at for at, _, row in written_files(self._view) if row["path"] == "datacenter.cfg")
+        times = {"corosync.conf": collected_since(self._view), "datacenter.cfg": max((*copied, *stored), default=None)}
+        return {name: at for name, at in times.items() if at}
 
     def members(self, at: Instant | None) -> tuple[Member, ...]:
         """Return the members of the cluster, which the logs show even if their votes are unknown."""

@@ -6,7 +6,7 @@ import pytest
 from edited_cluster import FAULT, PEERS, EditedCluster
 from msgspec.structs import replace
 
-from pveforensics.incidents.linking.links import without_unrelated_settings
+from pveforensics.incidents.linking.links import without_disproved
 
 
 def analyze_split(*, heavy_node, edited):
@@ -45,5 +45,5 @@ def test_unequal_votes_are_a_cause_only_if_they_were_set_and_their_node_left(hea
     (risk,) = (finding for finding in case.findings if finding.rule == "one-node-decides")
     (loss,) = (finding for finding in case.findings if finding.rule == "lost-quorum")
     link = next(link for incident in case.incidents for link in incident.links if link.effect == loss.id)
-    kept = without_unrelated_settings([replace(link, cause=risk.id)], case.findings, case.history)
+    kept = without_disproved([replace(link, cause=risk.id)], case.findings, case.history)
     assert bool(kept) is is_cause

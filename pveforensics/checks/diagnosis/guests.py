@@ -1,6 +1,6 @@
 """Reports the guests that should run and do not, and the unmet requirements of all guests."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -17,20 +17,19 @@ from pveforensics.checks.diagnosis.rejected_settings import find_rejected_settin
 from pveforensics.checks.diagnosis.states import has_own_finding, state_of_obstacle
 from pveforensics.checks.diagnosis.symptoms import GuestSymptom, SymptomFinder, SymptomKind
 from pveforensics.checks.diagnosis.task_errors import TaskError
-from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.trackers.guest.guest_explanations import end_of_logs_us
 from pveforensics.history.trackers.guest.guest_requests import requests_between
 from pveforensics.history.trackers.guest.paused_guests import paused_guests
-from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.model.dependencies import RequirementPurpose, ResourceKind
 from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.network_users import is_inactive_uplink
 from pveforensics.setup.parts import Guest
-from pveforensics.timebase import FOREVER_US, HOUR, SECOND
+from pveforensics.timebase import FOREVER_US, HOUR
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
@@ -61,14 +60,7 @@ def _own_fault(view: TimelineIndex, configuration: Configuration, symptom: Guest
     faults = (*find_unusable_disks(view, guest, error), *find_rejected_settings(guest, error))
     if not faults or task.end is None:
         return next(iter(faults), None)
-    edited_us = _last_edits_us(view).get((guest.sid, faults[0].unmet.key), 0)
-    return faults[0] if edited_us <= task.end.us + SECOND else None
-
-
-@remembered
-def _last_edits_us(view: TimelineIndex) -> Mapping[tuple[str, str], int]:
-    """Return the time of the last logged edit of each option, by guest and key."""
-    return dict(sorted(((edit.guest, edit.key), edit.at.us) for edit in find_edits(view) if edit.at and edit.actor))
+    return None if setup_of(view).was_edited_since(guest.sid, faults[0].unmet.key, task.end.plus(1)) else faults[0]
 
 
 def _without_symptom(view: TimelineIndex, finder: SymptomFinder, guest: Guest) -> Iterator[Interval]:

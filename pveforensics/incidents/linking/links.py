@@ -46,7 +46,6 @@ MOST_DOUBT_S = 60.0
 
 HA_CLASSES = ("ha_failure", "ha_replication_mismatch")
 _REJOIN_S = 180.0  # HA has recovered the guests of a lost node, or the node has rejoined, this long after its boot.
-_CLUSTER_SETTINGS = ("file:/etc/pve/corosync.conf", "file:/etc/pve/datacenter.cfg")
 
 LOOKED_BACK = 64  # At most this many causes of one class, the latest ones, are considered for one effect.
 TASK_LOG_LINES = 20  # An undated failure explains a task's error only if it is logged at most this many lines earlier.
@@ -63,8 +62,7 @@ def find_links(
     """
     states = history.intervals
     links = _links(findings, [leads for leads in paths if not leads.only_related], periods, history.dependencies)
-    plausible = _without_disproved(links, findings, states)
-    plausible = without_unrelated_settings(plausible, findings, history)
+    plausible = without_disproved(links, findings, history)
     plausible += _links_from_full_datastores(findings, states)
     plausible += _links_from_blocked_storage(findings, paths, plausible)
     return plausible
@@ -90,19 +88,22 @@ class _Downtimes:
         return self._settled_by_loss[loss.id]
 
 
-def _without_disproved(links: Iterable[Link], findings: Sequence[Finding], intervals: Iterable[Interval]) -> list[Link]:
+def without_disproved(links: Iterable[Link], findings: Sequence[Finding], history: History) -> list[Link]:
     """Return the links except those that fit in time although the logs show that the cause had no such effect."""
     by_id = {finding.id: finding for finding in findings}
-    states = list(intervals)
+    states = history.intervals
     of_guests = (state for state in states if state.state == "down" and state.subject.startswith("guest:"))
     downtimes = _Downtimes(list(of_guests))
     ties = index_intervals(filter(_is_tie, states))
+    outvoted = index_intervals(state for state in states if _is_outvoted(state, len(history.cluster.members)))
 
     def is_disproved(cause: Finding, effect: Finding) -> bool:
         return (
             _spared_guests(cause, effect, downtimes)
             or _was_synced_since(cause, effect, downtimes)
             or (cause.rule == "even-number-of-votes" and not _overlapping(ties, effect, _REJOIN_S))
+            or (cause.rule == "one-node-decides" and not _overlapping(outvoted, effect, _REJOIN_S))
+            or _was_edited_since(cause, effect, history.settings_since)
         )
 
     return [link for link in links if not is_disproved(by_id[link.cause], by_id[link.effect])]
@@ -114,39 +115,18 @@ def _is_tie(state: Interval) -> bool:
     return state.state == "inquorate" and votes.isdecimal() and str(2 * int(votes)) == expected
 
 
-def without_unrelated_settings(links: Iterable[Link], findings: Sequence[Finding], history: History) -> list[Link]:
-    """Return the links except those from collected settings that are not known to have applied to the failure."""
-    by_id = {finding.id: finding for finding in findings}
-    node_count = len(history.cluster.members)
-    outvoted = index_intervals(state for state in history.intervals if _is_outvoted(state, node_count))
-    edits_us = _last_edits_us(history)
-
-    def has_applied(cause: Finding, effect: Finding) -> bool:
-        if cause.rule == "one-node-decides" and not _overlapping(outvoted, effect, _REJOIN_S):
-            return False
-        return not _was_edited_since(cause, effect, edits_us)
-
-    return [link for link in links if has_applied(by_id[link.cause], by_id[link.effect])]
-
-
 def _is_outvoted(state: Interval, node_count: int) -> bool:
     """Return whether most of the nodes were together and still lacked quorum. Only then do unequal votes matter."""
     return state.state == "inquorate" and 2 * len(state.fields.get("members", "").split()) > node_count
 
 
-def _last_edits_us(history: History) -> dict[str, int]:
-    """Return when each file with settings of the whole cluster was last changed, by file name."""
-    edits = (change for change in history.changes if change.subject in _CLUSTER_SETTINGS and change.is_time_exact)
-    return dict(sorted((edit.subject.rpartition("/")[2], edit.at.us) for edit in edits if edit.at))
-
-
-def _was_edited_since(risk: Finding, failure: Finding, edits_us: dict[str, int]) -> bool:
+def _was_edited_since(risk: Finding, failure: Finding, settings_since: Mapping[str, Instant]) -> bool:
     """Return whether a risk rests on a file that was changed after a failure, so that it may not have existed then."""
     ended = failure.end or (failure.start if failure.course is Course.EVENT else None)
     if risk.class_ != "misconfiguration" or risk.start is not None or ended is None:
         return False
     names = {line.path.rpartition("/")[2] for line in risk.evidence}
-    return any(edited_us > ended.us for name, edited_us in edits_us.items() if name in names)
+    return any(since.us > ended.us for name, since in settings_since.items() if name in names)
 
 
 def _was_synced_since(failure: Finding, failover: Finding, downtimes: _Downtimes) -> bool:
@@ -246,7 +226,7 @@ def related_pairs(
         related += (replace(leads, only_related=True, cause_rules=(UNRECOGNIZED_RULES,)) for leads in general)
     states = history.intervals
     links = _links(findings, related, periods, history.dependencies)
-    return [(link.cause, link.effect) for link in _without_disproved(links, findings, states)]
+    return [(link.cause, link.effect) for link in without_disproved(links, findings, history)]
 
 
 def _links(

@@ -82,7 +82,7 @@ def configuration_of_view(view: TimelineIndex) -> Configuration:
         together=guests_kept_together(valid_rules),
         ignored=ignored,
         mappings=_resource_mappings(view),
-        listings=_read_by_node(copies, "zfs_list", _merge_zfs_lists),
+        listings=_datasets_by_node(copies),
         volumes=_read_by_node(copies, "lvs", _logical_volumes),
         status=_read_by_node(copies, "pvesm_status", _storage_status),
         bridges=_bridges_by_node(view),
@@ -382,6 +382,17 @@ def _pci_devices(rows: Iterable[Row]) -> dict[str, str]:
     return {row["address"]: row["ids"] for _, row in rows}
 
 
+def _datasets_by_node(copies: CopiesOfEtcPve) -> dict[str, NodeDatasets]:
+    """Return the datasets of each node. Only the manifest shows a list of snapshots that has no rows."""
+    listings = _read_by_node(copies, "zfs_list", _merge_zfs_lists)
+    for manifest in copies.all("collect_manifest"):
+        collected = {row["what"] for row in manifest.rows if row["outcome"] == "ok"}
+        is_cut = any(dump.node == manifest.node and "is_cut" in dump.fields for dump in copies.all("zfs_list"))
+        if manifest.node in listings and "commands/zfs-snapshots.txt" in collected and not is_cut:
+            listings[manifest.node] = replace(listings[manifest.node], lists_snapshots=True)
+    return listings
+
+
 def _merge_zfs_lists(rows: Iterable[Row]) -> NodeDatasets:
     """Merge the rows of a node's `zfs list` outputs, which may have different columns.
 
@@ -412,4 +423,5 @@ def _merge_zfs_lists(rows: Iterable[Row]) -> NodeDatasets:
         {dataset: tuple(by_name.values()) for dataset, by_name in snapshots.items()},
         evidence,
         latest,
+        lists_snapshots=bool(snapshots),
     )

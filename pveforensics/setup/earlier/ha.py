@@ -2,6 +2,7 @@
 
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event
 from pveforensics.setup.basis import Basis, Dated, date_by_file
 from pveforensics.setup.collected.affinity import affinity_of
 from pveforensics.setup.collected.build import configuration_of_view, copies_of_view
@@ -21,12 +22,26 @@ def _written(view: TimelineIndex, *kinds: str) -> Instant | None:
     return max(filter(None, (written_at(view, file.evidence[0]) for file in files)), default=None)
 
 
+@remembered
+def _first_message(view: TimelineIndex, sid: str) -> Event | None:
+    messages = view.events_of_all_with(
+        "sid", sid, "ha_service_added", "ha_service_started", "crm_service_state_changed"
+    )
+    return next((event for _, event in sorted(messages, key=lambda message: message[0].us)), None)
+
+
+def later_addition(view: TimelineIndex, sid: str, at: Instant | None) -> Event | None:
+    """Return the line with which HA first took on a guest, if that was after a time."""
+    first = _first_message(view, sid)
+    if first is None or first.kind != "ha_service_added":
+        return None
+    return first if at and first.at and first.at > at else None
+
+
 def resource_at(view: TimelineIndex, sid: str, at: Instant | None) -> Dated[HaResource]:
-    """Return the HA resource of a guest. The manager logs when it takes on a new one."""
-    additions = view.events_of_all_with("sid", sid, "ha_service_added")
-    first = min(additions, key=lambda addition: addition[0].us, default=None)
-    if first and at and first[0].us > at.us:
-        return Dated(None, Basis.ASSUMED, first[1].evidence[:1], first[0])
+    """Return the HA resource of a guest."""
+    if addition := later_addition(view, sid, at):
+        return Dated(None, Basis.SHOWN, addition.evidence[:1], addition.at)
     if configuration_of_view(view).resources is None:
         return Dated(None, Basis.UNKNOWN)
     return date_by_file(sid, _written(view, "ha_resources"), at).with_value(_resources(view).get(sid))

@@ -15,13 +15,13 @@ from pveforensics.history.trackers.guest.guest_changes import (
     changes_by_guest,
     guest_changes,
 )
-from pveforensics.history.trackers.guest.guests import configured_guests
 from pveforensics.index.copies_of_etc_pve import copy_of_file
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedSpans
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
 DEAD_AFTER_S = 60.0
@@ -185,8 +185,7 @@ def _services_listed_to_run(view: TimelineIndex) -> dict[str, tuple[Evidence, ..
 
 def nodes_of_services(view: TimelineIndex) -> dict[str, str]:
     """Return the node of each guest according to the HA status, or else according to its configuration."""
-    configured = configured_guests(view)
-    homes = {name: view.resolve(node) for name, dump in configured.items() if (node := dump.fields.get("node"))}
+    homes = {name: view.resolve(node) for name, node in setup_of(view).last_nodes.items() if node}
     for dump in view.dumps("ha_status", "manager_status"):
         for row in dump.rows:
             if row.get("type") == "service" and row.get("node"):

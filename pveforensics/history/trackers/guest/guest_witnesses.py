@@ -4,13 +4,14 @@ from collections.abc import Container, Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.nodes import NodeDeath
-from pveforensics.history.trackers.guest.guest_changes import STOPS
+from pveforensics.history.trackers.guest.guest_changes import STOPS, GuestChange
 from pveforensics.history.trackers.guest.guest_listings import listed_as_stopped
 from pveforensics.history.trackers.guest.guest_reports import GuestReport, last_report
 from pveforensics.history.trackers.guest.guest_requests import requests_between
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import Interval, cite_sample
+from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, Instant
 
@@ -50,6 +51,22 @@ def find_idle_guests(view: TimelineIndex, deaths: Sequence[NodeDeath], tracked: 
         stopped = next((report for report in reports if report and not report.is_running), None)
         if stopped and not _has_task(view, listing.guest, STARTING_TASKS, stopped.at.us, FOREVER_US):
             yield Interval(subject, "idle", stopped.at, None, {"node": listing.node}, stopped.evidence)
+
+
+def find_later_guests(
+    view: TimelineIndex, changes: Sequence[GuestChange], deaths: Sequence[NodeDeath]
+) -> Iterator[Interval]:
+    """Yield `guest:<sid>` idle until the creation of each guest that did not exist yet when a node went down."""
+    setup = setup_of(view)
+    first_death_us = min((death.at.us for death in deaths), default=FOREVER_US)
+    first_signs = {change.guest: change.at for change in reversed(changes)}
+    for guest, node in setup.last_nodes.items() if deaths else ():
+        created = setup.created(guest)
+        # An earlier sign of life is that of another guest with the same ID.
+        if created and first_death_us < created.us <= first_signs.get(guest, created).us:
+            yield Interval(
+                f"guest:{guest}", "idle", None, created, {"node": node}, setup.guest(guest, created).evidence
+            )
 
 
 def _newest_report(view: TimelineIndex, guest: str, at: Instant) -> GuestReport | None:

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.guests.moves import find_stays, last_migrations
+from pveforensics.history.guests.start_at_boot import starts_at_boot
 from pveforensics.history.nodes import (
     LOCK_HOLDS_US,
     WATCHDOG_S,
@@ -50,16 +51,20 @@ from pveforensics.history.trackers.guest.guest_listings import (
     listed_processes,
 )
 from pveforensics.history.trackers.guest.guest_reports import GuestReport, last_report
-from pveforensics.history.trackers.guest.guest_witnesses import find_idle_guests, witness_of_run
+from pveforensics.history.trackers.guest.guest_witnesses import find_idle_guests, find_later_guests, witness_of_run
 from pveforensics.history.trackers.guest.recorded_starts import recorded_changes
 from pveforensics.history.trackers.guest.running_guests import listed_at_end, running_at_end
 from pveforensics.history.trackers.guest.sampled_guests import SampledGuest
 from pveforensics.history.trackers.guest.second_copies import remaining_starts, without_second_copies
 from pveforensics.history.trackers.guest.unstarted_guests import find_unstarted
+from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import BootManner, ClosedBy, Evidence, Interval, Snapshot, join_names
+from pveforensics.model import BootManner, ClosedBy, Evidence, Interval
+from pveforensics.setup.dated import setup_of
+from pveforensics.setup.parts import name_guests
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _START_FOLLOWS_US = 15 * MINUTE
@@ -259,18 +264,17 @@ class _TrackedGuest(Struct):
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return `guest:<vm|ct>:<id>` down, frozen, hosted, running and listed, and `node:<n>` bearing and fallen_in_turn."""
     deaths = find_node_deaths(view)
-    configured = configured_guests(view)
     ends = [death for death in deaths if death.sure]
     changes = with_implied_changes(view, (*guest_kills(view), *guest_changes(view), *guest_sightings(view)))
     changes = without_second_copies(view, changes)
-    guests, frozen = _follow_guests(view, changes, deaths, configured)
+    guests, frozen = _follow_guests(view, changes, deaths)
     if recorded := recorded_changes(view, changes, [down for guest in guests.values() for down in guest.found]):
         changes = sorted((*changes, *recorded), key=lambda change: change.at.us)
-        guests, frozen = _follow_guests(view, changes, deaths, configured)
+        guests, frozen = _follow_guests(view, changes, deaths)
     stays = list(find_stays(changes))
-    homes = _configured_nodes(view, configured)
+    homes = _configured_nodes(view)
     sampled = _sampled_guests(view, guests, homes, stays, deaths)
-    found, for_rules = _explained_downtimes(view, guests, configured, sampled)
+    found, for_rules = _explained_downtimes(view, guests, sampled)
     starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
     arrivals = last_migrations(changes) | remaining_starts(view, changes)
     starts += [start for name, start in arrivals.items() if not guests[name].found]
@@ -279,13 +283,14 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
         *found,
         *find_unstarted(view, changes, homes),
         *find_idle_guests(view, ends, {down.subject for down in found}),
+        *find_later_guests(view, changes, ends),
         *for_rules,
         *frozen,
         *stays,
         *running,
         *_running_by_samples(sampled, found, running),
         *listed_at_end(view, dated_listings(view), changes),
-        *_guests_stranded_on_nodes(guests, configured, ends, found),
+        *_guests_stranded_on_nodes(view, guests, ends, found),
         *_fallen_in_turn(view, found, ends),
     )
 
@@ -312,57 +317,64 @@ def _running_by_samples(
         yield from sampled[subject.removeprefix("guest:")].running_after(down)
 
 
-def _configured_nodes(view: TimelineIndex, configured: Mapping[str, Snapshot]) -> dict[str, str]:
+def _configured_nodes(view: TimelineIndex) -> dict[str, str]:
     """Return the node of each guest according to its configuration, or else to `.vmlist`."""
     homes: dict[str, str] = {}
     for dump in view.dumps("vmlist"):
         if not is_from_outdated_copy(view, dump):
             homes |= {f"{row['type']}:{row['vmid']}": row.get("node", "") for row in dump.rows if row["type"]}
-    return homes | {name: dump.fields.get("node", "") for name, dump in configured.items()}
+    return homes | {name: node for name, node in setup_of(view).last_nodes.items() if node}
 
 
 def _explained_downtimes(
     view: TimelineIndex,
     guests: Mapping[str, _TrackedGuest],
-    configured: Mapping[str, Snapshot],
     sampled: Mapping[str, SampledGuest],
 ) -> tuple[list[Interval], list[Interval]]:
     """Return the downtimes of all guests with their explanations, and the states that rules report."""
     found: list[Interval] = []
     for_rules: list[Interval] = []
     for name, guest in guests.items():
-        setup = GuestSetup(name, _starts_at_boot(configured.get(name)), has_ha=name in _ha_guests(view))
         downs = [_with_missing_logs(view, _planned_with_node(view, down)) for down in guest.found]
-        downs = [explain_downtime(view, down, setup) for down in downs]
+        downs = [explain_downtime(view, down, _setup_during(view, name, down)) for down in downs]
         downs = sampled[name].complete(downs)
         if not downs:
             continue
         node = downs[-1].fields["node_before"]
         is_shut_down = any(boot.manner == BootManner.CLEAN and not boot.next_start for boot in view.boots_of(node)[-1:])
         downs[-1] = explain_open_downtime(
-            view, downs[-1], setup, is_node_down=is_shut_down or node in guest.deaths.final
+            view,
+            downs[-1],
+            _setup_during(view, name, downs[-1]),
+            is_node_down=is_shut_down or node in guest.deaths.final,
         )
         found += downs
         for down in downs:
-            for_rules += states_for_rules(view, down, setup)
+            for_rules += states_for_rules(view, down, _setup_during(view, name, down))
     return found, for_rules
 
 
-def _starts_at_boot(configuration: Snapshot | None) -> bool | None:
-    """Return whether a guest is set to start with its node, or None without its configuration."""
-    if configuration is None:
-        return None
-    options = _current_options(configuration)
-    return options.get("onboot") == "1" and options.get("template", "0") == "0"
+def _setup_during(view: TimelineIndex, guest: str, down: Interval) -> GuestSetup:
+    """Return the setup at the start of a downtime. For an open one, it is that of the last chance to start the guest."""
+    node = down.fields["node_before"]
+    at = down.start or down.end
+    if down.end is None:
+        booted = next((boot.start for boot in view.boots_of(node)[-1:]), None)
+        at = booted if at and booted and booted > at else newest_time(view)
+    return GuestSetup(guest, starts_at_boot(view, guest, node, at), has_ha=_was_managed(view, guest, at))
+
+
+def _was_managed(view: TimelineIndex, guest: str, at: Instant | None) -> bool:
+    return guest in _ha_guests(view) and not setup_of(view).was_added_to_ha_after(guest, at)
 
 
 def _follow_guests(
-    view: TimelineIndex, changes: Sequence[GuestChange], deaths: Sequence[NodeDeath], configured: Mapping[str, Snapshot]
+    view: TimelineIndex, changes: Sequence[GuestChange], deaths: Sequence[NodeDeath]
 ) -> tuple[dict[str, _TrackedGuest], list[Interval]]:
     """Return each guest with its downtimes after all changes, and the freezes that HA never lifted."""
     indexed = _NodeDeaths(deaths)
     missed = _NodeDeaths(nodes_missed_by_crm(view))
-    homes = _configured_nodes(view, configured)
+    homes = _configured_nodes(view)
     listings = listed_processes(view)
     names = (*(change.guest for change in changes), *homes)
     guests = {name: _TrackedGuest(name, indexed, missed) for name in names}
@@ -371,8 +383,8 @@ def _follow_guests(
     for name, guest in guests.items():
         guest.starts_unseen()
         if name in homes:
-            _apply_configured_node(view, guest, homes[name], configured.get(name))
-        frozen += _apply_lasting_freeze(view, guest, configured.get(name))
+            _apply_configured_node(view, guest, homes[name])
+        frozen += _apply_lasting_freeze(view, guest, homes.get(name, ""))
         if name in listings and guest.down:
             _apply_listing(guest, listings[name])
         guest.end_is_unknown()
@@ -417,7 +429,7 @@ def _apply_witness(view: TimelineIndex, guest: _TrackedGuest, configured_on: str
     if death.back is None or guest.home not in ("", death.node):
         return
     # HA moves a guest without a task, so its configuration does not show where it was.
-    home = guest.home or ("" if guest.name in _ha_guests(view) else configured_on)
+    home = guest.home or ("" if _was_managed(view, guest.name, death.at) else configured_on)
     if witness := witness_of_run(view, guest.name, home, death):
         guest.goes_down_with_node(death)
         guest.is_presumed = not view.covered(death.node, witness.at, death.at)
@@ -537,7 +549,7 @@ def _last_freeze(view: TimelineIndex, guest: _TrackedGuest) -> GuestChange | Non
     return freeze_shown_by_status(view, guest.name, guest.since)
 
 
-def _apply_lasting_freeze(view: TimelineIndex, guest: _TrackedGuest, configuration: Snapshot | None) -> list[Interval]:
+def _apply_lasting_freeze(view: TimelineIndex, guest: _TrackedGuest, configured_on: str) -> list[Interval]:
     """Return `guest:<sid>@<n>` frozen if HA never unfroze a guest.
 
     If the node's log shows a reboot, the guest is down and its downtime is unplanned. If only the master's log shows
@@ -546,7 +558,7 @@ def _apply_lasting_freeze(view: TimelineIndex, guest: _TrackedGuest, configurati
     freeze = _last_freeze(view, guest)
     if freeze is None:
         return []
-    node = guest.home or (configuration.fields.get("node", "") if configuration else "")
+    node = guest.home or configured_on
     if not node or guest.started_us > freeze.at.us:
         return []
     subject = f"guest:{guest.name}@{node}"
@@ -569,7 +581,9 @@ def _with_missing_logs(view: TimelineIndex, down: Interval) -> Interval:
     decisions = view.events_of_all("crm_service_state_changed", "crm_node_state_changed")
     if any(at.us > since.us for at, _ in decisions):
         return down
-    others = view.without_doubles(member.name for member in view.cluster.members) - {down.fields["node_before"]}
+    others = view.without_doubles(member.name for member in setup_of(view).members(since)) - {
+        down.fields["node_before"]
+    }
     unseen = sorted(node for node in others if view.last_sign(node) is None)
     return replace(down, fields={**down.fields, "unseen_on": " ".join(unseen)}) if unseen else down
 
@@ -584,57 +598,25 @@ def _ha_guests(view: TimelineIndex) -> frozenset[str]:
     return frozenset(event.fields.get("sid", "") for _, event in events).union(listed)
 
 
-def configured_guests(view: TimelineIndex) -> dict[str, Snapshot]:
-    """Return the guest configurations in the bundle, keyed by IDs such as `vm:100`. An up-to-date copy wins."""
-    configured = (dump for dump in view.dumps("guest_config") if dump.fields.get("vmid"))
-    dumps = sorted(configured, key=lambda dump: not is_from_outdated_copy(view, dump))
-    return {f"{dump.fields.get('type', 'vm')}:{dump.fields['vmid']}": dump for dump in dumps}
-
-
 def _guests_stranded_on_nodes(
-    guests: Mapping[str, _TrackedGuest],
-    configured: Mapping[str, Snapshot],
-    deaths: Sequence[NodeDeath],
-    downs: Sequence[Interval],
+    view: TimelineIndex, guests: Mapping[str, _TrackedGuest], deaths: Sequence[NodeDeath], downs: Sequence[Interval]
 ) -> Iterator[Interval]:
     """Yield `node:<n>` bearing, with the guests that are configured on a node that never came back.
 
     The logs do not show whether these guests were running, and nothing starts them on another node.
     """
+    setup = setup_of(view)
     final_deaths = {death.node: death for death in deaths if death.back is None}
     with_downtime = {down.subject.removeprefix("guest:") for down in downs}
-    unaccounted = {name: dump for name, dump in configured.items() if name not in with_downtime}
+    unaccounted = group_by_key((node, name) for name, node in setup.last_nodes.items() if name not in with_downtime)
     for node, death in final_deaths.items():
-        stranded = {name: dump for name, dump in unaccounted.items() if _is_stranded(guests[name], dump, node)}
-        labels = _guest_labels(stranded)
-        if labels:
-            lines = tuple(line for dump in stranded.values() for line in dump.evidence[:1])
-            yield Interval(f"node:{node}", "bearing", death.at, None, {"guests": join_names(labels, 9)}, lines[:4])
+        local = (setup.guest(name, death.at).value for name in unaccounted[node] if guests[name].home in ("", node))
+        if stranded := [guest for guest in local if guest and not guest.template]:
+            lines = distinct_lines(*(guest.evidence for guest in stranded))
+            yield Interval(f"node:{node}", "bearing", death.at, None, {"guests": name_guests(stranded, 9)}, lines[:4])
 
 
-def _is_stranded(guest: _TrackedGuest, configuration: Snapshot, node: str) -> bool:
-    """Return whether a guest is configured on a node and was not last seen elsewhere."""
-    return configuration.fields.get("node") == node and guest.home in ("", node)
-
-
-def _guest_labels(configurations: Mapping[str, Snapshot]) -> list[str]:
-    """Return a label such as `vm:100 (mail)` for each guest that is not a template."""
-    labels = []
-    for guest, configuration in configurations.items():
-        options = _current_options(configuration)
-        if options.get("template") != "1":
-            labels.append(f"{guest} ({options['name']})" if options.get("name") else guest)
-    return labels
-
-
-def _current_options(configuration: Snapshot) -> dict[str, str]:
-    """Return the options of a guest configuration, without its snapshots and pending changes."""
-    return {row["key"]: row["value"] for row in configuration.rows if not row["section"]}
-
-
-def _apply_configured_node(
-    view: TimelineIndex, guest: _TrackedGuest, node: str, configuration: Snapshot | None
-) -> None:
+def _apply_configured_node(view: TimelineIndex, guest: _TrackedGuest, node: str) -> None:
     """Complete a guest's history with the node that its configuration names, after all logs have been read.
 
     If HA fenced the guest and no log names its node, the configured node is filled in and dates the downtime. If the
@@ -647,18 +629,16 @@ def _apply_configured_node(
         return
     death = guest.deaths.final.get(node)
     if death is not None and not guest.has_run_since(death) and guest.home in ("", death.node):
-        _apply_last_report(guest, death, last_report(view, guest.name), configuration)
+        _apply_last_report(view, guest, death, last_report(view, guest.name))
 
 
-def _apply_last_report(
-    guest: _TrackedGuest, death: NodeDeath, report: GuestReport | None, configuration: Snapshot | None
-) -> None:
+def _apply_last_report(view: TimelineIndex, guest: _TrackedGuest, death: NodeDeath, report: GuestReport | None) -> None:
     """Begin a downtime at the end of a node if the guest was last reported running, or else is set to start at boot.
 
     The downtime is only presumed unless the last metrics of the node show the guest.
     """
     if report is None or report.at.seconds_since(death.at) > death.lag_s + WATCHDOG_S:
-        if _starts_at_boot(configuration):
+        if starts_at_boot(view, guest.name, death.node, death.at):
             guest.goes_down_with_node(death)
             guest.is_presumed = True
     elif report.is_running:

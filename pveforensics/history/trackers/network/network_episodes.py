@@ -31,9 +31,9 @@ from pveforensics.index.by_node import first_lines, group_neighbours, remembered
 from pveforensics.index.rings import ring_memberships
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Evidence, Interval, is_id_name, join_names
+from pveforensics.model import ClosedBy, Cluster, Evidence, Interval, is_id_name, join_names
 from pveforensics.model.wording import sort_names
-from pveforensics.setup.dependencies.network_users import networks_above
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.totem_timeouts import logged_membership_us
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
@@ -190,7 +190,7 @@ def _may_be_duplicate(view: TimelineIndex, trouble: Interval, shapes: set[tuple[
 def _known_losses(view: TimelineIndex, windows: Iterable[Interval]) -> KnownLosses:
     """Collect the context for attribution: the members, the nodes with a log, and losses of quorum or the QDevice."""
     listed = {name for node in view.nodes for ring in ring_memberships(view, node)[:200] for name in ring.members}
-    names = tuple(member.name for member in view.cluster.members) or tuple(sorted({*view.nodes, *listed}))
+    names = tuple(member.name for member in view.members) or tuple(sorted({*view.nodes, *listed}))
     lost = [
         (each.node, each.start) for each in windows if each.start is not None and each.fields.get("opened_by") == "lost"
     ]
@@ -247,6 +247,8 @@ def _belongs_to_node(sign: NetworkSign, node: str, culprit: Culprit) -> bool:
 
 def _culprit_of_burst(view: TimelineIndex, signs: list[NetworkSign], known_losses: KnownLosses) -> Culprit:
     """Return the nodes that the signs of one burst are attributed to."""
+    if members := setup_of(view).members(signs[0].at):
+        known_losses = replace(known_losses, names=tuple(member.name for member in members))
     return _last_peer_lost(view, signs, known_losses) or find_culprit(signs, known_losses)
 
 
@@ -392,7 +394,7 @@ def _describe_nic(view: TimelineIndex, episode: _NetworkEpisode) -> dict[str, st
     if first is None:
         return {"nic": "", "nic_fault": "", "bridge": ""}
     fault = "hang" if first.mark in HANGS else "link" if first.mark == LOST else "other"
-    bridges = networks_above(view, episode.node, first.card)
+    bridges = setup_of(view).networks_above(episode.node, first.card, first.at).value
     return {"nic": first.card, "nic_fault": fault, "bridge": bridges[0] if bridges else ""}
 
 
@@ -444,13 +446,17 @@ def _name_links(signs: list[NetworkSign]) -> dict[str, str]:
 def _has_several_links(view: TimelineIndex, signs: list[NetworkSign]) -> bool:
     """Return whether the configuration or the number of a link shows that corosync has a redundant link."""
     numbers = {sign.link.rpartition("/")[2] for sign in signs if sign.link}
-    return view.cluster.links > 1 or _logs_second_link(view) or bool(numbers - {"0", ALL_LINKS})
+    cluster = setup_of(view).votes(signs[0].at)
+    first_use = _first_use_of_second_link(view)
+    is_logged = first_use is not None and (cluster.rewritten is None or first_use < signs[0].at)
+    return cluster.or_else(Cluster()).links > 1 or is_logged or bool(numbers - {"0", ALL_LINKS})
 
 
 @remembered
-def _logs_second_link(view: TimelineIndex) -> bool:
-    """Return whether any node logged that a link other than link 0 came up."""
-    return any(event.fields.get("link", "0") != "0" for _, event in view.events_of_all("knet_link_up"))
+def _first_use_of_second_link(view: TimelineIndex) -> Instant | None:
+    """Return when any node first logged that a link other than link 0 came up."""
+    ups = view.events_of_all("knet_link_up")
+    return min((at for at, event in ups if event.fields.get("link", "0") != "0"), default=None)
 
 
 def _count_signs(signs: list[NetworkSign]) -> dict[str, str]:

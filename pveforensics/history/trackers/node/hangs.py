@@ -14,7 +14,7 @@ from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
-from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.service_table import ServiceRole, units_with
 from pveforensics.timebase import Instant
 
@@ -159,7 +159,7 @@ def _hung_storage(view: TimelineIndex, node: str) -> Interval | None:
     backing_up = guest_in_backup(view, node, collection.at) if is_backup_waiting and collection.at else ""
     fields = {
         "layer": layer,
-        "storage": _only_storage(view, node, layer),
+        "storage": _only_storage(view, node, layer, collection.at),
         "waiting": _names(waiting, is_backup_running=bool(backing_up)),
         "backing_up": backing_up,
         "command": _program(timeouts[0]) if timeouts else "",
@@ -199,14 +199,14 @@ def _is_pvestatd_silent(view: TimelineIndex, node: str, now: Instant | None) -> 
     return now is not None and last is not None and now.seconds_since(last) > _SILENT_S
 
 
-def _only_storage(view: TimelineIndex, node: str, layer: str) -> str:
+def _only_storage(view: TimelineIndex, node: str, layer: str, at: Instant | None) -> str:
     """Return the ID of the storage on the node's only mount of a kind, or the empty text."""
     rows = (row for dump in view.snapshots_of(node, "shared_mounts") for row in dump.rows)
     mounts = {row["mount"] for row in rows if _LAYER_OF_MOUNT[row["type"]] == layer}
     paths = [mount for mount in mounts if not _SYSTEM_MOUNT.match(mount)]
     if len(paths) != 1:
         return ""
-    storages = configuration_of_view(view).storages or {}
+    storages = setup_of(view).storages(at).or_else({})
     return next(
         (name for name, storage in storages.items() if storage.options.get("path", f"/mnt/pve/{name}") == paths[0]), ""
     )

@@ -1,0 +1,35 @@
+"""Completes the states that the trackers found with their effects, according to the setup of their time."""
+
+from collections.abc import Iterable, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.history.backups import aborted_runs
+from pveforensics.history.guests import bridge_uplinks, exclusions, refused_moves
+from pveforensics.history.guests.data_ages import find_data_ages
+from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.tracker_runs import attempt
+from pveforensics.model import Interval
+
+_TRACKERS = (
+    refused_moves.track,
+    refused_moves.track_maintenance,
+    aborted_runs.track,
+    bridge_uplinks.track,
+    exclusions.track,
+)
+_FIELD_FINDERS = (find_data_ages, find_uses, find_ceph_users, aborted_runs.find_guests_of_failed_jobs)
+"""Each yields the positions of intervals with further fields for them."""
+
+
+def with_effects(view: TimelineIndex, tracked: Sequence[Interval], notes: list[str]) -> list[Interval]:
+    """Return the tracked intervals in their order and with more fields, followed by those that they imply."""
+    intervals = list(tracked)
+    for find in _FIELD_FINDERS:
+        added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, tracked)
+        for position, fields in added:
+            intervals[position] = replace(intervals[position], fields={**intervals[position].fields, **fields})
+    for tracker in _TRACKERS:
+        intervals += attempt(notes, (), tracker, view, tracked)
+    return intervals
