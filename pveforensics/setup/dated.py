@@ -24,7 +24,7 @@ from pveforensics.setup.earlier.guests import (
     possible_users,
 )
 from pveforensics.setup.earlier.ha import constraints_at, later_addition, resource_at
-from pveforensics.setup.earlier.replication import ReplicaSearch, has_synced_since, jobs_at
+from pveforensics.setup.earlier.replication import ReplicaSearch, is_unsynced_since, jobs_at
 from pveforensics.setup.earlier.requirements import network_written_at, requirements_at
 from pveforensics.setup.earlier.storages import storages_at
 from pveforensics.setup.earlier.votes import collected_since, earlier_members, votes_at
@@ -117,9 +117,9 @@ class Setup:
         """Return the local disks that a guest found on the second node after the first was `lost`, if it had any."""
         return ReplicaSearch(self._view, guest, nodes, lost, at).find()
 
-    def has_synced_since(self, guest: str, at: Instant) -> bool:
-        """Return whether a guest is known to have been replicated after a time."""
-        return has_synced_since(self._view, guest.partition(":")[2], at)
+    def is_unsynced_since(self, guest: str, at: Instant) -> bool:
+        """Return whether a guest is shown not to have been replicated after a time."""
+        return is_unsynced_since(self._view, guest.partition(":")[2], at)
 
     def ha_resource(self, guest: str, at: Instant | None) -> Dated[HaResource]:
         """Return the HA resource of a guest."""

@@ -4,6 +4,7 @@ from pveforensics.history.nodes import WATCHDOG_S, ends_by_time, losses_by_span,
 from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import ClosedBy
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _RESET_S = 10  # The watchdog resets a node this long after its last update.
@@ -52,8 +53,11 @@ def _seconds_until_reset(view: TimelineIndex, node: str, last_line: Instant) -> 
 
 
 def when_node_returned(view: TimelineIndex, node: str, lost: Instant) -> Instant | None:
-    """Return when the HA manager first saw a failed node online again, or else when the node booted, or None."""
-    return _marked_online(view, node).first_from(lost.us + 1) or view.starts_of_boots(node).after(lost.us)
+    """Return when the HA manager saw a failed node online again, or else when it booted or rejoined its peers."""
+    returned = _marked_online(view, node).first_from(lost.us + 1) or view.starts_of_boots(node).after(lost.us)
+    losses = losses_by_span(view, node).touching(lost.us, lost.us + 2 * MINUTE)
+    rejoined = (loss.end for loss in losses if loss.fields.get("closed_by") == ClosedBy.JOINED)
+    return returned or max(filter(None, rejoined), default=None)
 
 
 @remembered

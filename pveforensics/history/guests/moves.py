@@ -18,7 +18,7 @@ from pveforensics.history.trackers.guest.guest_changes import (
     changes_by_guest,
 )
 from pveforensics.index.by_node import remembered
-from pveforensics.index.finished_tasks import finished_tasks
+from pveforensics.index.finished_tasks import FinishedTask, finished_tasks
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Evidence, Interval
@@ -245,7 +245,13 @@ class GuestMoves:
         by_time = TimeSequence(logged, lambda move: move.at)
         for task in finished_tasks(self._view, "qmigrate", "vzmigrate").get(self._guest.partition(":")[2], ()):
             if all(move.source != task.node for move in by_time.between(task.start.us, task.end.us + MINUTE)):
-                yield Move(self._guest, MoveKind.MIGRATION, task.node, "", task.end, task.evidence)
+                yield Move(self._guest, MoveKind.MIGRATION, task.node, self._target_of(task), task.end, task.evidence)
+
+    def _target_of(self, task: FinishedTask) -> str:
+        """Return the node that started the guest during a migration, or an empty string."""
+        changes = self._changes.between(task.start.us - MINUTE, task.end.us)
+        starts = (change.node for change in reversed(changes) if change.what is GuestChangeKind.STARTED)
+        return next((node for node in starts if node != task.node), "")
 
     def between(self, kind: MoveKind, first_us: int, last_us: int = FOREVER_US) -> list[Move]:
         """Return the logged moves of one kind in a period."""
@@ -284,10 +290,19 @@ class GuestMoves:
         return Move(self._guest, MoveKind.UNKNOWN, source, "", end, down.evidence)
 
     def _may_have_migrated(self, down: Interval, source: str, end: Instant) -> bool:
-        """Return whether the source was up during a downtime, and its log leaves room for a migration."""
+        """Return whether the logs leave room for a migration during a downtime."""
         start = down.start
-        if start is None or self._has_open_request(start, end):
+        if start is None:
             return True
+        step = self._last_migration_step(start, end)
+        if step is not None and step.to in ("move", *_MOVING_STATES):
+            return True
+        if step is not None and step.what is GuestChangeKind.MOVE_ABORTED and step.at > start:
+            return False
+        return self._was_source_unobserved(down, source, start, end)
+
+    def _was_source_unobserved(self, down: Interval, source: str, start: Instant, end: Instant) -> bool:
+        """Return whether the source may have been up at a time of the downtime that its log does not cover."""
         returned = when_node_returned(self._view, source, start)
         is_back = returned is not None and returned.us < end.us
         if down.fields["start_basis"] != "node_end":
@@ -296,19 +311,17 @@ class GuestMoves:
         if returned is None or not is_back:
             return False
         # A migration runs the replication job, so there was none while that has not succeeded.
-        if not setup_of(self._view).has_synced_since(self._guest, returned):
+        if setup_of(self._view).is_unsynced_since(self._guest, returned):
             return False
         return down.fields["end_basis"] == "seen_running" or not self._view.covered(source, returned.plus(1), end)
 
-    def _has_open_request(self, start: Instant, end: Instant) -> bool:
-        """Return whether a migration was requested around a downtime, and no line shows its outcome."""
-        is_open = False
-        for change in self._changes.between(start.us - ORDER_HOLDS_US["move"], end.us):
-            if change.to in ("move", *_MOVING_STATES):
-                is_open = True
-            elif change.what in _MIGRATION_OUTCOMES or change.was in _MOVING_STATES:
-                is_open = False
-        return is_open
+    def _last_migration_step(self, start: Instant, end: Instant) -> GuestChange | None:
+        """Return the last request or outcome of a migration that can belong to a downtime."""
+        for change in reversed(self._changes.between(start.us - ORDER_HOLDS_US["move"], end.us)):
+            is_request = change.to in ("move", *_MOVING_STATES)
+            if is_request or change.what in _MIGRATION_OUTCOMES or change.was in _MOVING_STATES:
+                return change
+        return None
 
     def _was_unmanaged(self, at: Instant) -> bool:
         resource = setup_of(self._view).ha_resource(self._guest, at)

@@ -224,7 +224,6 @@ def related_pairs(
     if any(finding.rule.startswith(UNRECOGNIZED_RULES) for finding in findings):
         general = (leads for leads in paths if UNRECOGNIZED_RULES.startswith(leads.cause_rules))
         related += (replace(leads, only_related=True, cause_rules=(UNRECOGNIZED_RULES,)) for leads in general)
-    states = history.intervals
     links = _links(findings, related, periods, history.dependencies)
     return [(link.cause, link.effect) for link in without_disproved(links, findings, history)]
 

@@ -119,7 +119,15 @@ def jobs_at(view: TimelineIndex, vmid: str, at: Instant | None) -> Dated[tuple[R
     return dated.with_value(jobs) if jobs or configuration.jobs is not None else Dated(None, Basis.UNKNOWN)
 
 
-def has_synced_since(view: TimelineIndex, vmid: str, at: Instant) -> bool:
+def is_unsynced_since(view: TimelineIndex, vmid: str, at: Instant) -> bool:
+    """Return whether job states, snapshots or errors show that no job of a guest has succeeded after a time."""
+    traces = _traces_of(view, vmid).values()
+    has_state = any(sync.last_known for sync in configuration_of_view(view).syncs_of(vmid))
+    would_show = has_state or any(own.snapshots or own.all.first_from(at.us) for own in traces)
+    return would_show and not _has_synced_since(view, vmid, at)
+
+
+def _has_synced_since(view: TimelineIndex, vmid: str, at: Instant) -> bool:
     """Return whether any job of a guest is known to have succeeded after a time."""
     return any(traces.successes.first_from(at.us + 1) for traces in _traces_of(view, vmid).values())
 
@@ -152,7 +160,7 @@ class ReplicaSearch:
         replica = Replica(
             job or ReplicationJob("", self._vmid, self._target, self._source),
             self._last_copy() if is_left_over else self._last_sync(job),
-            dict(self._syncs_of_disks(job)),
+            dict(sorted(self._syncs_of_disks(job))),
             is_left_over,
         )
         is_shown = run is not None or (self._disks.is_shown and self._jobs.value is not None)
@@ -214,7 +222,7 @@ class ReplicaSearch:
             return bool(self._traces) or listed != {False}
         # The task list would have a later move of the disks. Until the next sync, data may be at risk even without it.
         has_task_list = bool(self._view.snapshots_of(self._target, "task_list"))
-        is_at_risk = not has_synced_since(self._view, self._vmid, self._arrived)
+        is_at_risk = not _has_synced_since(self._view, self._vmid, self._arrived)
         return (bool(self._traces) or True in listed) and (has_task_list or is_at_risk)
 
     def _is_on_target(self, disk: Disk) -> bool | None:
@@ -242,7 +250,7 @@ class ReplicaSearch:
         return max((at for at in copies if at and self._lost and at.us <= self._lost.us), default=None)
 
     def _syncs_of_disks(self, job: ReplicationJob | None) -> Iterator[tuple[str, Instant]]:
-        """Yield the option of each disk with the runs that had copied it to the target, the oldest first."""
+        """Yield the option of each disk with the runs that had copied it to the target."""
         keys = {self._configuration.dataset(disk): disk.key for disk in self._disks.or_else(())}
         for trace in (trace for own in self._traces_of_job(job) for trace in own.snapshots):
             if trace.node == self._target and trace.dataset in keys and trace.at and self._is_before_loss(trace.at):

@@ -18,7 +18,7 @@ phrases:
     "*": "is missing its newest data"
   back.fields.job_basis:
     shown: "using its replica on {back.fields.node_after}"
-    assumed: "using its disks in a local ZFS pool on {back.fields.node_after}. Those are likely a replica, although the bundle does not show the job"
+    assumed: "using its disks in a local ZFS pool on {back.fields.node_after}. Those are likely a replica, although the bundle shows no replication before the failure"
   back.fields.overwritten:
     "no": "Until that data is backed up, keep the replication job[[ {back.fields.jobid}]] disabled, and do not let the guest migrate back to {back.fields.node_before}."
     possibly: "It is unknown whether that has happened since {back.fields.node_before} returned, because a successful run is not logged in the journal. `pvesr status` on {back.fields.node_after} would show it."
@@ -32,7 +32,7 @@ criticality_when:
   - {to: high, because: "the newest data was left on the old node, where replication may since have overwritten it", when: {state: guest.restored, where: {guest: "{back.fields.guest}", overwritten: possibly}, on: same, between: [back.start, back.start]}}
 confidence: 0.9
 confidence_when:
-  - {add: -0.1, because: "no file in the bundle shows the replication job", when: {state: guest.restored, where: {guest: "{back.fields.guest}", job_basis: assumed}, on: same}}
+  - {add: -0.1, because: "nothing in the bundle shows a replication run before the failure", when: {state: guest.restored, where: {guest: "{back.fields.guest}", job_basis: assumed}, on: same}}
 per: node
 find:
   - {as: back, state: guest.restored, where: {overwritten: {not: "yes"}, saved: "no"}, on: same}

@@ -1,12 +1,15 @@
 id: newer-data-was-overwritten
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] lost the data last written on {back.fields.node_before}"
-summary: "HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}, with {back.fields.data}[[ (by disk: {back.fields.disks})]]. Replication has since run from {back.fields.node_after} to {back.fields.node_before}. {back.fields.volumes_listed} the data written after the last sync[[ at {back.fields.last}]].[[ Of the former disks, only {back.fields.saved_in} remained under another name.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]]"
+summary: "HA recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis} on {back.fields.node_after}, with {back.fields.data}[[ (by disk: {back.fields.disks})]]. Replication has since run from {back.fields.node_after} to {back.fields.node_before}. {back.fields.volumes_listed} the data written after the last sync[[ at {back.fields.last}]].[[ Of the former disks, only {back.fields.saved_in} remained under another name.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]]"
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
   consequence: "Replication has since overwritten the newer data."
 phrases:
+  back.fields.job_basis:
+    shown: "using its replica"
+    assumed: "using what was likely a replica"
   back.fields.volumes_listed:
     "yes": "That overwrote"
     "no": "The bundle does not list the volumes on {back.fields.node_before}. Unless they were renamed or copied first, replication overwrote"
@@ -17,6 +20,8 @@ impact: {effect: data_lost, text: "Data since the last sync was lost"}
 criticality: high
 severity_reason: "the data written after the last sync has been overwritten"
 confidence: 0.9
+confidence_when:
+  - {add: -0.1, because: "nothing in the bundle shows a replication run before the failure", when: {state: guest.restored, where: {guest: "{back.fields.guest}", job_basis: assumed}, on: same}}
 per: node
 find:
   - {as: back, state: guest.restored, where: {overwritten: "yes", saved: "no"}, on: same}

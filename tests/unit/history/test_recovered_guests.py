@@ -210,10 +210,15 @@ def test_a_guest_back_on_its_own_node_is_not_running_from_an_old_disk():
 
 def test_a_guest_that_was_restored_from_a_backup_runs_on_old_data_no_longer():
     restore = "Mar 14 02:40:00 beta pvedaemon[1701]: <root@pam> end task UPID:beta:000F4240:05F5E100:69B4C8A0:qmrestore:100:root@pam: "
+    # A restore can choose any storage, so only the old copy shows that the disk was local before it.
+    old_copy = snap("rpool/data/vm-100-disk-0", 1_767_225_600, "1111111111111111111")
     ends = {}
     for status in ("OK", "unable to restore VM 100"):
         found = after(
-            vm(scsi0=ZFS), f"{CAME_BACK}{restore}{status}\n", jobs="local: 200-0\n\ttarget beta\n\tsource alpha\n"
+            vm(scsi0=ZFS),
+            f"{CAME_BACK}{restore}{status}\n",
+            jobs="local: 200-0\n\ttarget beta\n\tsource alpha\n",
+            beta__zfs=old_copy,
         )
         [old] = [each for each in found.findings if each.rule == "runs-from-left-over-disk"]
         ends[status] = old.end is not None
