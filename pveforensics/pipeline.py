@@ -38,6 +38,7 @@ from pveforensics.findings.fence_timing import add_fence_timing
 from pveforensics.findings.idle_rules import report_unknown_names
 from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.findings.unexplained import account_for_errors, drop_lines_of_successful_tasks
+from pveforensics.history.outages import with_findings
 from pveforensics.history.trackers.node.metric_samples import load_snapshots
 from pveforensics.incidents.assess import assess_case, findings_of_outages
 from pveforensics.incidents.at_end import add_state_at_end
@@ -273,6 +274,7 @@ def _find_incidents(given: _DatedInput, history: History, pack: RulePack, option
     alarms = drop_lines_of_successful_tasks(alarms, timeline.snapshots)
     line_count = sum(log.lines for log in sources.logs)
     verdicts = account_for_errors(alarms, line_count, verdicts, facts, pack, cut_paths)
+    history = with_findings(history, verdicts.findings)
     incidents = order_incidents(verdicts.findings, history, pack.consequences)
     return compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
 

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 
 from msgspec.structs import replace
 
@@ -16,8 +17,9 @@ from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.remedies import extend_until
 from pveforensics.findings.same_steps import split_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.history.outages import outages_of
 from pveforensics.incidents.linking.links import CLASSES
-from pveforensics.incidents.recovery import Recoveries
+from pveforensics.incidents.recovery import is_over
 from pveforensics.model import (
     LIKELY,
     NODE_ENDING_CLASSES,
@@ -85,7 +87,7 @@ class _Adviser:
         self._boots = history.boots
         self._journal_starts = history.journal_starts
         self._versions = major_versions(history)
-        self._recoveries = Recoveries(history.intervals, history.boots, at_end)
+        self._is_over = partial(is_over, outages=outages_of(history), at_end=at_end)
         self._prohibitions = find_prohibitions(findings, history, at_end)
         self._preconditions = PreconditionEvidence(history, at_end)
         self._guest_nodes = at_end.guest_nodes
@@ -157,7 +159,7 @@ class _Adviser:
 
     def _is_obsolete(self, remedy: Remedy, finding: Finding) -> bool:
         """Return whether a remedy applies only until a recovery, a reboot or a guest's start, and that has happened."""
-        if _ends_with_problem(remedy, finding) and self._recoveries.has_recovered(finding):
+        if _ends_with_problem(remedy, finding) and self._is_over(finding):
             return True
         if remedy.while_offline:
             is_online = [self._states.get(node) is NodeState.ONLINE for node in finding.nodes]
@@ -259,12 +261,12 @@ def find_prohibitions(findings: Iterable[Finding], history: History, at_end: AtE
     forbidding = [(finding, remedy) for finding in findings for remedy in finding.remedies if remedy.forbids]
     if not forbidding:
         return prohibitions
-    recoveries = Recoveries(history.intervals, history.boots, at_end)
+    outages = outages_of(history)
     running = {state.guest for state in at_end.guests if state.state is GuestState.RUNNING}
     for finding, remedy in forbidding:
         are_running = bool(finding.guests) and running.issuperset(finding.guests)
         is_done = remedy.while_down and remedy.step == "press" and are_running
-        if is_done or (remedy.lasting and recoveries.has_recovered(finding)):
+        if is_done or (remedy.lasting and is_over(finding, outages, at_end)):
             continue
         for command in remedy.forbids:
             prohibitions.add(command, finding.id, name_guests(f"{remedy.text.rstrip('.')}."))

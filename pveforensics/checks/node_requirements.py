@@ -14,7 +14,6 @@ from pveforensics.model.dependencies import DefectKind, Resource, ResourceKind, 
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import network_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
-from pveforensics.setup.dependencies.logins import find_ended_lockouts
 from pveforensics.setup.dependencies.network_users import is_inactive_uplink
 from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction, last_boot_start, listed_status
 from pveforensics.setup.dependencies.node_network import is_gateway_responding
@@ -50,7 +49,6 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         yield from _blocked_services(view, node, without_ha, outages)
         yield from _lost_network(view, node, guests[node])
         yield from _blocked_access(view, node)
-        yield from find_ended_lockouts(view, node)
         for function, state in _STATE_OF_FUNCTION.items():
             yield from (_as_state(state, *found) for found in _find_defects(view, function.on(node)))
 

@@ -9,9 +9,9 @@ from pveforensics.findings.causes import causes_and_ruled_out, first_evidence, w
 from pveforensics.findings.context import CLEAR, DoesNotHold, Holds, Result, RuleContext, moment_of
 from pveforensics.findings.course import choose_proof, find_ending, is_intermittent
 from pveforensics.findings.evaluate import evaluate
+from pveforensics.findings.failed_capabilities import observe_finding
 from pveforensics.findings.index import CannotTell, FactMatch
 from pveforensics.findings.known_faults import FoundFault, find_known_fault
-from pveforensics.findings.later_output import end_by_later_output
 from pveforensics.findings.rule_run import RuleRun
 from pveforensics.findings.subjects import aspects_in_state, guests_in_state, subject_of_match
 from pveforensics.model import Cause, Course, Criticality, Finding, RuledOut, RuleMatch, StepMatch
@@ -127,7 +127,7 @@ def _draft_finding(
     subject = subject_of_match(rule, finding, bound, context.facts.containers)
     members = guests_in_state(primary) or aspects_in_state(subject, primary) or (subject,)
     finding = replace(finding, subject=subject, member_subjects=members)
-    finding = end_by_later_output(finding, primary, context.facts)
+    finding = observe_finding(finding, primary, context.facts.outages)
     return FindingDraft(finding, bound, confidence_remarks, known_fault, _count_occurrences(rule, primary))
 
 

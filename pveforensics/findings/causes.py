@@ -10,6 +10,7 @@ from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.context import CITED, Holds, RuleContext
 from pveforensics.findings.evaluate import evaluate
 from pveforensics.findings.index import FactMatch
+from pveforensics.findings.losses import was_repaired_before
 from pveforensics.model import CONFIRMED, NO_FIELDS, Cause, Evidence, Reason, RuledOut
 from pveforensics.rulepack.clauses import (
     AbsenceClause,
@@ -183,7 +184,7 @@ def _are_of_past_outages(matches: Sequence[FactMatch], context: RuleContext) -> 
         return False
     outages = context.facts.outages
     return all(
-        match.what in _LOSSES_OF_CONTACT and outages.was_repaired_before(match.node, match.end, event.start)
+        match.what in _LOSSES_OF_CONTACT and was_repaired_before(outages, match.node, match.end, event.start)
         for match in matches
     )
 

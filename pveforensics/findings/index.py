@@ -12,11 +12,9 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.older_fields import OlderFields
-from pveforensics.findings.outage_history import OutageHistory
 from pveforensics.findings.pve_versions import name_ha_restriction
-from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot, working_things
+from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot
 from pveforensics.timebase import DAY, SECOND, Instant, merge_spans
 
 FEWEST_LINES = 60
@@ -214,9 +212,7 @@ class FactIndex:
         self.node_set = frozenset(self.nodes)
         self.in_bundle = facts.in_bundle
         self.containers = facts.history.containers
-        self.working = working_things(intervals)
-        self.successes = _successes_by_thing(intervals)
-        self.outages = OutageHistory(intervals, facts.history.node_periods)
+        self.outages = facts.history.outages
         self.without_zone = facts.without_zone
         self.ha_restriction = name_ha_restriction(facts.history)
         mentioned = self.events.nodes | self.states.nodes | self.snapshots.nodes | self.settings.nodes
@@ -285,12 +281,6 @@ class FactIndex:
         ends = [high for log in logs for low, high in self._logs.get(log, ()) if low - SECOND <= start.us <= high]
         cited = [line.at.us for line in match.evidence if line.at is not None]
         return max((start.us, self.extent.get(match.node, (0, start.us))[1], *ends, *cited))
-
-
-def _successes_by_thing(intervals: Iterable[Interval]) -> dict[str, list[Interval]]:
-    """Return the logged successes of each thing that had failed, in order of time."""
-    successes = (state for state in intervals if state.subject.startswith("worked:"))
-    return group_by_key((state.subject.removeprefix("worked:"), state) for state in successes)
 
 
 def _find_cut_settings(settings: Iterable[Interval]) -> dict[str, set[str]]:

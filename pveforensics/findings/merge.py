@@ -12,18 +12,22 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.counting import kind_of_rule
 from pveforensics.findings.course import PROOF_LINES
+from pveforensics.findings.failed_capabilities import has_logged_recovery, join_recoveries
 from pveforensics.findings.failing_runs import group_failing_runs
 from pveforensics.findings.index import FactIndex, FactMatch
 from pveforensics.findings.known_faults import tell_known_fault
-from pveforensics.findings.later_output import has_logged_recovery, join_recoveries
+from pveforensics.findings.losses import end_of_losses_us, is_series_of_outages, losses_around
 from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
-from pveforensics.findings.outage_history import RELAPSE_US, OutageHistory, is_series_of_outages
 from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.stated_errors import StatedError, find_stated_error, tell_stated_error, write_steps
 from pveforensics.findings.subjects import exclusive_thing, subject_of_group, subjects_of_members
 from pveforensics.findings.time_order import time_order
 from pveforensics.model import Course, Criticality, Ending, Finding, join_names
+from pveforensics.model.outages import (
+    RELAPSE_US,
+    Outages,
+)
 from pveforensics.model.wording import list_guests, sort_names
 from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause
 from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
@@ -148,7 +152,7 @@ class _OpenGroups(Struct):
                 yield group
 
 
-def _merge_drafts(drafts: list[FindingDraft], rule: Rule, outages: OutageHistory) -> list[FindingDraft]:
+def _merge_drafts(drafts: list[FindingDraft], rule: Rule, outages: Outages) -> list[FindingDraft]:
     """Merge the drafts that the rule's `merge` key declares to be one finding, unless a recovery parts them."""
     merge = rule.merge
     first = rule.find[0].name
@@ -201,16 +205,16 @@ def _is_close_to_group(finding: Finding, group: _FindingGroup, merge: MergeRule)
     return group.end is None or finding.start.seconds_since(group.end) <= merge.within_s
 
 
-def _has_recovered_between(earlier: Finding, later: Finding, rule: Rule, outages: OutageHistory) -> bool:
+def _has_recovered_between(earlier: Finding, later: Finding, rule: Rule, outages: Outages) -> bool:
     """Return whether what failed first had worked for some time when the later failure began."""
     if later.start is None or not _reports_single_failures(rule, later):
         return False
     if earlier.recovered_by is not None and earlier.recovered_by.us + RELAPSE_US < later.start.us:
         return True
-    recovered_us = outages.recovered_us(earlier)
+    recovered_us = end_of_losses_us(outages, earlier)
     if later.start.us <= recovered_us or (earlier.end is not None and later.start.us <= earlier.end.us):
         return False
-    if next_outages := [outage for outage in outages.around(later) if outage.noticed_us > recovered_us]:
+    if next_outages := [outage for outage in losses_around(outages, later) if outage.noticed_us > recovered_us]:
         return not all(outage.is_dropout for outage in next_outages)
     # A fault, such as a failing disk, is not repaired by the end of an outage.
     return rule.course is not Course.FAULT and recovered_us + RELAPSE_US < later.start.us

@@ -1,5 +1,8 @@
 """Adds the samples that show a storage filling up to the failures that a lack of space caused."""
 
+from itertools import dropwhile, takewhile
+from typing import NamedTuple
+
 from msgspec.structs import replace
 
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
@@ -14,6 +17,7 @@ _EXHAUSTED_PERCENT = 97
 _LEAST_RISE_PERCENT = 5
 _MARGIN_S = 120  # This includes the first average of a whole minute after a failure.
 _LOOKED_BACK_S = 1800
+_LONGEST_EXHAUSTION_S = 24 * 3600
 
 
 def cite_storage_usage(store: MetricStore, history: History) -> History:
@@ -23,10 +27,33 @@ def cite_storage_usage(store: MetricStore, history: History) -> History:
     return replace(history, intervals=tuple(_with_usage(store, interval) for interval in history.intervals))
 
 
-def first_full_sample(store: MetricStore, storage: MetricSubject, before: Instant) -> MetricSample | None:
-    """Return the first sample that shows a storage without free space shortly before a time."""
-    samples = store.samples(storage, before.plus(-_LOOKED_BACK_S), before)
-    return next((sample for sample in samples if (sample.percent(Quantity.DISK_USED) or 0) >= _EXHAUSTED_PERCENT), None)
+class Exhaustion(NamedTuple):
+    """The samples between which a storage ran out of space. `persists` is true if its last sample still shows that."""
+
+    last_free: MetricSample | None
+    first: MetricSample
+    persists: bool
+
+
+def find_exhaustion(
+    store: MetricStore, storage: MetricSubject, since: Instant | None, until: Instant
+) -> Exhaustion | None:
+    """Return the last time in a period that a storage had no free space, if that was so shortly before its end."""
+    earliest = until.plus(-_LONGEST_EXHAUSTION_S)
+    samples = store.samples(storage, max(earliest, since or earliest), until)
+    measured = [sample for sample in samples if sample.percent(Quantity.DISK_USED) is not None]
+    newest_first = list(dropwhile(lambda sample: not _is_exhausted(sample), reversed(measured)))
+    full = list(takewhile(_is_exhausted, newest_first))
+    if not full or until.seconds_since(full[0].at) > _LOOKED_BACK_S:
+        return None
+    free = newest_first[len(full) :]
+    if free and free[0].is_average:
+        del free[0]  # The storage may have filled up within the time of this average.
+    return Exhaustion(next(iter(free), None), full[-1], persists=full[0] is measured[-1])
+
+
+def _is_exhausted(sample: MetricSample) -> bool:
+    return (sample.percent(Quantity.DISK_USED) or 0) >= _EXHAUSTED_PERCENT
 
 
 def _with_usage(store: MetricStore, failure: Interval) -> Interval:

@@ -14,7 +14,7 @@ from pveforensics.incidents.long_standing import mark_long_standing
 from pveforensics.incidents.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import view_notable_finding, view_requested_stops
-from pveforensics.incidents.outages import is_outage, length_of_failure
+from pveforensics.incidents.outages import is_outage, length_of_failure, outages_of_incident
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
@@ -69,6 +69,7 @@ def assess_incident(
         cause=cause,
         roles=assign_roles(view, cause.finding, risks),
         guests=tuple(index.outages_in(view.incident.id)),
+        outages=outages_of_incident(index, view),
         impact=impact,
         rating=rate_impact(index, view.findings, impact, status),
         at=failed_at or view.start or view.end,

@@ -14,12 +14,13 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.history.last_period import CURRENT_US
+from pveforensics.history.outages import outages_of
 from pveforensics.incidents.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
 from pveforensics.incidents.disk_losses import DiskLoss, find_disk_losses
 from pveforensics.incidents.failures import is_failure, role_of_requirement
 from pveforensics.incidents.involvement import Involvement, find_involvements
-from pveforensics.incidents.recovery import Recoveries
+from pveforensics.incidents.recovery import is_over
 from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSeries
 from pveforensics.incidents.wall_clock import find_wall_clock
 from pveforensics.index.sorted_times import SortedTimes
@@ -34,6 +35,12 @@ from pveforensics.model import (
     Incident,
     Interval,
     working_things,
+)
+from pveforensics.model.outages import (
+    Aspect,
+    Capability,
+    Outages,
+    SeenIn,
 )
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
@@ -265,19 +272,21 @@ class CaseIndex:
         return ChangeIndex(self.case.history, self.case.findings, self.case.requirements)
 
     @cached_property
-    def _recoveries(self) -> Recoveries:
-        boots = (boot for node in self.case.nodes for boot in node.boots)
-        return Recoveries(self.case.history.intervals, boots, self.case.at_end)
+    def outages(self) -> Outages:
+        """When each capability failed and worked again."""
+        boots = tuple(boot for node in self.case.nodes for boot in node.boots)
+        return outages_of(replace(self.case.history, boots=boots))
 
     def has_recovered(self, finding: Finding) -> bool:
         """Return whether there is positive evidence that a failure is over."""
         is_dated = finding.start is not None or finding.end is not None
-        return self._recoveries.has_recovered(finding, None if is_dated else self.time_of_node_end(finding))
+        return is_over(finding, self.outages, self.case.at_end, None if is_dated else self.time_of_node_end(finding))
 
     def returns_of(self, node: str) -> SortedTimes:
         """Return when a node booted or rejoined."""
         if node not in self._returns:
-            self._returns[node] = SortedTimes.build(self._recoveries.returns_of(node))
+            returns = self.outages.successes.get((Capability(Aspect.PRESENT, node=node), SeenIn.INFERENCE), ())
+            self._returns[node] = SortedTimes.build(back.at for back in returns)
         return self._returns[node]
 
     def joins_of(self, node: str) -> SpanIndex[tuple[Instant, Evidence]]:

@@ -8,7 +8,12 @@ from pveforensics.incidents.durations import duration_between
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, FailureHarm, Finding, ImpactRow
-from pveforensics.timebase import MINUTE, Instant
+from pveforensics.model.outages import (
+    Aspect,
+    Capability,
+    Outage,
+)
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
 
 class OutageLength(NamedTuple):
@@ -16,6 +21,18 @@ class OutageLength(NamedTuple):
 
     seconds: float
     text: str
+
+
+def outages_of_incident(index: CaseIndex, view: IncidentView) -> list[Outage]:
+    """Return the outages that the failures of an incident report and those of its guests, in order of time."""
+    outages = index.outages.of_findings(filter(is_failure, view.findings))
+    for down in view.guests:
+        last_us = down.down_to.us - 1 if down.down_to else FOREVER_US
+        outage = index.outages.latest(Capability(Aspect.RUNNING, down.guest), last_us)
+        if outage and down.down_from and outage.end_us >= down.down_from.us:
+            outages.append(outage)
+    distinct = {(outage.capability, outage.start_us): outage for outage in outages}
+    return sorted(distinct.values(), key=lambda outage: outage.start_us)
 
 
 def is_outage(view: IncidentView, impact: Sequence[ImpactRow]) -> bool:

@@ -26,6 +26,9 @@ from pveforensics.model import (
     IncidentCategory,
     Status,
 )
+from pveforensics.model.outages import (
+    Outage,
+)
 from pveforensics.timebase import Instant
 
 
@@ -101,6 +104,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The changes that touch one of its first faults, the newest first."""
     obstacles: Sequence[Finding] = ()
     """The unmet requirements that keep its guests from starting, also those of another incident."""
+    outages: Sequence[Outage] = ()
+    """What failed in it, each with its last success before and its first one after, in order of time."""
     lost_uplinks: Sequence[LostUplink] = ()
     long_standing: LongStandingTrouble | None = None
     priority: Priority = Priority()

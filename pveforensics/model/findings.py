@@ -20,6 +20,7 @@ from pveforensics.model.evidence import (
     Evidence,
 )
 from pveforensics.model.matches import RuleMatch
+from pveforensics.model.outages import Observation
 from pveforensics.timebase import Instant
 
 
@@ -216,6 +217,8 @@ class Finding(Struct, frozen=True, dict=True):
     traits: RuleTraits = RuleTraits()
     facts: tuple[RuleMatch, ...] = ()
     """What the rule matched, in order of time. A redacted finding and one from a stored report have none."""
+    observations: tuple[Observation, ...] = ()
+    """What it shows to have failed or recovered. Like `facts`, these are not stored."""
 
     @functools.cached_property
     def id(self) -> str:

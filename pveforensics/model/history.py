@@ -21,6 +21,7 @@ from pveforensics.model.evidence import (
     Snapshot,
     SourceInfo,
 )
+from pveforensics.model.outages import Outages
 from pveforensics.model.scope import CheckedScope
 from pveforensics.timebase import MINUTE, Instant
 
@@ -389,6 +390,8 @@ class History(Struct, frozen=True):
     """Whether the only node is shown to belong to no cluster."""
     dependencies: Dependencies = field(default_factory=Dependencies)
     """What needs what. It is neither masked nor stored, so it knows nothing in a restored or redacted case."""
+    outages: Outages = field(default_factory=Outages)
+    """When each capability failed and worked again. Like `dependencies`, this is not stored."""
     guest_labels: Mapping[str, GuestLabels] = {}
     guest_backups: tuple[GuestBackup, ...] = ()
     settings_since: Mapping[str, Instant] = {}

@@ -18,6 +18,7 @@ from pveforensics.model import Belief, Cluster, History, Interval, Partition, Ti
 from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.outlook.cluster_state.build import build_cluster_state
 from pveforensics.reconstruction.from_configuration import add_configuration
+from pveforensics.reconstruction.observations import add_observations, add_tracked_outages
 from pveforensics.setup.collected.standalone import is_standalone
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.quorum_votes import choose_cluster_configuration
@@ -81,6 +82,7 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
     output_times = (dump.at for dump in view.dumps("quorum_status", "task_log") if dump.at is not None)
     history = History(view.cluster, tuple(found), view.boots, last_output=max(output_times, default=None))
     history = attempt(notes, history, add_configuration, view, history, notes)
+    history = attempt(notes, history, add_observations, view, history, notes, loss="recoveries are missing")
     history = attempt(notes, history, cite_storage_usage, timeline.metric_store, history)
     intervals = tuple(sorted(history.intervals, key=_order))
     parts: tuple[Partition, ...] = attempt(notes, (), partitions.find_partitions, view, intervals)
@@ -100,10 +102,9 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
         ),
     )
     periods = attempt(notes, history.node_periods, record_node_periods, view, intervals, loss="node states are missing")
-    history = replace(
-        history, intervals=intervals, partitions=parts, beliefs=beliefs, node_periods=periods, notes=tuple(notes)
-    )
-    return Reconstruction(history, view)
+    history = replace(history, intervals=intervals, partitions=parts, beliefs=beliefs, node_periods=periods)
+    history = attempt(notes, history, add_tracked_outages, history, loss="recoveries are missing")
+    return Reconstruction(replace(history, notes=tuple(notes)), view)
 
 
 def _order(interval: Interval) -> tuple[str, str, int, int]:

@@ -18,10 +18,9 @@ from pveforensics.checks import (
     replication_runs,
     transfer_obstacles,
     unmounted_storages,
-    working_things,
 )
 from pveforensics.checks.checked_scope import find_scope
-from pveforensics.checks.diagnosis import backup_freezes, disconnected_guests, ended_pauses, storages_and_jobs
+from pveforensics.checks.diagnosis import backup_freezes, disconnected_guests, storages_and_jobs
 from pveforensics.checks.diagnosis import guests as guest_diagnosis
 from pveforensics.checks.last_backups import find_guest_backups, find_outdated_backups
 from pveforensics.checks.replicas import recovered_guests, unused_replicas
@@ -30,7 +29,6 @@ from pveforensics.history.actions.assemble import find_actions
 from pveforensics.history.actions.logins import find_logins
 from pveforensics.history.actions.notifications import find_notifications
 from pveforensics.history.backups.good_backups import find_good_backups
-from pveforensics.history.backups.repeats import find_repeated_backups
 from pveforensics.history.changes.assemble import find_changes, newest_changes
 from pveforensics.history.effects import with_effects
 from pveforensics.history.guests.starts import find_guest_starts_us
@@ -82,7 +80,6 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     bridge_ports.track,
     cut_off_guests.track,
     disconnected_guests.track,
-    ended_pauses.track,
     backup_freezes.track,
     listed_ha_guests.track,
     node_tasks.locked_guests,
@@ -99,7 +96,6 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     address_conflicts.track,
     transfer_obstacles.track,
     unmounted_storages.track,
-    working_things.track,
     pending_faults.track,
     guest_diagnosis.track,
     storages_and_jobs.track,
@@ -133,13 +129,12 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         cut_off_guests.find_guests_behind_nics,
         backup_freezes.find_unsafe_retries,
         replication_runs.find_refused_keys,
-        replication_runs.find_recovered_jobs,
+        replication_runs.find_departed_jobs,
     ):
         added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, configuration, history.intervals)
         for position, fields in added:
             intervals[position] = replace(intervals[position], fields={**intervals[position].fields, **fields})
     intervals = guest_diagnosis.mark_blocked_tasks(intervals, new_intervals)
-    intervals = [replication_runs.end_at_last_failure(each) for each in intervals]
     rows = tuple(map(_table_row, guest_placements[:MOST_PLACEMENTS]))
     every_change: tuple[Change, ...] = attempt(notes, (), find_changes, view, history.intervals)
     changed = newest_changes(every_change)
@@ -155,7 +150,6 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         notes, (), find_guest_backups, view, configuration, (*intervals, *new_intervals)
     )
     new_intervals += attempt(notes, (), find_outdated_backups, view, configuration, guest_backups)
-    new_intervals += attempt(notes, (), find_repeated_backups, view, (*intervals, *new_intervals))
     return replace(
         _with_guests(view, history, configuration),
         intervals=(*intervals, *new_intervals),

@@ -22,7 +22,6 @@ from pveforensics.history.trackers.cluster import (
 from pveforensics.history.trackers.guest import (
     guest_changes,
     guests,
-    logged_successes,
     second_copies,
     tasks,
     unresponsive_guests,
@@ -93,7 +92,6 @@ TRACKERS = tuple(
         damaged_data,
         devices,
         tasks,
-        logged_successes,
         replication,
         zfs_send,
         backup_server,

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 
 from pveforensics.findings.time_order import time_order
+from pveforensics.history.outages import outages_of
 from pveforensics.incidents.linking.across_reboots import ResumedProblems
 from pveforensics.incidents.linking.context import surrounding_findings
 from pveforensics.incidents.linking.grouping import group_findings
@@ -28,7 +29,7 @@ def order_incidents(findings: Sequence[Finding], history: History, paths: Sequen
 
 def _make_incidents(findings: tuple[Finding, ...], paths: Sequence[CausalPath], history: History) -> list[Incident]:
     """Return the incidents of findings that are in order of time, without their guests and backups."""
-    periods = CausePeriods(history.intervals, history.node_periods)
+    periods = CausePeriods(history.intervals, outages_of(history))
     related = related_pairs(findings, paths, history, periods)
     links = find_links(findings, paths, history, periods)
     requirements = RequirementLinks(findings, history.intervals)

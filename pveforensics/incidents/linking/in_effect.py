@@ -6,12 +6,16 @@ from collections.abc import Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
-from pveforensics.findings.later_output import has_logged_recovery
-from pveforensics.findings.outage_history import OutageHistory
+from pveforensics.findings.failed_capabilities import has_logged_recovery
+from pveforensics.findings.losses import end_of_losses_us
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.failures import is_failure
-from pveforensics.incidents.recovery import is_quorum_gain
-from pveforensics.model import Course, Ending, Finding, Interval, NodePeriod
+from pveforensics.model import Course, Ending, Finding, Interval
+from pveforensics.model.outages import (
+    Aspect,
+    Capability,
+    Outages,
+)
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
@@ -24,14 +28,10 @@ _ENDED_BY_BOOT = frozenset({"fencing", "unclean_boot", "planned_shutdown"})
 class CausePeriods:
     """The boots, quorum gains and guest downtimes that show how long each cause was in effect."""
 
-    def __init__(
-        self, intervals: Sequence[Interval] = (), node_periods: Mapping[str, Sequence[NodePeriod]] | None = None
-    ) -> None:
-        self.outages = OutageHistory(intervals, node_periods or {})
+    def __init__(self, intervals: Sequence[Interval] = (), outages: Outages | None = None) -> None:
+        self.outages = outages or Outages()
         runs = (state for state in intervals if state.state == "running" and state.subject.startswith("node:"))
         self._boots_us = group_by_key(sorted((run.node, run.start.us) for run in runs if run.start))
-        gains = filter(is_quorum_gain, intervals)
-        self._quorum_gains_us = group_by_key(sorted((gain.node, gain.end.us) for gain in gains if gain.end))
         downtimes = group_by_key((state.subject, state) for state in intervals if state.state == "down")
         self._downtimes = {subject: index_intervals(own) for subject, own in downtimes.items()}
 
@@ -71,7 +71,7 @@ class CausePeriods:
 
     def _outage_over_us(self, event: Finding) -> float:
         """Return the end of the outage that an event was a part of. A lasting problem can outlive that outage."""
-        recovered_us = self.outages.recovered_us(event) if event.course is Course.EVENT else FOREVER_US
+        recovered_us = end_of_losses_us(self.outages, event) if event.course is Course.EVENT else FOREVER_US
         return recovered_us if end_us(event) <= recovered_us < FOREVER_US else math.inf
 
     def _has_ended_before(self, effect: Finding, first_sign_us: float) -> bool:
@@ -81,7 +81,9 @@ class CausePeriods:
 
     def _nodes_back_us(self, cause: Finding, booted_us: float) -> float:
         """Return when the nodes of a cause were working again after the restart that ended it."""
-        gains_us = (_next_time_us(self._quorum_gains_us, node, end_us(cause)) for node in cause.nodes)
+        quorums = (Capability(Aspect.QUORUM, node=node) for node in cause.nodes)
+        gains = (self.outages.first_success(quorum, end_us(cause) - 1) for quorum in quorums)
+        gains_us = (gain.at.us if gain else math.inf for gain in gains)
         return min(max(gains_us, default=math.inf), booted_us + _STARTUP_US)
 
     def _downtimes_during(self, effect: Finding) -> list[Interval]:

@@ -7,9 +7,14 @@ or missing end can make one incident of two outages.
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.outage_history import RELAPSE_US, OutageHistory, is_series_of_outages
+from pveforensics.findings.losses import is_series_of_outages, losses_around, losses_reported_by
 from pveforensics.findings.time_order import start_us
 from pveforensics.model import Criticality, Finding
+from pveforensics.model.outages import (
+    RELAPSE_US,
+    Aspect,
+    Outages,
+)
 from pveforensics.timebase import FOREVER_US, SECOND
 
 _Pair = tuple[Finding, Finding]
@@ -21,14 +26,16 @@ _CAUSES_OF_RELAPSES = ("hardware_error", "network_failure", "resource_exhaustion
 class _IncidentDraft:
     """Findings that belong together, and the extent of the outages that they report."""
 
-    def __init__(self, finding: Finding, history: OutageHistory) -> None:
-        outages = history.reported_by(finding)
+    def __init__(self, finding: Finding, history: Outages) -> None:
+        outages = losses_reported_by(history, finding)
         self.ids = [finding.id]
         self.nodes = {outage.node for outage in outages}
         self.has_fence = finding.class_ == "fencing"
         self.began_us = min((outage.noticed_us for outage in outages), default=FOREVER_US)
         # A guest or storage that stays out is a leftover, and does not keep the outage open for later ones.
-        decisive = (outage for outage in outages if outage.is_of_node or outage.end_us < FOREVER_US)
+        decisive = (
+            outage for outage in outages if outage.capability.aspect is Aspect.ONLINE or outage.end_us < FOREVER_US
+        )
         self.recovered_us = max((outage.end_us for outage in decisive), default=-FOREVER_US)
         self.is_outage = any(not outage.is_dropout for outage in outages)
 
@@ -62,7 +69,7 @@ class _IncidentDraft:
 def join_findings(
     findings: Sequence[Finding],
     pairs: Iterable[tuple[str, str]],
-    history: OutageHistory,
+    history: Outages,
     continuations: Collection[tuple[str, str]] = (),
 ) -> list[list[Finding]]:
     """Return the groups that pairs of ids connect, in the order of the findings. A cause comes first in its pair.
@@ -86,7 +93,7 @@ def join_findings(
     return list(group_by_key((drafts[finding.id], finding) for finding in findings).values())
 
 
-def _closest_first(pairs: Sequence[_Pair], history: OutageHistory) -> Iterator[_Pair]:
+def _closest_first(pairs: Sequence[_Pair], history: Outages) -> Iterator[_Pair]:
     """Yield the pairs in such an order that a finding which fits two outages joins the nearer one.
 
     A condition, such as a setting, was seen at collection. It goes with its latest effects and those that persist.
@@ -96,7 +103,7 @@ def _closest_first(pairs: Sequence[_Pair], history: OutageHistory) -> Iterator[_
     for of_condition in group_by_key((pair[0].id, pair) for pair in pairs if _is_condition(pair[0])).values():
         latest_us = max(start_us(effect) for _, effect in of_condition)
         for condition, effect in sorted(of_condition, key=lambda pair: -_seen_us(pair[1])):
-            is_still_out = any(latest_us <= outage.end_us for outage in history.around(effect))
+            is_still_out = any(latest_us <= outage.end_us for outage in losses_around(history, effect))
             if is_still_out or effect.end is None or latest_us <= effect.end.us + RELAPSE_US:
                 yield condition, effect
 

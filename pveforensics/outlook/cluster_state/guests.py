@@ -13,7 +13,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import GuestState, NodeAtEnd
 from pveforensics.outlook.cluster_state import ClusterNode, GuestRuntime, HaManager
 from pveforensics.outlook.cluster_state.ha_manager import newest_ha_status, time_of_ha_status_us
-from pveforensics.outlook.cluster_state.recency import UNDATED_US, Observation, first_line, newest, time_of_dump_us
+from pveforensics.outlook.cluster_state.recency import UNDATED_US, StateReading, first_line, newest, time_of_dump_us
 from pveforensics.outlook.placement import move_stranded_guests_back
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.parts import Guest, ReplicationJob
@@ -128,7 +128,7 @@ def find_guests(
         last = newest((*_running_for_ha(ha, guest, ha_status_us), *listed[sid, guest.node], *logged))
         is_before_boot = last is not None and UNDATED_US < last.at_us < booted_us.get(guest.node, 0)
         if guest.template:
-            last = Observation(UNDATED_US, False, guest.lines.get("template"))
+            last = StateReading(UNDATED_US, False, guest.lines.get("template"))
         elif last is not None and last.value and (is_before_boot or guest.node in offline):
             last = None  # It ran before its node restarted or left the cluster, which says nothing about now.
         found[sid] = GuestRuntime(
@@ -141,32 +141,35 @@ def find_guests(
     return found
 
 
-def _running_for_ha(ha: HaManager, guest: Guest, at_us: int) -> Iterator[Observation[bool | None]]:
+def _running_for_ha(ha: HaManager, guest: Guest, at_us: int) -> Iterator[StateReading[bool | None]]:
     """Yield whether a guest runs if the state of its HA service implies it."""
     service = (ha.services or {}).get(guest.sid)
     if service is not None and service.state in _RUNS_BY_HA_STATE:
         changed = service.evidence.at if service.evidence else None
-        yield Observation(changed.us if changed else at_us, _RUNS_BY_HA_STATE[service.state], service.evidence)
+        yield StateReading(changed.us if changed else at_us, _RUNS_BY_HA_STATE[service.state], service.evidence)
 
 
-def _running_by_record(record: GuestRecord, end: EndOfLogs) -> Iterator[Observation[bool | None]]:
+def _running_by_record(record: GuestRecord, end: EndOfLogs) -> Iterator[StateReading[bool | None]]:
     """Yield whether a guest runs according to the logs, dated by its last change. None means that they leave it open."""
     last = record.last_change
     if last is None or last.start is None:
         return
     is_only_started = last is record.current_stay
     is_running = True if is_only_started else _RUNS_BY_STATE.get(record.logged_state(end).state)
-    yield Observation(last.start.us, is_running, None if is_running is None else first_line(last.evidence))
+    yield StateReading(last.start.us, is_running, None if is_running is None else first_line(last.evidence))
 
 
-def _listings(view: TimelineIndex) -> Iterator[tuple[tuple[str, str], Observation[bool | None]]]:
+def _listings(view: TimelineIndex) -> Iterator[tuple[tuple[str, str], StateReading[bool | None]]]:
     """Yield the guest and node of each row of `qm list`, `pct list` and `qm status`, and whether the guest runs."""
     for dump in view.dumps("qm_list", "pct_list", "qm_status"):
         kind = "ct" if dump.kind == "pct_list" else "vm"
         at_us = time_of_dump_us(view, dump)
         for row in dump.rows:
             if (runs := _RUNS_BY_LISTED_STATUS.get(row.get("status", ""))) is not None:
-                yield (f"{kind}:{row.get('vmid', '')}", dump.node), Observation(at_us, runs, evidence_of_row(dump, row))
+                yield (
+                    (f"{kind}:{row.get('vmid', '')}", dump.node),
+                    StateReading(at_us, runs, evidence_of_row(dump, row)),
+                )
 
 
 def _configured_memory(guest: Guest) -> int | None:

@@ -14,7 +14,7 @@ from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.outlook.cluster_state import HaManager, HaServiceStatus
 from pveforensics.outlook.cluster_state.recency import (
     UNDATED_US,
-    Observation,
+    StateReading,
     first_line,
     newest,
     newest_dump,
@@ -78,27 +78,27 @@ def _is_enabled(settings: FileSettings, key: str) -> bool:
     return settings.value(key).lower() in ("1", "yes", "on", "true")
 
 
-def _masters(view: TimelineIndex, intervals: tuple[Interval, ...]) -> Iterator[Observation[str]]:
+def _masters(view: TimelineIndex, intervals: tuple[Interval, ...]) -> Iterator[StateReading[str]]:
     """Yield the master in the HA status, and each node that the logs show becoming master."""
     status = newest_ha_status(view)
     if status is not None and (name := status.fields.get("master_node") or status.fields.get("master")):
         row = next((row for row in status.rows if row.get("type") == "master"), {})
-        yield Observation(time_of_ha_status_us(view), view.resolve(name), evidence_of_row(status, row))
+        yield StateReading(time_of_ha_status_us(view), view.resolve(name), evidence_of_row(status, row))
     for term in intervals:
         if term.subject == "ha:master":
-            yield Observation(term.start.us if term.start else UNDATED_US, term.state, first_line(term.evidence))
+            yield StateReading(term.start.us if term.start else UNDATED_US, term.state, first_line(term.evidence))
 
 
-def _disarm_modes(view: TimelineIndex, intervals: tuple[Interval, ...]) -> Iterator[Observation[str]]:
+def _disarm_modes(view: TimelineIndex, intervals: tuple[Interval, ...]) -> Iterator[StateReading[str]]:
     """Yield the resource mode of disarmed HA, or an empty string for armed HA, from the status and the logs."""
     if (status := newest_ha_status(view)) is not None:
         fencing = status.fields.get("fencing", "")
         stated = status.fields.get("disarm") or (fencing if fencing.startswith("disarm") else "")
         mode = "ignore" if "ignore" in stated else "freeze"
-        yield Observation(time_of_ha_status_us(view), mode if stated else "")
+        yield StateReading(time_of_ha_status_us(view), mode if stated else "")
     for period in intervals:
         if period.subject == "ha:cluster" and period.state == "disarmed" and (at := period.end or period.start):
-            yield Observation(at.us, "" if period.end else "freeze")
+            yield StateReading(at.us, "" if period.end else "freeze")
 
 
 def _version(view: TimelineIndex, master: str) -> tuple[tuple[int, ...] | None, Evidence | None]:

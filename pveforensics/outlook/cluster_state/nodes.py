@@ -12,7 +12,7 @@ from pveforensics.model import ClosedBy, History, Interval, Member, NodePeriod, 
 from pveforensics.outlook.cluster_state import ClusterNode, LrmStatus
 from pveforensics.outlook.cluster_state.ha_manager import newest_ha_status
 from pveforensics.outlook.cluster_state.network import links_of_member, subnets_of_node
-from pveforensics.outlook.cluster_state.recency import Observation, first_line, newest, quorate_dumps, time_of_dump_us
+from pveforensics.outlook.cluster_state.recency import StateReading, first_line, newest, quorate_dumps, time_of_dump_us
 from pveforensics.outlook.cluster_state.settings import FileSettings
 
 _OFFLINE_FOR_HA = ("unknown", "fence", "gone")
@@ -45,7 +45,7 @@ def _node(view: TimelineIndex, corosync: FileSettings, member: Member, history: 
     ha_states = list(_states_for_ha(view, name))
     # HA keeps a node in `maintenance` after it has gone down, so that state shows nothing about it.
     decisive = (state for state in ha_states if state.value != "maintenance")
-    reports = [Observation(state.at_us, state.value in _OFFLINE_FOR_HA, state.evidence) for state in decisive]
+    reports = [StateReading(state.at_us, state.value in _OFFLINE_FOR_HA, state.evidence) for state in decisive]
     reports += _offline_by_member_lists(view, member)
     offline = newest((*reports, *_returns(name, history.intervals), *_offline_by_record(periods)))
     maintenance = _maintenance(newest(ha_states), lrm)
@@ -74,24 +74,24 @@ def _is_unreachable(node: str, intervals: Sequence[Interval]) -> bool:
     return any(outage.state == "unreachable" for outage in outages)
 
 
-def _maintenance(ha_state: Observation[str] | None, lrm: Observation[LrmStatus] | None) -> Observation[bool] | None:
+def _maintenance(ha_state: StateReading[str] | None, lrm: StateReading[LrmStatus] | None) -> StateReading[bool] | None:
     """Return whether a node is in maintenance according to the master, or else according to its LRM."""
     if ha_state is not None:
-        return Observation(ha_state.at_us, ha_state.value == "maintenance", ha_state.evidence)
-    return Observation(lrm.at_us, lrm.value.mode == "maintenance", lrm.value.evidence) if lrm else None
+        return StateReading(ha_state.at_us, ha_state.value == "maintenance", ha_state.evidence)
+    return StateReading(lrm.at_us, lrm.value.mode == "maintenance", lrm.value.evidence) if lrm else None
 
 
-def _states_for_ha(view: TimelineIndex, node: str) -> Iterator[Observation[str]]:
+def _states_for_ha(view: TimelineIndex, node: str) -> Iterator[StateReading[str]]:
     """Yield the states that the HA master gave a node, such as `online`, `maintenance` or `fence`."""
     status = newest_ha_status(view)
     for row in status.rows if status else ():
         if status and row.get("type") == "node" and row.get("name") == node:
             is_entering_maintenance = row["status"] == "online" and _is_maintenance_requested(status, node)
             state = "maintenance" if is_entering_maintenance else row["status"]
-            yield Observation(time_of_dump_us(view, status), state, evidence_of_row(status, row))
+            yield StateReading(time_of_dump_us(view, status), state, evidence_of_row(status, row))
     for at, event in view.events_of_all("crm_node_state_changed"):
         if event.fields.get("node") == node:
-            yield Observation(at.us, event.fields.get("to", ""), first_line(event.evidence))
+            yield StateReading(at.us, event.fields.get("to", ""), first_line(event.evidence))
 
 
 def _is_maintenance_requested(status: Snapshot, node: str) -> bool:
@@ -102,31 +102,31 @@ def _is_maintenance_requested(status: Snapshot, node: str) -> bool:
         return False
 
 
-def _offline_by_member_lists(view: TimelineIndex, member: Member) -> Iterator[Observation[bool]]:
+def _offline_by_member_lists(view: TimelineIndex, member: Member) -> Iterator[StateReading[bool]]:
     """Yield whether a node is offline according to each list of members from a quorate node."""
     for dump in quorate_dumps(view, "members", "cluster_status"):
         for row in dump.rows:
             if row.get("name") == member.name and row.get("online"):
-                yield Observation(time_of_dump_us(view, dump), row["online"] == "no", evidence_of_row(dump, row))
+                yield StateReading(time_of_dump_us(view, dump), row["online"] == "no", evidence_of_row(dump, row))
     for dump in view.uncut_dumps("quorum_status"):
         if dump.fields.get("quorate") == "yes" and dump.rows and dump.at is not None:
             listed = {view.resolve(row.get("nodeid") or row.get("name", "")) for row in dump.rows}
-            yield Observation(dump.at.us, member.name not in listed, first_line(dump.evidence))
+            yield StateReading(dump.at.us, member.name not in listed, first_line(dump.evidence))
 
 
-def _returns(node: str, intervals: Sequence[Interval]) -> Iterator[Observation[bool]]:
+def _returns(node: str, intervals: Sequence[Interval]) -> Iterator[StateReading[bool]]:
     """Yield each time that a node rejoined or regained quorum, which supersedes an older status."""
     for outage in intervals:
         has_returned = outage.fields.get("closed_by") in (ClosedBy.JOINED, ClosedBy.GAINED)
         if has_returned and outage.subject == f"node:{node}" and outage.end is not None:
-            yield Observation(outage.end.us, False)
+            yield StateReading(outage.end.us, False)
 
 
-def _offline_by_record(periods: Sequence[NodePeriod]) -> Iterator[Observation[bool]]:
+def _offline_by_record(periods: Sequence[NodePeriod]) -> Iterator[StateReading[bool]]:
     """Yield since when a node is out of the cluster at the end of the logs."""
     for period in (*periods[-1:], last_logged_period(periods)):
         if period is not None and period.since is not None and _is_out_of_cluster(period):
-            yield Observation(period.since.us, True, first_line(period.evidence))
+            yield StateReading(period.since.us, True, first_line(period.evidence))
 
 
 def _is_out_of_cluster(last: NodePeriod) -> bool:
@@ -137,7 +137,7 @@ def _is_out_of_cluster(last: NodePeriod) -> bool:
     return last.end is None and (last.absent or has_ended)
 
 
-def _last_state(periods: Sequence[NodePeriod], offline: Observation[bool] | None) -> NodeState:
+def _last_state(periods: Sequence[NodePeriod], offline: StateReading[bool] | None) -> NodeState:
     """Return the last recorded state of a node, unless a newer status shows it as a member."""
     last = periods[-1] if periods else NodePeriod(NodeState.UNKNOWN)
     if offline is not None and offline.value:
@@ -146,25 +146,25 @@ def _last_state(periods: Sequence[NodePeriod], offline: Observation[bool] | None
     return NodeState.ONLINE if is_member_since else last.state
 
 
-def _lrm_statuses(view: TimelineIndex, node: str) -> Iterator[Observation[LrmStatus]]:
+def _lrm_statuses(view: TimelineIndex, node: str) -> Iterator[StateReading[LrmStatus]]:
     """Yield what `ha-manager status`, lrm_status and the log show about the LRM of a node."""
     files = [dump for dump in view.dumps("lrm_status") if (dump.fields.get("node") or dump.node) == node]
     for dump in files:
         lrm = LrmStatus(dump.fields.get("state", ""), dump.fields.get("mode", ""), first_line(dump.evidence))
-        yield Observation(time_of_dump_us(view, dump), lrm)
+        yield StateReading(time_of_dump_us(view, dump), lrm)
     # In any mode but `active`, the command prints the mode instead of the state, so the file is more exact.
     for dump in () if files else quorate_dumps(view, "ha_status"):
         for row in dump.rows:
             if row.get("type") == "lrm" and row.get("name") == node and row.get("status") in _LRM_OF_STATUS_WORD:
                 state, mode = _LRM_OF_STATUS_WORD[row["status"]]
-                yield Observation(time_of_dump_us(view, dump), LrmStatus(state, mode, evidence_of_row(dump, row)))
+                yield StateReading(time_of_dump_us(view, dump), LrmStatus(state, mode, evidence_of_row(dump, row)))
     for at, event in view.dated_events(node, "lrm_status_changed"):
         state = event.fields.get("to", "")
         mode = "maintenance" if state == "maintenance" else "active"
-        yield Observation(at.us, LrmStatus(state, mode, first_line(event.evidence)))
+        yield StateReading(at.us, LrmStatus(state, mode, first_line(event.evidence)))
 
 
-def _memory_sizes(view: TimelineIndex, node: str) -> Iterator[Observation[int]]:
+def _memory_sizes(view: TimelineIndex, node: str) -> Iterator[StateReading[int]]:
     """Yield the total memory of a node in bytes from the API's list of nodes, `free`, `top` and /proc/meminfo."""
     for dump in view.dumps("node_list"):
         for row in dump.rows:
@@ -172,7 +172,7 @@ def _memory_sizes(view: TimelineIndex, node: str) -> Iterator[Observation[int]]:
                 # The row cites its uptime, so the citation is put together from the value that matters here.
                 line = evidence_of_row(dump, row)
                 cited = replace(line, text=f"{node}: maxmem {size}", derived=True) if line else None
-                yield Observation(time_of_dump_us(view, dump), size, cited)
+                yield StateReading(time_of_dump_us(view, dump), size, cited)
     for dump in (*view.snapshots_of(node, "memory_total"), *view.snapshots_of(node, "meminfo")):
         if size := whole_number(dump.fields.get("total_kib")) * 1024:
-            yield Observation(time_of_dump_us(view, dump), size, first_line(line_of_field(dump, "total_kib")))
+            yield StateReading(time_of_dump_us(view, dump), size, first_line(line_of_field(dump, "total_kib")))

@@ -16,7 +16,7 @@ UNDATED_US = -1
 _Value = TypeVar("_Value")
 
 
-class Observation(Struct, Generic[_Value], frozen=True):
+class StateReading(Struct, Generic[_Value], frozen=True):
     """A value that held at a time, in microseconds, and the line that shows it."""
 
     at_us: int
@@ -24,7 +24,7 @@ class Observation(Struct, Generic[_Value], frozen=True):
     evidence: Evidence | None = None
 
 
-def newest(observations: Iterable[Observation[_Value]]) -> Observation[_Value] | None:
+def newest(observations: Iterable[StateReading[_Value]]) -> StateReading[_Value] | None:
     """Return the newest observation, or None if there is none. Of equally new ones, the last counts."""
     return max(reversed(list(observations)), key=lambda each: each.at_us, default=None)
 
@@ -49,7 +49,7 @@ def quorate_dumps(view: TimelineIndex, *kinds: str) -> list[Snapshot]:
 
 def newest_dump(view: TimelineIndex, dumps: Iterable[Snapshot]) -> Snapshot | None:
     """Return the newest of the dumps, or None if there is none."""
-    found = newest(Observation(time_of_dump_us(view, dump), dump) for dump in dumps)
+    found = newest(StateReading(time_of_dump_us(view, dump), dump) for dump in dumps)
     return found.value if found else None
 
 

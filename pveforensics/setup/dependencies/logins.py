@@ -7,9 +7,10 @@ from msgspec.structs import replace
 
 from pveforensics.common.marks import MASK, WITHHELD
 from pveforensics.index.by_node import remembered
-from pveforensics.index.evidence import distinct_lines, whole_number
+from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
+from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Event, Evidence, Interval
+from pveforensics.model import Event, Evidence
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.setup.collected.interfaces import parse_ip
 from pveforensics.setup.dependencies.node_defects import (
@@ -20,7 +21,7 @@ from pveforensics.setup.dependencies.node_defects import (
     newest_rows,
 )
 from pveforensics.setup.dependencies.web_clients import WebClients, last_web_clients
-from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import HOUR, MINUTE, Instant
 
 _LAST_ATTEMPT_US = HOUR
 """Somebody who is locked out collects the logs within this time of their last attempt."""
@@ -80,29 +81,12 @@ def _find_lockouts(view: TimelineIndex, node: str) -> dict[str, NodeDefect]:
     lockouts: dict[str, NodeDefect] = {}
     attempts: dict[str, Instant] = {}
     for at, event in view.dated_events(node, "auth.failure", "auth.locked"):
-        user = _account_of(view, event)
+        user = account_of(view, event)
         attempts[user] = event.last or at
         defect = _read_refusal(view, user, event) if at.us > _last_logins_us(view, node).get(user, 0) else None
         if defect is not None and (user not in lockouts or event.kind == "auth.locked"):
             lockouts[user] = replace(defect, facts={"account": user, "login": user.rpartition("@")[0]})
     return {user: defect for user, defect in lockouts.items() if _persists(view, node, user, defect, attempts[user])}
-
-
-def find_ended_lockouts(view: TimelineIndex, node: str) -> Iterator[Interval]:
-    """Yield `node:<n>` was_locked_out from the refusal of a blocked account to its login, if nobody else logged in first."""
-    refusals: dict[str, list[Event]] = {}
-    for at, event in view.dated_events(node, "auth.failure", "auth.success"):
-        if event.kind == "auth.failure":
-            if _stated_problem(event):
-                refusals.setdefault(_account_of(view, event), []).append(event)
-            continue
-        user = event.fields["user"]
-        recent = (each for each in refusals.get(user, ()) if each.at and at.us - each.at.us <= _LAST_ATTEMPT_US)
-        if first := next(recent, None):
-            fields = {"account": user, "problem": _stated_problem(first), "closed_by": ClosedBy.BACK.value}
-            lines = (*first.evidence[:1], *event.evidence[:1])
-            yield Interval(f"node:{node}", "was_locked_out", first.at, at, fields, lines)
-        refusals.clear()
 
 
 def _find_repeated_refusals(view: TimelineIndex, node: str) -> NodeDefect | None:
@@ -113,7 +97,7 @@ def _find_repeated_refusals(view: TimelineIndex, node: str) -> NodeDefect | None
         return None
     since_us = max(_last_logins_us(view, node).get("", 0), clients.last_request.us, end.us - _LAST_ATTEMPT_US)
     recent = (event for _, event in view.events_between(node, since_us, end.us, "auth.failure"))
-    refusals = [event for event in recent if _account_of(view, event) == _ROOT and _comes_from(event, clients)]
+    refusals = [event for event in recent if account_of(view, event) == _ROOT and _comes_from(event, clients)]
     if not refusals:
         return None
     first = refusals[0]
@@ -134,7 +118,7 @@ def _comes_from(refusal: Event, clients: WebClients) -> bool:
     return address is not None and address in clients.network and not clients.is_local
 
 
-def _account_of(view: TimelineIndex, refusal: Event) -> str:
+def account_of(view: TimelineIndex, refusal: Event) -> str:
     """Return the account of a refused login, or the empty text if it is unknown.
 
     Names other than root are masked, because people mistype passwords there. The only blocked account is then meant.
@@ -143,32 +127,38 @@ def _account_of(view: TimelineIndex, refusal: Event) -> str:
     if name and name not in (MASK, WITHHELD):
         return name if "@" in name else f"{name}@pam"
     blocked = [*islice((user for user in _accounts(view, refusal.node) if user != _ROOT), 2)]
-    return blocked[0] if len(blocked) == 1 and _stated_problem(refusal) in ("disabled", "expired") else ""
+    return blocked[0] if len(blocked) == 1 and stated_problem(refusal) in ("disabled", "expired") else ""
 
 
-def _stated_problem(refusal: Event) -> str:
+def stated_problem(refusal: Event) -> str:
+    """Return the lasting reason that a refusal states, or the empty text."""
     message = refusal.fields.get("msg", "")
     return next((problem for text, problem in _STATED_PROBLEMS.items() if text in message), "")
 
 
 @remembered
-def _last_logins_us(view: TimelineIndex, node: str) -> Mapping[str, int]:
-    """Return when each user last logged in. The empty name stands for any user.
+def web_logins(view: TimelineIndex, node: str) -> list[tuple[Instant, str, tuple[Evidence, ...]]]:
+    """Return the time, user and line of each login. Long logs are not searched for them, but the cluster log has them too."""
+    events = view.dated_events(node, "auth.success")
+    logins = [(event.last or at, event.fields["user"], event.evidence[:1]) for at, event in events]
+    for log in view.snapshots_of(node, "clusterlog"):
+        for entry in log.rows:
+            is_login = entry.get("node") == node and entry["msg"].startswith(_SUCCESS)
+            if is_login and (written := row_time(view, node, entry["time"])):
+                user = entry["msg"].removeprefix(_SUCCESS).strip("'")
+                logins.append((written, user, lines_of_rows(log, entry)))
+    return sorted(logins, key=lambda login: login[0].us)
 
-    Long logs are not searched for logins, but the cluster log has them too.
-    """
-    logins = [((event.last or at).us, event.fields["user"]) for at, event in view.dated_events(node, "auth.success")]
-    entries = (row for log in view.snapshots_of(node, "clusterlog") for row in log.rows if row.get("node") == node)
-    for entry in entries:
-        if entry["msg"].startswith(_SUCCESS):
-            user = entry["msg"].removeprefix(_SUCCESS).strip("'")
-            logins.append((whole_number(entry["time"]) * SECOND, user))
-    return {key: at_us for at_us, user in sorted(logins) for key in (user, "")}
+
+@remembered
+def _last_logins_us(view: TimelineIndex, node: str) -> Mapping[str, int]:
+    """Return when each user last logged in. The empty name stands for any user."""
+    return {key: at.us for at, user, _ in web_logins(view, node) for key in (user, "")}
 
 
 def _read_refusal(view: TimelineIndex, user: str, event: Event) -> NodeDefect | None:
     """Return the lasting reason for a refused login, from its message or from the state of the node."""
-    problem = _stated_problem(event)
+    problem = stated_problem(event)
     account, lines = _accounts(view, event.node).get(user, ({}, ()))
     actual = ""
     if event.kind == "auth.locked":

@@ -6,6 +6,7 @@ phrases:
   lock.fields.problem:
     password_expired: "the password of the system account had expired"
     system_expired: "the system account had expired"
+    locked: "pam_faillock had locked the account after several wrong passwords"
     disabled: "the account was disabled"
     expired: "the account had expired"
     second_factor: "too many wrong codes had locked the second factor"

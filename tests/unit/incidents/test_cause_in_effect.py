@@ -3,10 +3,11 @@
 import pytest
 from lived_in import lived_in_case
 
+from pveforensics.history.outages import outages_of
 from pveforensics.incidents.candidate_changes import ChangeIndex
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.linking.links import units_of
-from pveforensics.incidents.recovery import Recoveries
+from pveforensics.incidents.recovery import is_over
 from pveforensics.model import AtEnd, Cause, Change, Cluster, Criticality, Ending, Finding, History, Interval
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant
@@ -79,9 +80,9 @@ def test_a_setting_does_not_join_two_outages():
 
 def test_a_reset_stays_recovered_whatever_the_state_of_its_node_at_the_end():
     away = Interval("node:alpha", "unreachable", at(0), at(100), {"closed_by": "joined"})
-    recoveries = Recoveries([away], [], AtEnd())
-    assert recoveries.has_recovered(finding("boot-without-shutdown", 0, 90))
-    assert not recoveries.has_recovered(finding("boot-without-shutdown", 500))
+    outages = outages_of(History(Cluster(), (away,)))
+    assert is_over(finding("boot-without-shutdown", 0, 90), outages, AtEnd())
+    assert not is_over(finding("boot-without-shutdown", 500), outages, AtEnd())
 
 
 @pytest.mark.parametrize(
@@ -128,5 +129,5 @@ def test_each_unit_recovers_with_its_own_start_and_the_cluster_setup_explains_no
 
 @pytest.mark.parametrize(("stopped", "started", "has_recovered"), [(0, 60, True), (0, None, False), (500, 560, False)])
 def test_an_oom_kill_is_over_when_its_victim_runs_again(stopped, started, has_recovered):
-    recoveries = Recoveries([Interval("guest:vm:1", "down", at(stopped), at(started))], [], AtEnd())
-    assert recoveries.has_recovered(finding("out-of-memory", 0, 0, guests=("vm:1",))) is has_recovered
+    outages = outages_of(History(Cluster(), (Interval("guest:vm:1", "down", at(stopped), at(started)),)))
+    assert is_over(finding("out-of-memory", 0, 0, guests=("vm:1",)), outages, AtEnd()) is has_recovered

@@ -15,7 +15,6 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.trackers.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.trackers.guest.guest_changes import name_guest, settle_guest_types
-from pveforensics.history.trackers.guest.logged_successes import unlocked_guest
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.row_times import row_time
@@ -31,7 +30,7 @@ from pveforensics.sources.documents.dumps.failed_starts import START_DETAILS
 from pveforensics.sources.documents.dumps.task_files import upid_of_file
 from pveforensics.sources.documents.dumps.task_text import step_after_backup
 from pveforensics.sources.identity import UNKNOWN
-from pveforensics.sources.task_types import CONSOLE_TASKS, STOPPING_TASKS
+from pveforensics.sources.task_types import CONSOLE_TASKS, MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning, TimeBasis
 
 NO_FAILURE = (
@@ -744,7 +743,7 @@ def _blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
     episodes = NodeEpisodes(view, node, 30 * MINUTE, outlives_boot=True)
     for at, event in events_of_kinds(view, node, "lock.guest_locked", "task.end"):
         if event.kind == "task.end":
-            _end_refusals(episodes, f"lock:{unlocked_guest(event)}@{node}")
+            _end_refusals(episodes, f"lock:{_unlocked_guest(event)}@{node}")
             continue
         vmid_of_log = upid_of_file(event.evidence[0].path).get("tid") if event.evidence else ""
         vmid, lock = (
@@ -764,6 +763,16 @@ def _blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
         if holder == "yes" or episode.fields["held"] == "untold":
             episode.fields["held"] = holder
     return episodes.close()
+
+
+def _unlocked_guest(task_end: Event) -> str:
+    """Return the guest that the end of a task shows to have no lock, or an empty string."""
+    fields = task_end.fields
+    needs_no_lock = fields.get("type") in STARTING_TASKS | MOVING_TASKS
+    if not needs_no_lock or not fields.get("status", "").startswith(("OK", "WARNINGS")):
+        return ""
+    kind = "ct" if fields["type"].startswith("vz") else "vm"
+    return f"{kind}:{fields.get('tid', '')}"
 
 
 def _end_refusals(episodes: NodeEpisodes, subject: str) -> None:

@@ -1,27 +1,34 @@
-"""Finds what dated command output shows to be working: pools, storages, services, quorum, jobs and unlocked guests.
-
-This is the only place that decides what "fine now" means. `findings/later_output.py` ends older failures with it.
-"""
+"""What command output shows of pools, storages, services, quorum, jobs, guests and the web interface."""
 
 import math
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from pveforensics.common.grouping import group_by_key
 from pveforensics.history.trackers.cluster.ha_dumps import DEAD
 from pveforensics.history.trackers.storage.storage_signs import is_healthy_pool
 from pveforensics.index.evidence import line_of_field, lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot
+from pveforensics.model.outages import (
+    Aspect,
+    Capability,
+    Effect,
+    Observation,
+    SeenIn,
+)
+from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.service_table import unit_of
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.setup.service_table import PROXY, unit_of
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _MOST_PERCENT_USED = 95
-_SAME_COLLECTION_US = MINUTE
-_SAME_MEMBERSHIP_US = 5 * SECOND
-"""A node can rejoin while the nodes are being collected, so a list of members supersedes one that is this much older."""
+
+_POLLING = frozenset({"pvestatd", "pvescheduler", "pve-ha-crm", "pve-ha-lrm", "pve-firewall"})
+_ROUNDS_S = 90
+"""These daemons repeat their work within this time, and with it any error that persists."""
+_WORKERS = {Aspect.WEB: PROXY, Aspect.PMXCFS: "pmxcfs", Aspect.QUORUM: "corosync"}
+"""The daemons whose work the output shows directly."""
 
 _FAILED_STARTS = (
     "ha_service_start_failed",
@@ -43,26 +50,25 @@ _POLL_S = 30
 
 
 class _OutputReading(NamedTuple):
-    """What one output shows about one thing, such as `pool:tank@pve1`. It may be up to `age_s` older than `at`."""
+    """What one output shows, which may be undated or up to `age_s` older than `at`."""
 
-    thing: str
+    capability: Capability
     is_working: bool
     at: Instant | None
     lines: tuple[Evidence, ...]
     age_s: float = 0
 
 
-def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield `working:<thing>` `shown` for each thing whose newest output shows it working.
-
-    The thing worked at some time between the start and the end of the interval. The end is the time of the output.
-    """
+def observe_output(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield what each output shows. An undated one proves no success, and its fault may be newer than anything else."""
+    configuration = configuration_of_view(view)
     readings = (
         *_pools(view),
         *_storages(view),
         *_storages_of_started_guests(view, configuration, intervals),
         *_system_disks(view),
         *_units(view),
+        *_web_pages(view),
         *_writing_pmxcfs(view),
         *_members(view),
         *_replication_jobs(configuration),
@@ -70,28 +76,44 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         *_ha_services(view, intervals),
         *_guest_locks(view, configuration, intervals),
     )
-    for thing, of_thing in group_by_key((reading.thing, reading) for reading in readings).items():
-        dated = [(reading.at, reading) for reading in of_thing if reading.at is not None and reading.lines]
-        if not dated:
-            continue
-        at, newest = max(dated, key=lambda pair: pair[0].us)
-        if not any(_disputes(reading, at) for reading in of_thing):
-            yield Interval(f"working:{thing}", "shown", at.plus(-newest.age_s), at, evidence=newest.lines[:1])
+    for capability, is_working, at, lines, age_s in readings:
+        if not is_working:
+            yield Observation(capability, at or Instant(FOREVER_US), Effect.FAILING, lines[:1], SeenIn.OUTPUT)
+        elif at is not None and lines:
+            success = Observation(capability, at, None, lines[:1], SeenIn.OUTPUT, age_s)
+            yield success
+            yield from _work_of_daemon(view, success)
 
 
-def _disputes(reading: _OutputReading, newest: Instant) -> bool:
-    """Return whether an output shows a fault and may be as new as the newest output. An undated one may be newer."""
-    is_membership = reading.thing.startswith(("quorum@", "member@"))
-    margin_us = _SAME_MEMBERSHIP_US if is_membership else _SAME_COLLECTION_US
-    return not reading.is_working and (reading.at is None or newest.us - reading.at.us < margin_us)
+def _work_of_daemon(view: TimelineIndex, shown: Observation) -> Iterator[Observation]:
+    """Yield the time in which a daemon was at work and the log would have its errors.
+
+    One that waits for requests may be active and silent only because nobody has tried again.
+    """
+    capability = shown.capability
+    is_polling = capability.aspect is Aspect.SERVICE and capability.name in _POLLING
+    daemon = capability.name if is_polling else _WORKERS.get(capability.aspect)
+    log_end = view.last_sign(capability.node) if daemon else None
+    if daemon and log_end:
+        age_s = max(shown.age_s, shown.at.seconds_since(log_end)) + _ROUNDS_S
+        work = Capability(Aspect.WORK, daemon, capability.node)
+        yield Observation(work, shown.at.meant_as(Meaning.OUTPUT), None, shown.evidence, age_s=age_s)
+
+
+def _web_pages(view: TimelineIndex) -> Iterator[_OutputReading]:
+    """Yield `web`, which works if pveproxy served its pages to the collection script."""
+    for dump in view.dumps("web_response"):
+        if {row["status"] for row in dump.rows} == {"200"}:
+            web = Capability(Aspect.WEB, node=dump.node)
+            yield _OutputReading(web, is_working=True, at=dump.at, lines=lines_of_rows(dump, *dump.rows))
 
 
 def _pools(view: TimelineIndex) -> Iterator[_OutputReading]:
     """Yield `pool:<name>` for each ZFS pool. It works if it is online and no device is missing or counts errors."""
     for dump in view.dumps("zpool_status"):
         is_working = is_healthy_pool(dump) and "is_cut" not in dump.fields
-        thing = f"pool:{dump.fields.get('pool', '')}@{dump.node}"
-        yield _OutputReading(thing, is_working, dump.at, line_of_field(dump, "state"))
+        capability = Capability(Aspect.POOL, dump.fields.get("pool", ""), dump.node)
+        yield _OutputReading(capability, is_working, dump.at, line_of_field(dump, "state"))
 
 
 def _storages(view: TimelineIndex) -> Iterator[_OutputReading]:
@@ -101,9 +123,11 @@ def _storages(view: TimelineIndex) -> Iterator[_OutputReading]:
         for row in dump.rows:
             is_active = row.get("status") == "active"
             lines = lines_of_rows(dump, row)
-            name = f"{row.get('storage', '')}@{dump.node}"
-            yield _OutputReading(f"storage:{name}", is_active, dump.at, lines, age_s)
-            yield _OutputReading(f"space:{name}", is_active and _has_space(row), dump.at, lines, age_s)
+            name = row.get("storage", "")
+            yield _OutputReading(Capability(Aspect.STORAGE, name, dump.node), is_active, dump.at, lines, age_s)
+            yield _OutputReading(
+                Capability(Aspect.SPACE, name, dump.node), is_active and _has_space(row), dump.at, lines, age_s
+            )
 
 
 def _age_of_storage_status(view: TimelineIndex, status: Snapshot) -> int:
@@ -128,8 +152,8 @@ def _storages_of_started_guests(
             continue
         storages = {disk.storage for disk in guest.disks if disk.kind in ("disk", "rootfs", "mount")}
         for storage in sorted(storages):
-            thing = f"storage:{storage}@{down.fields.get('node_after', '')}"
-            yield _OutputReading(thing, is_working=True, at=down.end, lines=down.evidence[-1:])
+            capability = Capability(Aspect.STORAGE, storage, down.fields.get("node_after", ""))
+            yield _OutputReading(capability, is_working=True, at=down.end, lines=down.evidence[-1:])
 
 
 def _has_space(row: Mapping[str, str]) -> bool:
@@ -144,7 +168,9 @@ def _system_disks(view: TimelineIndex) -> Iterator[_OutputReading]:
         below_var = [row for row in dump.rows if f"{row['mount']}/".startswith("/var/")]
         if root:
             has_space = all(map(_has_space, (*root, *below_var)))
-            yield _OutputReading(f"system-disk@{dump.node}", has_space, dump.at, lines_of_rows(dump, *root), _QUIET_S)
+            yield _OutputReading(
+                Capability(Aspect.SYSTEM_DISK, node=dump.node), has_space, dump.at, lines_of_rows(dump, *root), _QUIET_S
+            )
 
 
 def _units(view: TimelineIndex) -> Iterator[_OutputReading]:
@@ -153,10 +179,12 @@ def _units(view: TimelineIndex) -> Iterator[_OutputReading]:
         for row in dump.rows:
             unit = "corosync" if row["unit"] == "corosync.service" else unit_of(row["unit"])
             if unit and row["active"]:
-                thing = f"service:{unit}@{dump.node}"
+                capability = Capability(Aspect.SERVICE, unit, dump.node)
                 # pve-guests runs only at boot and refuses a manual start, so its repair leaves it inactive.
                 is_cleared = unit == "pve-guests" and row["active"] == "inactive"
-                yield _OutputReading(thing, row["active"] == "active" or is_cleared, dump.at, lines_of_rows(dump, row))
+                yield _OutputReading(
+                    capability, row["active"] == "active" or is_cleared, dump.at, lines_of_rows(dump, row)
+                )
 
 
 def _writing_pmxcfs(view: TimelineIndex) -> Iterator[_OutputReading]:
@@ -168,7 +196,9 @@ def _writing_pmxcfs(view: TimelineIndex) -> Iterator[_OutputReading]:
             written = row_time(view, dump.node, row.get("at", ""))
             is_working = written is not None and dump.fields.get("quorate") == "yes" and DEAD not in row["status"]
             age_s = max(0, dump.at.seconds_since(written)) if dump.at and written else 0
-            yield _OutputReading(f"pmxcfs@{dump.node}", is_working, dump.at, lines_of_rows(dump, row), age_s)
+            yield _OutputReading(
+                Capability(Aspect.PMXCFS, node=dump.node), is_working, dump.at, lines_of_rows(dump, row), age_s
+            )
 
 
 def _members(view: TimelineIndex) -> Iterator[_OutputReading]:
@@ -181,8 +211,8 @@ def _members(view: TimelineIndex) -> Iterator[_OutputReading]:
         for row in rows:
             node = view.resolve(row["nodeid"])
             lines = lines_of_rows(dump, row)
-            yield _OutputReading(f"quorum@{node}", is_quorate, dump.at, lines)
-            yield _OutputReading(f"member@{node}", is_quorate and len(rows) > 1, dump.at, lines)
+            yield _OutputReading(Capability(Aspect.QUORUM, node=node), is_quorate, dump.at, lines)
+            yield _OutputReading(Capability(Aspect.MEMBER, node=node), is_quorate and len(rows) > 1, dump.at, lines)
 
 
 def _replication_jobs(configuration: Configuration) -> Iterator[_OutputReading]:
@@ -194,9 +224,11 @@ def _replication_jobs(configuration: Configuration) -> Iterator[_OutputReading]:
             is_working = not sync.failures and not sync.error
             duration_s = math.ceil(sync.duration_s or 0)
             finished = sync.last.plus(duration_s) if is_working and sync.last else None
-            yield _OutputReading(f"job:{job_id}", is_working, finished, (sync.evidence,), duration_s)
+            yield _OutputReading(Capability(Aspect.JOB, job_id), is_working, finished, (sync.evidence,), duration_s)
             if finished:
-                yield _OutputReading(f"replication@{sync.source}", is_working, finished, (sync.evidence,), duration_s)
+                yield _OutputReading(
+                    Capability(Aspect.REPLICATION, node=sync.source), is_working, finished, (sync.evidence,), duration_s
+                )
 
 
 def _started_guests(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
@@ -204,8 +236,8 @@ def _started_guests(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
     subjects = {f"guest:{guest}" for guest in _guests_not_started(view, intervals)}
     for listing in intervals:
         if listing.state == "listed" and listing.subject in subjects:
-            thing = f"running:{listing.subject.removeprefix('guest:')}"
-            yield _OutputReading(thing, listing.fields["status"] == "running", listing.start, listing.evidence)
+            capability = Capability(Aspect.RUNNING, listing.subject.removeprefix("guest:"))
+            yield _OutputReading(capability, listing.fields["status"] == "running", listing.start, listing.evidence)
 
 
 def _guests_not_started(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[str]:
@@ -238,7 +270,7 @@ def _ha_services(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator
         for sid in sids:
             if row := services.get(sid):
                 is_cleared = row.get("status") in _SETTLED_HA_STATES
-                yield _OutputReading(f"ha-service:{sid}", is_cleared, dump.at, lines_of_rows(dump, row))
+                yield _OutputReading(Capability(Aspect.HA_SERVICE, sid), is_cleared, dump.at, lines_of_rows(dump, row))
 
 
 def _guest_locks(
@@ -250,4 +282,6 @@ def _guest_locks(
     for sid in sorted(refused & configuration.guests.keys()):
         guest = configuration.guests[sid]
         if guest.evidence is not None:
-            yield _OutputReading(f"unlocked:{sid}", not guest.lock, guest.evidence.at or collected, (guest.evidence,))
+            yield _OutputReading(
+                Capability(Aspect.UNLOCKED, sid), not guest.lock, guest.evidence.at or collected, (guest.evidence,)
+            )

@@ -1,0 +1,68 @@
+"""The pauses of VMs that were resumed. QEMU does not log when it pauses a VM, or why."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.sampled_storages import find_exhaustion
+from pveforensics.history.trackers.guest.guest_requests import GuestRequest, guest_requests
+from pveforensics.history.trackers.guest.paused_guests import paused_guests
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.metrics.samples import MetricSubject, Quantity
+from pveforensics.model import Interval, cite_sample
+from pveforensics.model.dependencies import Defect, DefectKind
+from pveforensics.model.outages import Aspect, Capability, Effect, Observation
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.timebase import HOUR, Meaning
+
+_TASKS = ("qmpause", "qmresume", "qmstart")
+
+
+def observe_pauses(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield each pause that a task ended or tried to end.
+
+    A task that resumes a running VM also succeeds, so a pause needs a second sign: its request, or a full storage.
+    """
+    relevant = (task for task in guest_requests(view) if task.type in _TASKS and task.has_succeeded)
+    for tasks in group_by_key((task.guest, task) for task in relevant).values():
+        for previous, task, following in zip((None, *tasks), tasks, (*tasks[1:], None), strict=False):
+            if task.type != "qmresume":
+                continue
+            if previous and previous.type == "qmpause":
+                yield from (_of_task(previous, Effect.PAUSED), _of_task(task, None))
+            else:
+                yield from _on_full_storage(view, previous, task, following)
+
+
+def _of_task(task: GuestRequest, effect: Effect | None) -> Observation:
+    at = task.at if effect else task.end or task.at
+    unpaused = Capability(Aspect.UNPAUSED, task.guest)
+    # Both tasks can be logged in one second, and their order is already known.
+    until_us = task.at.us - task.at.error_us - 1
+    return Observation(unpaused, at, effect, task.evidence, until_us=until_us, node=task.node, actor=task.actor)
+
+
+def _on_full_storage(
+    view: TimelineIndex, previous: GuestRequest | None, resume: GuestRequest, following: GuestRequest | None
+) -> Iterator[Observation]:
+    """Yield the pause before a resume, if a storage of the VM had filled up, and whether that resume helped."""
+    guest = configuration_of_view(view).guests.get(resume.guest)
+    for storage in sorted({disk.storage for disk in guest.disks if disk.holds_data} if guest else ()):
+        subject = MetricSubject("storage", storage, resume.node)
+        full = find_exhaustion(view.timeline.metric_store, subject, previous.at if previous else None, resume.at)
+        if full is None:
+            continue
+        defect = Defect(DefectKind.FULL, actual=storage, evidence=(cite_sample(full.first, Quantity.DISK_USED),))
+        pause = replace(_of_task(resume, Effect.PAUSED), at=resume.at.meant_as(Meaning.DETECTED), defect=defect)
+        if full.last_free:
+            lines = (cite_sample(full.last_free, Quantity.DISK_USED),)
+            yield replace(pause, at=full.last_free.at.meant_as(Meaning.LAST_LINE), evidence=lines)
+        yield pause
+        is_repeated = following is not None and following.type != "qmpause" and following.at.us - resume.at.us < HOUR
+        if following and is_repeated and full.persists:
+            if following.type == "qmstart":
+                yield _of_task(following, None)
+        elif following or resume.guest not in paused_guests(view):
+            yield _of_task(resume, None)
+        return

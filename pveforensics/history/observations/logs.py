@@ -1,0 +1,93 @@
+"""What the results of tasks, the messages of HA and the starts of units show.
+
+Command output shows only the state at collection. Without these lines, a later fault would reopen an earlier one.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.history.trackers.guest.tasks import NodeTask, tasks_of_node
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Interval
+from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
+from pveforensics.setup.service_table import PROXY, unit_of
+from pveforensics.sources.task_types import MOVING_TASKS, REBOOTING_TASKS, STARTING_TASKS, STOPPING_TASKS
+
+_SHOWN_BY_TASKS = {
+    Aspect.RUNNING: STARTING_TASKS,
+    Aspect.MIGRATION: MOVING_TASKS,
+    Aspect.UNLOCKED: STARTING_TASKS | MOVING_TASKS,
+    Aspect.OPERABLE: STARTING_TASKS | MOVING_TASKS | STOPPING_TASKS | REBOOTING_TASKS | {"qmreset"},
+}
+_SHOWN_BY_HA = {
+    "ha_service_start_failed": (Aspect.RUNNING, Effect.CANNOT_START),
+    "ha_service_relocating": (Aspect.RUNNING, Effect.CANNOT_START),
+    "ha_service_recovery_failed": (Aspect.RUNNING, Effect.CANNOT_START),
+    "ha_service_started": (Aspect.RUNNING, None),
+    "ha_migration_failed": (Aspect.MIGRATION, Effect.FAILING),
+    "ha_service_error_state": (Aspect.HA_SERVICE, Effect.FAILING),
+    "ha_service_in_error": (Aspect.HA_SERVICE, Effect.FAILING),
+    "ha_service_removed": (Aspect.HA_SERVICE, None),
+    "ha_service_added": (Aspect.HA_SERVICE, None),
+}
+_PROVIDED_BY_UNIT = {PROXY: Aspect.WEB, "pve-cluster": Aspect.PMXCFS}
+
+
+def observe_tasks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield what each task shows of its guest, and the successes of the types of tasks that have also failed."""
+    failed = [task for task in intervals if task.state == "failed" and task.subject.startswith("task:")]
+    failed_types = {task.fields["type"] for task in failed if task.fields["how"] == "other"}
+    for task in failed:
+        yield from _of_failed_task(task)
+    for node in view.nodes:
+        for run in tasks_of_node(view, node):
+            if run.end and run.has_succeeded:
+                shown = _shown_by_success(run, has_type_failed=run.type in failed_types)
+                yield from (Observation(capability, run.end, None, run.evidence[:1]) for capability in shown)
+    for at, event in view.events_of_all("task.end"):
+        if event.program == "pvedaemon" and event.fields.get("status") == "OK":
+            yield Observation(Capability(Aspect.WORK, event.program, event.node), at, None, event.evidence[:1])
+
+
+def _shown_by_success(task: NodeTask, *, has_type_failed: bool) -> Iterator[Capability]:
+    yield from (Capability(aspect, task.guest) for aspect, types in _SHOWN_BY_TASKS.items() if task.type in types)
+    if has_type_failed and task.guest:
+        yield Capability(Aspect.TASK, f"{task.type}:{task.guest}")
+    elif has_type_failed:
+        yield Capability(Aspect.TASK, f"{task.type}:{task.tid}" if task.tid else task.type, task.node)
+
+
+def _of_failed_task(task: Interval) -> Iterator[Observation]:
+    guest = task.fields["guest"]
+    if task.end is None or not guest or task.fields.get("ordinary"):
+        return
+    if task.fields["how"] == "start":
+        yield Observation(Capability(Aspect.RUNNING, guest), task.end, Effect.CANNOT_START, task.evidence[:1])
+    if task.fields["how"] == "migration":
+        yield Observation(Capability(Aspect.MIGRATION, guest), task.end, Effect.FAILING, task.evidence[:1])
+    if "is locked (" in task.fields["error"]:
+        yield Observation(Capability(Aspect.UNLOCKED, guest), task.end, Effect.FAILING, task.evidence[:1])
+
+
+def observe_ha(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield what HA reports about its services."""
+    for at, event in view.events_of_all(*_SHOWN_BY_HA):
+        aspect, effect = _SHOWN_BY_HA[event.kind]
+        if event.fields.get("state") != "stopped":
+            capability = Capability(aspect, event.fields.get("sid", ""))
+            yield Observation(capability, event.last or at, effect, event.evidence[:1])
+    for at, event in view.events_of_all("crm_service_state_changed"):
+        effect = Effect.FAILING if event.fields.get("to") == "error" else None
+        yield Observation(Capability(Aspect.HA_SERVICE, event.fields.get("sid", "")), at, effect, event.evidence[:1])
+
+
+def observe_units(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield the starts of the tracked units."""
+    for at, event in view.events_of_all("service.started"):
+        unit = unit_of(event.fields.get("unit", ""), event.fields.get("desc", ""))
+        if not unit:
+            continue
+        lines = event.evidence[:1]
+        yield Observation(Capability(Aspect.SERVICE, unit, event.node), at, None, lines)
+        yield Observation(Capability(Aspect.WORK, unit, event.node), at, None, lines, SeenIn.RESTART)
+        if unit in _PROVIDED_BY_UNIT:
+            yield Observation(Capability(_PROVIDED_BY_UNIT[unit], node=event.node), at, None, lines, SeenIn.RESTART)

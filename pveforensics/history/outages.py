@@ -1,0 +1,82 @@
+"""Folds observations into outages. An outage is over only if the same capability is seen to work again."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.observations.states import observe_states
+from pveforensics.model import Finding, History
+from pveforensics.model.outages import ANY_SIGN, RELAPSE_US, Aspect, Capability, Observation, Outage, Outages, SeenIn
+from pveforensics.timebase import MINUTE, SECOND
+
+_CAN_RELAPSE = (Aspect.ONLINE, Aspect.RUNNING, Aspect.STORAGE, Aspect.SERVICE, Aspect.PMXCFS, Aspect.WEB)
+"""These must keep working. For the others, such as a task, a single success is enough."""
+
+_SAME_COLLECTION_US = MINUTE
+_SAME_MEMBERSHIP_US = 5 * SECOND
+"""A node can rejoin while the nodes are being collected, so a list of members supersedes one that is this much older."""
+
+
+def fold_outages(observations: Iterable[Observation]) -> Outages:
+    """Return the outages that observations show, in whatever order they come.
+
+    Bad output is a failure only if it has a `defect`, because a unit or a storage may be inactive on purpose.
+    """
+    ordered = tuple(sorted(observations, key=lambda seen: seen.at.us))
+    successes = sorted(_undisputed_successes(ordered), key=lambda success: success.earliest_us)
+    known = Outages(ordered, group_by_key(((seen.capability, seen.source), seen) for seen in successes))
+    failures = [seen for seen in ordered if seen.effect and (seen.source is not SeenIn.OUTPUT or seen.defect)]
+    tracked = (failure for failure in failures if failure.source is SeenIn.STATE)
+    return replace(known, by_capability=_fold_each(failures, known), losses=_fold_each(tracked, known))
+
+
+def outages_of(history: History) -> Outages:
+    """Return the outages of a history. One from a stored report has no observations, but its states still show some."""
+    return history.outages if history.outages.observations else fold_outages(observe_states(history))
+
+
+def with_findings(history: History, findings: Iterable[Finding]) -> History:
+    """Return the history with the failures that only the rules recognize."""
+    reported = (seen for finding in findings for seen in finding.observations)
+    return replace(history, outages=fold_outages((*history.outages.observations, *reported)))
+
+
+def _undisputed_successes(ordered: Sequence[Observation]) -> Iterator[Observation]:
+    """Yield the successes, except for output that other output contradicts which is newer or about as new."""
+    last_faults_us = {seen.capability: seen.at.us for seen in ordered if seen.effect and seen.source is SeenIn.OUTPUT}
+    for seen in ordered:
+        if seen.effect:
+            continue
+        fault_us = last_faults_us.get(seen.capability) if seen.source is SeenIn.OUTPUT else None
+        is_membership = seen.capability.aspect in (Aspect.QUORUM, Aspect.MEMBER)
+        margin_us = _SAME_MEMBERSHIP_US if is_membership else _SAME_COLLECTION_US
+        if fault_us is None or seen.at.us - fault_us >= margin_us:
+            yield seen
+
+
+def _fold_each(failures: Iterable[Observation], known: Outages) -> Mapping[Capability, Sequence[Outage]]:
+    by_capability = group_by_key((failure.capability, failure) for failure in failures)
+    return {capability: list(_fold(capability, own, known)) for capability, own in by_capability.items()}
+
+
+def _fold(capability: Capability, failures: Sequence[Observation], known: Outages) -> Iterator[Outage]:
+    """Yield the outages of one capability. A failure begins a new one only if all earlier failures were over."""
+    settled_us = RELAPSE_US if capability.aspect in _CAN_RELAPSE else 0
+    current: list[Observation] = []
+    worked_again = None
+    for failure in failures:
+        if worked_again and worked_again.at.us + settled_us < (failure.noticed or failure.at).us:
+            yield Outage(capability, known.last_success(capability, current[0].at.us), tuple(current), worked_again)
+            current = []
+        own_end = known.worked_after(failure, ANY_SIGN)
+        worked_again = _later(worked_again, own_end) if current else own_end
+        # A line and the finding about it are one failure.
+        if not current or current[-1].at != failure.at or failure.source is SeenIn.STATE:
+            current.append(failure)
+    yield Outage(capability, known.last_success(capability, current[0].at.us), tuple(current), worked_again)
+
+
+def _later(one: Observation | None, other: Observation | None) -> Observation | None:
+    """Return the later of two ends, or None if one of the failures has none."""
+    return max(one, other, key=lambda end: end.at.us) if one and other else None

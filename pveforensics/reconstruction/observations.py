@@ -1,0 +1,43 @@
+"""Gathers the observations of all sources, and adds the outages that they show to the history."""
+
+from msgspec.structs import replace
+
+from pveforensics.checks.observations.jobs import observe_jobs
+from pveforensics.checks.observations.logins import observe_logins
+from pveforensics.checks.observations.output import observe_output
+from pveforensics.checks.observations.pauses import observe_pauses
+from pveforensics.history.observations.backups import observe_backups
+from pveforensics.history.observations.logs import observe_ha, observe_tasks, observe_units
+from pveforensics.history.observations.states import observe_states
+from pveforensics.history.observations.views import close_failed_jobs, states_of_outages
+from pveforensics.history.outages import fold_outages
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.tracker_runs import attempt
+from pveforensics.model import History
+from pveforensics.model.outages import Observation
+
+OBSERVERS = (
+    observe_tasks,
+    observe_ha,
+    observe_units,
+    observe_backups,
+    observe_jobs,
+    observe_pauses,
+    observe_logins,
+    observe_output,
+)
+
+
+def add_observations(view: TimelineIndex, history: History, notes: list[str]) -> History:
+    """Return the history with the outages that logs and command output show, and with the states that present them."""
+    observations: list[Observation] = []
+    for observe in OBSERVERS:
+        observations += attempt(notes, (), observe, view, history.intervals)
+    outages = fold_outages(observations)
+    intervals = (*close_failed_jobs(history.intervals, outages), *states_of_outages(outages))
+    return replace(history, intervals=intervals, outages=outages)
+
+
+def add_tracked_outages(history: History) -> History:
+    """Return the history with the outages of its states. These come last, because those of nodes rest on the output."""
+    return replace(history, outages=fold_outages((*history.outages.observations, *observe_states(history))))
