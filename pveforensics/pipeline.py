@@ -34,13 +34,14 @@ from pveforensics.errors import InputError
 from pveforensics.excerpts.assemble import make_excerpts
 from pveforensics.findings.accepted import AcceptEntry, accept_findings
 from pveforensics.findings.detect import apply_rules
+from pveforensics.findings.error_messages import ErrorMessages
 from pveforensics.findings.fence_timing import add_fence_timing
 from pveforensics.findings.idle_rules import report_unknown_names
 from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.findings.unexplained import account_for_errors, drop_lines_of_successful_tasks
 from pveforensics.history.outages import with_findings
 from pveforensics.history.trackers.node.metric_samples import load_snapshots
-from pveforensics.incidents.assess import assess_case, findings_of_outages
+from pveforensics.incidents.assess import Assessment, assess_case, findings_of_outages
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.downtime_rows import add_downtimes
 from pveforensics.incidents.guest_outages import add_guest_outages, restore_outages
@@ -63,6 +64,7 @@ from pveforensics.sources.readings import NodeNames
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import choose_opening, settle_case, write_summary
 from pveforensics.summary.lead_up.assemble import make_lead_ups
+from pveforensics.summary.leads import add_leads
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
 from pveforensics.summary.stories.teller import Storyteller
 
@@ -236,8 +238,16 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     else:
         case = add_downtimes(write_summary(case, assessment, choose_opening, planner, teller))
         case = _add_next_failure(_add_lead_ups(case), reconstruction)
+    case = _add_leads(case, assessment, ErrorMessages(given.alarms, case.benign, pack), reconstruction.view)
     reconstruction.view.forget()
     return case
+
+
+def _add_leads(case: Case, assessment: Assessment, messages: ErrorMessages, view: TimelineIndex) -> Case:
+    """Return the case with the leads for its unknown causes. If they fail, the case only gains a note."""
+    notes = list(case.notes)
+    with_leads = attempt(notes, case, add_leads, case, assessment, messages, view, loss="the leads were left out")
+    return replace(with_leads, notes=tuple(notes))
 
 
 def _add_lead_ups(case: Case) -> Case:

@@ -12,7 +12,7 @@ broken:
 failed:
   ["error", "fail", "unable", "cannot", "can't", "can not", "couldn't", "could not", "refused", "denied", "rejected", "abort", "timeout",
    "timed out", "time-out", "no such", "not found", "missing", " lost", "loss of", "dead ", "died", "killed", "not online", "not respond",
-   "unreachable", "no route", "not available", "unavailable", "not supported", "unsupported", "invalid", "not ready", "disconnect,", "disconnecti", "disconnects", "is disconnected", "was disconnected", "been disconnected", "got disconnected",
+   "unreachable", "no route", "not available", "unavailable", "not supported", "not recognized", "unsupported", "invalid", "not ready", "disconnect,", "disconnecti", "disconnects", "is disconnected", "was disconnected", "been disconnected", "got disconnected",
    "expired",
    "exceeded", "conflict", "mismatch", "no valid", "stale", "broken", "unexpected", "not active", "not running", "problem", " has no ",
    "without quorum", "not allowed", "not permitted", "no longer", "left the cluster", "taking a long", "does not exist", "doesn't exist",

@@ -295,6 +295,7 @@ def _unexplained(line: model.Event, twins: TwinMaker) -> schema.UnexplainedLine:
         start=twins.convert(line.at),
         end=twins.convert(line.last),
         weight=int(line.fields["weight"]),
+        standing=line.fields.get("standing", "open"),
         background="background" in line.fields,
         evidence=twins.cited.cite(line.evidence),
     )

@@ -166,6 +166,7 @@ class _Restorer:
             "says": stored.says,
             "nodes": " ".join(stored.nodes),
             "weight": str(stored.weight),
+            "standing": stored.standing,
         }
         return self.twin(model.Event, stored, kind="", node="", at=_instant(stored.start), fields=fields)
 

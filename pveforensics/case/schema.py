@@ -443,7 +443,7 @@ class Benign(msgspec.Struct, frozen=True, kw_only=True, gc=False):
 class UnexplainedLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """Lines of one kind that look like errors and that no rule explains.
 
-    `background` lines have no bearing on the subject of the report.
+    `standing` is open, recurring, passed or habitual. `background` lines have no bearing on the subject of the report.
     """
 
     text: str
@@ -454,6 +454,7 @@ class UnexplainedLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     start: Time = None
     end: Time = None
     weight: int = 0
+    standing: str = "open"
     background: bool = False
     evidence: list[str] = []
 

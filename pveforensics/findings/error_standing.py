@@ -18,7 +18,6 @@ _SHORTEST_SILENCE_US = 2 * MINUTE
 _POLLING = ("pvestatd", "pvescheduler", "pve-ha-crm", "pve-ha-lrm", "pve-firewall")
 _WORK_OF_PROGRAM = {"pmxcfs": "pmxcfs", "corosync": "quorum"} | {name: f"service:{name}" for name in _POLLING}
 """These repeat their work at least every minute, and with it any error that persists."""
-_SIGNS_OF_A_WORKING_NODE = ("service:pve", "running:")
 
 
 class ErrorJudge:
@@ -26,7 +25,9 @@ class ErrorJudge:
 
     def __init__(self, facts: Facts) -> None:
         self._working = working_things(facts.history.intervals)
-        signs = (shown for thing, shown in self._working.items() if thing.startswith(_SIGNS_OF_A_WORKING_NODE))
+        listings = (interval for interval in facts.history.intervals if interval.state == "listed")
+        signs = [listing for listing in listings if listing.fields.get("status") == "running"]
+        signs += (shown for thing, shown in self._working.items() if thing.startswith("service:pve"))
         found = ((line.node, shown.start.us) for shown in signs if shown.start for line in shown.evidence[:1])
         self._found_working_us = dict(sorted(found))
         self._first_line_us = dict(sorted(((span.node, span.start.us) for span in facts.coverage), reverse=True))

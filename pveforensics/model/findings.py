@@ -292,5 +292,5 @@ class Verdicts(Struct, frozen=True):
 
     @property
     def unresolved_errors(self) -> tuple[Event, ...]:
-        """The unexplained errors that can head a report. In a stored report, these are all."""
+        """The unexplained errors that can head a report."""
         return tuple(error for error in self.unexplained if error.fields.get("standing") in (None, ErrorStanding.OPEN))

@@ -74,9 +74,12 @@ def paragraphs_of(narrative: Sequence[schema.NarrativeSentence], clock: ReportCl
     return paragraphs
 
 
-def paragraph_of_leads(incident: schema.IncidentSummary | None, clock: ReportClock) -> list[Paragraph]:
-    """Return the paragraph that follows what is still unknown, if the incident has leads."""
-    leads = incident.leads if incident else []
+def paragraph_of_leads(
+    incident: schema.IncidentSummary | None, clock: ReportClock, facts: Sequence[schema.KeyFact] = ()
+) -> list[Paragraph]:
+    """Return the paragraph that follows what is still unknown, with the leads that are not among the recent changes."""
+    stated = {line for fact in facts if fact.topic == "changes" for line in fact.evidence}
+    leads = [lead for lead in incident.leads if stated.isdisjoint(lead.evidence)] if incident else []
     sentences = [schema.NarrativeSentence(text=lead.text, evidence=lead.evidence) for lead in leads]
     return [paragraph._replace(label=LEADS) for paragraph in paragraphs_of(sentences, clock)]
 
@@ -235,7 +238,7 @@ class ReportContent:
     def paragraphs(self) -> list[Paragraph]:
         """Return the narrative of the leading incident, without the effects that the headline has word for word."""
         news = [sentence for sentence in self.summary.narrative if not self._repeats_headline(sentence)]
-        return [*paragraphs_of(news, self.clock), *paragraph_of_leads(self.lead, self.clock)]
+        return [*paragraphs_of(news, self.clock), *paragraph_of_leads(self.lead, self.clock, self.summary.facts)]
 
     @property
     def unrecognized_errors(self) -> list[schema.UnexplainedLine]:

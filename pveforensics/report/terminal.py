@@ -258,8 +258,13 @@ class _Screen:
                 yield ""
             text = f"{paragraph.label}: {paragraph.text}" if paragraph.label else paragraph.text
             yield from wrap_lines(plain_prose(text, paragraph.clock), self.width)
+        yield from self._facts(has_background=has_background, has_notes=has_notes)
+
+    def _facts(self, *, has_background: bool, has_notes: bool) -> Iterator[str]:
+        report = self.report
         for fact in report.facts:
-            if fact.topic not in _ESSENTIAL_TOPICS and not has_notes:
+            is_lead = fact.topic == "changes" and bool(report.lead and report.lead.leads)
+            if not (has_notes or is_lead or fact.topic in _ESSENTIAL_TOPICS):
                 continue
             if fact.topic in _BACKGROUND_TOPICS and not has_background:
                 continue

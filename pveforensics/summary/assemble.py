@@ -46,6 +46,7 @@ from pveforensics.summary.narrated import choose_narrated
 from pveforensics.summary.other_problems import describe_selection, list_other_problems
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
 from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes, mark_relevant_changes
+from pveforensics.summary.requested_time import describe_requested_time
 from pveforensics.summary.scope import describe_needed_collection, describe_scope
 from pveforensics.summary.stated import StatedFacts
 from pveforensics.summary.status_line import write_brief_status, write_status_line
@@ -244,7 +245,7 @@ def _summarize(
         clock=index.clock,
         node_count=index.size.nodes,
         is_node_count_exact=index.size.is_exact,
-        facts=(*scope, *filter(None, _key_facts(index, lead, incidents))),
+        facts=tuple(filter(None, (describe_requested_time(index, lead), *scope, *_key_facts(index, lead, incidents)))),
         incidents=described,
         other_problems=list_other_problems(incidents, lead, by_id),
         selection=describe_selection(index.case.options.at, lead),

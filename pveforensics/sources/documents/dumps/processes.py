@@ -75,7 +75,8 @@ def read(page: DocumentPage) -> DocumentReading:
     output = CommandOutput(page)
     for process in _processes(output):
         if _is_blocked(process):
-            output.add({"name": _name(process), "age_s": str(_age_s(process))})
+            channel = process.get("WCHAN", "").strip("-?")[:40]
+            output.add({"name": _name(process), "age_s": str(_age_s(process)), "channel": channel})
     rows = sorted(output.rows, key=lambda row: (not _is_normally_quick(row["name"]), -int(row["age_s"])))
     if not rows:
         return output.reading(KIND)

@@ -1,0 +1,125 @@
+"""Words the leads of each incident, and the latest evidence of what is stuck. The sentences state order, never cause."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.advice.answered_checks import without_answered_checks
+from pveforensics.common.masking import mask_secrets
+from pveforensics.findings.error_messages import ErrorMessage, ErrorMessages
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.assess import Assessment
+from pveforensics.incidents.failed_objects import (
+    Obstruction,
+    WaitingProcess,
+    find_blocked_work,
+    find_obstructions,
+    is_unfinished_task,
+)
+from pveforensics.incidents.leads import LeadFinder, Occurrence
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Case, KeyFact, Status
+from pveforensics.model.action_wording import describe_actions, describe_login, name_resource
+from pveforensics.model.actions import Action, Login
+from pveforensics.model.summary import Lead
+from pveforensics.summary.headline import quote_within
+
+_QUOTED_WORDS = 24
+_QUOTED_CHARACTERS = 240
+_MOST_OBSTRUCTIONS = 3
+_WAITS = {
+    "fuse": "waiting for a FUSE mount",
+    "nfs": "waiting for an NFS server",
+    "cifs": "waiting for an SMB server",
+    "cephfs": "waiting for CephFS",
+    "zfs": "waiting for ZFS",
+    "signal": "stopped by a signal",
+}
+
+
+def add_leads(case: Case, assessment: Assessment, messages: ErrorMessages, view: TimelineIndex) -> Case:
+    """Return a summarized case with the leads of each incident that has a narrative, and with the related key facts."""
+    index, incidents = assessment
+    summary = case.summary
+    finder = LeadFinder(index, messages)
+    narrated = {entry.incident for entry in summary.incidents if entry.narrative}
+    shown = [incident for incident in incidents if incident.id in narrated]
+    shown.sort(key=lambda incident: (incident.id != summary.incident, incident.rank))
+    found = {incident.id: finder.leads_of(incident) for incident in shown}
+    entries = tuple(replace(entry, leads=word_leads(found.get(entry.incident, ()))) for entry in summary.incidents)
+
+    first_leads = found.get(summary.incident or "", ())
+    obstructions = [sign for sign in find_obstructions(index, shown, messages, view) if sign not in first_leads]
+    is_all_clear = summary.status is Status.NO_FAILURE and case.guest_story is None
+    if is_all_clear:
+        obstructions += find_blocked_work(index, view)
+    obstructions = obstructions[:_MOST_OBSTRUCTIONS]
+    facts = list(as_key_fact("latest_evidence", list(map(_word_obstruction, obstructions))))
+    if is_all_clear:
+        facts += as_key_fact("new_messages", word_leads(finder.new_at_last_boot()))
+    steps = without_answered_checks(case, {sign.node for sign in obstructions if isinstance(sign, WaitingProcess)})
+    return replace(case, steps=steps, summary=replace(summary, incidents=entries, facts=(*facts, *summary.facts)))
+
+
+def as_key_fact(topic: str, leads: Sequence[Lead]) -> Iterator[KeyFact]:
+    """Yield one key fact with these sentences, if there are any."""
+    if leads:
+        first, *others = dict.fromkeys(lead.text for lead in leads)
+        yield KeyFact(topic, first, " ".join(others), evidence=tuple(line for lead in leads for line in lead.evidence))
+
+
+def word_leads(occurrences: Sequence[Occurrence]) -> tuple[Lead, ...]:
+    """Return a sentence for each action, login and message, in order of time."""
+    return tuple(sorted(map(_word_lead, occurrences), key=lambda lead: lead.at.us if lead.at else 0))
+
+
+def _word_lead(occurrence: Occurrence) -> Lead:
+    at = occurrence.start if isinstance(occurrence, Login) else occurrence.at
+    if isinstance(occurrence, Login):
+        origin = f"from {occurrence.address}" if occurrence.address else "at a console"
+        text = f"{occurrence.user} logged in{_on(occurrence.node)} {origin} at {at.utc_words()}."
+    elif isinstance(occurrence, ErrorMessage):
+        text = f"At {at.utc_words()}, {_writer(occurrence)} first logged {_quote(occurrence)}."
+    elif is_unfinished_task(occurrence):
+        text = _word_running_task(occurrence)
+    else:
+        # The sentence of the action would put the login between the verb and its time.
+        login = f", while {describe_login(occurrence.login)}" if occurrence.login else ""
+        action = replace(occurrence, actor="", login=None) if login else occurrence
+        text = f"{describe_actions([action])} at {at.utc_words()}{login}."
+    return Lead(at, occurrence.node, text, occurrence.evidence[:1])
+
+
+def _word_obstruction(sign: Obstruction) -> Lead:
+    if isinstance(sign, Action):
+        text = _word_running_task(sign)
+    elif isinstance(sign, ErrorMessage):
+        repeats = f", and similar lines until {sign.last.utc_words()}" if sign.last.seconds_since(sign.at) > 1 else ""
+        text = f"At {sign.at.utc_words()}, {_writer(sign)} logged {_quote(sign)}{repeats}."
+    else:
+        channel = f", waiting in `{sign.channel}`" if sign.channel else ""
+        state = _WAITS.get(sign.layer, f"in state D{channel}")
+        text = f"At the time of collection, {sign.name}{_on(sign.node)} was {state}."
+    return Lead(None, sign.node, text, sign.evidence[:1])
+
+
+def _word_running_task(task: Action) -> str:
+    owner = f" of {task.actor}" if task.actor and not task.is_automatic else ""
+    thing = " of ".join(filter(None, (task.part, name_resource(task.resource) if task.resource else "")))
+    return f"A task{owner} to {task.verb} {thing} began at {task.at.utc_words()}, and no end is logged."
+
+
+def _writer(message: ErrorMessage) -> str:
+    program = {"kernel": "the kernel", "": "a program"}.get(message.program, message.program)
+    return program + _on(message.node)
+
+
+def _on(node: str) -> str:
+    return "" if node in ("", UNKNOWN_NODE) else f" on {node}"
+
+
+def _quote(message: ErrorMessage) -> str:
+    """Quote whole words of a masked message, because a part of a secret or a name would not be recognized."""
+    text = mask_secrets(message.text)
+    fitting = len(text[:_QUOTED_CHARACTERS].split()) - 1 if len(text) > _QUOTED_CHARACTERS else _QUOTED_WORDS
+    return quote_within(text, min(fitting, _QUOTED_WORDS))

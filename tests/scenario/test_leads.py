@@ -1,0 +1,224 @@
+"""A fault that no rule knows still gets a useful first screen, and a healthy node a calm one."""
+
+import random
+
+import pytest
+from command_line import run
+
+from pveforensics.authoring.run_examples import MemoryBundle
+from pveforensics.case.document import make_document
+from pveforensics.model import GuestState, NodeState, Options, Status
+from pveforensics.pipeline import make_case
+from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.terminal import terminal_answer, terminal_summary
+from pveforensics.rulepack import load_pack
+from pveforensics.sources.read import read_sources
+from pveforensics.summary.migration import lead_with_time
+
+PACK = load_pack(examples=False)
+SYSLOG = "alpha/var/log/syslog"
+SIX_O_CLOCK_S = 1773468000
+BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox)"
+ODD_ERROR = "frobd[77]: fatal: the ring buffer is corrupt"
+SUDO = "sudo[700]:     jlee : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbin/ifreload -a"
+LOST_LINK = (
+    "06:00:00 corosync[800]:   [KNET  ] link: host: 2 link: 0 is down",
+    "06:00:00 corosync[800]:   [KNET  ] host: host: 2 has no active links",
+    "06:00:05 pmxcfs[900]: [status] notice: node lost quorum",
+)
+FAILED_UNIT = (
+    "06:00:00 systemd[1]: pvestatd.service: Main process exited, code=exited, status=1/FAILURE",
+    "06:00:00 systemd[1]: pvestatd.service: Failed with result 'exit-code'.",
+)
+OFFLINE_STORAGE = tuple(f"06:{minute:02}:00 pvestatd[950]: storage 'nas' is not online" for minute in range(31))
+RESET = ("06:00:00 pmxcfs[900]: [status] notice: received log", f"06:03:00 {BOOT}")
+
+
+def log(*lines):
+    """Return a system log from 00:00 to 06:30 with these lines, each of which begins with its time."""
+    routine = (f"0{hour}:{tens}0:00 CRON[90]: (root) CMD (true)" for hour in range(7) for tens in (0, 3))
+    ordered = sorted(
+        (f"00:00:00 {BOOT}", "00:00:09 systemd[1]: Started cron.service.", *routine, *lines), key=lambda line: line[:8]
+    )
+    return {SYSLOG: "".join(f"2026-03-14T{line[:8]}+00:00 alpha {line[9:]}\n" for line in ordered)}
+
+
+def output(name, command, text, outcome="ok, exit 0"):
+    heading = f"### [alpha] {command} ###\n# began 2026-03-14T06:30:05+0000, limit 10 s\n"
+    return {f"alpha/commands/{name}.txt": f"{heading}{text}\n# ended 2026-03-14T06:30:06+0000, {outcome}\n"}
+
+
+VM_LIST = "      VMID NAME   STATUS     MEM(MB)    BOOTDISK(GB) PID\n       100 web    running    512        8.00 1234"
+WORKING = output("qm-list", "qm list", VM_LIST)
+
+
+def analyze(files, **options):
+    sources = read_sources(MemoryBundle(files), PACK.signatures, alarm_words=PACK.alarms.all_words)
+    return make_case(sources, PACK, Options(**options))
+
+
+def screen(case):
+    return " ".join(terminal_answer(make_document(case)).split())
+
+
+def leads(case):
+    (incident,) = (entry for entry in case.summary.incidents if entry.incident == case.summary.incident)
+    return [lead.text for lead in incident.leads]
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_an_unknown_line_in_place_of_the_cause_is_on_the_first_screen_and_harmless_on_a_healthy_node(seed):
+    chance = random.Random(seed)
+    part = "".join(chance.choices("bcdfgklmprstvz", k=8))
+    program = chance.choice(("kernel", "vendord[31]", "agent[412]"))
+    line = f"{program}: {part} {chance.choice(('failed', 'hit a fatal error', 'timed out', 'is stuck'))}"
+    habit = [f"{time} noisyd[5]: cannot read the sensor" for time in ("01:10:00", "05:59:59")]
+    failure = (LOST_LINK, FAILED_UNIT, OFFLINE_STORAGE, RESET)[seed % 4]
+
+    case = analyze(log(f"05:59:{chance.randint(5, 59):02} {line}", *habit, *failure))
+    assert part in screen(case)
+    assert [part in text for text in leads(case)] == [True]
+    assert all(part not in incident.cause.text for incident in case.summary.incidents)
+
+    healthy = analyze(log(f"0{chance.randint(1, 4)}:12:00 {line}") | WORKING)
+    assert healthy.summary.status is Status.NO_FAILURE
+    assert part not in screen(healthy)
+    assert part in healthy.unexplained[0].fields["text"]
+
+
+def test_many_messages_do_not_displace_an_action_and_later_ones_are_no_leads():
+    earlier = (f"05:59:5{number} {name}d[7]: the probe failed" for number, name in enumerate("abcd"))
+    found = leads(analyze(log(f"05:50:00 {SUDO}", *earlier, *LOST_LINK, f"06:00:20 {ODD_ERROR}")))
+    assert len(found) == 3
+    assert "jlee" in found[0]
+    assert "frobd" not in " ".join(found)
+
+
+def test_a_known_cause_has_no_leads():
+    task = "UPID:alpha:00000D00:000070CA:69B4F960:qmstart:100:root@pam:"
+    failure = f"06:00:00 pvedaemon[9]: <root@pam> end task {task} bridge 'vmbr7' does not exist"
+    assert leads(analyze(log(f"05:59:58 {ODD_ERROR}", failure))) == []
+
+
+def test_leads_are_masked_and_redacted_in_every_output(tmp_path):
+    line = "05:59:59 frobd[77]: handshake with 10.9.8.7 failed, password=hunter2secret"
+    (tmp_path / "syslog").write_text(log(f"05:58:00 {SUDO}", line, *LOST_LINK)[SYSLOG])
+    outputs = {"-o": "r.html", "--json": "r.json", "--markdown": "r.md", "--postmortem": "p.md"}
+    result = run("analyze", "syslog", "--redact", *(part for pair in outputs.items() for part in pair), cwd=tmp_path)
+    for text in (result.stdout, *((tmp_path / name).read_text() for name in outputs.values())):
+        assert "first logged" in " ".join(text.split())
+        assert not [private for private in ("10.9.8.7", "hunter2secret", "jlee") if private in text]
+
+
+@pytest.mark.parametrize(
+    ("time", "state", "at", "is_headline"),
+    [
+        ("06:25", WORKING, None, True),
+        ("02:10", {}, None, True),
+        ("02:10", WORKING, "02:12", True),
+        ("02:10", WORKING, "04:00", False),
+    ],
+)
+def test_an_unknown_line_heads_a_report_only_if_it_is_close_or_nothing_works(time, state, at, is_headline):
+    summary = analyze(log(f"{time}:00 {ODD_ERROR}") | state, at=at).summary
+    assert ("ring buffer" in summary.headline) is is_headline
+    assert (summary.status is Status.UNKNOWN) is is_headline
+
+
+def test_a_grave_line_of_every_boot_changes_nothing():
+    line = "kernel: frob: the table is corrupt"
+    reboot = ("06:20:00 systemd-logind[5]: System is rebooting.", "06:20:30 systemd-journald[3]: Journal stopped")
+    case = analyze(log(f"00:00:05 {line}", *reboot, f"06:22:00 {BOOT}", f"06:22:05 {line}"))
+    assert case.summary.status is Status.NO_FAILURE
+    assert "corrupt" not in screen(case)
+
+
+def test_an_old_line_stays_out_of_the_texts_about_another_incident():
+    document = make_document(analyze(log(f"02:10:00 {ODD_ERROR}", *LOST_LINK)))
+    assert document.unexplained[0].background
+    for write in (terminal_summary, markdown_summary, postmortem_markdown):
+        assert "ring buffer" not in write(document)
+
+
+def test_a_configuration_alone_gives_no_all_clear():
+    case = analyze({"100.conf": "cores: 2\nmemory: 512\nscsi0: local:100/vm-100-disk-0.raw,size=8G\n"})
+    assert case.summary.status is Status.UNKNOWN
+    assert screen(case).startswith("No check of logs or state could run.")
+    assert "What to collect" in screen(case)
+    assert "No action required" not in screen(case)
+
+
+def test_a_command_that_timed_out_is_an_open_question_only_of_its_own_subject():
+    table = "Filesystem 1K-blocks Used Available Use% Mounted on\n/dev/sda1 1000 100 900 10% /"
+    cut = output("df-local", "df -l", table, "limit, exit 124")
+    assert "time limit" in terminal_summary(make_document(analyze(log(*OFFLINE_STORAGE) | cut))).replace("\n", " ")
+    assert "df-local" not in terminal_summary(make_document(analyze(log(*LOST_LINK) | cut)))
+
+
+def test_a_stuck_storage_quotes_its_blocked_process_and_its_last_error():
+    processes = "  PID  PPID STAT ELAPSED WCHAN      COMMAND\n 4000     1 D        900 frob_wait  indexer"
+    listing = output("processes", "ps -eo pid,ppid,stat,etimes,wchan:32,comm", processes)
+    error = "06:01:00 frobfs[8]: /mnt/pve/nas: the lease was rejected"
+    text = screen(analyze(log(*OFFLINE_STORAGE, error, "06:01:30 frobfs[8]: /mnt/pve/nas2: bad key") | listing))
+    assert "indexer on alpha was in state D, waiting in frob_wait" in text
+    assert "the lease was rejected" in text
+    assert "nas2" not in text
+
+
+def test_a_task_log_is_advised_only_if_it_has_more_than_the_quoted_error():
+    path = "alpha/var/log/pve/tasks/0/UPID:alpha:00000D00:000070CA:69B4F960:vzdump:100:root@pam:"
+    error = "TASK ERROR: the frobnicator is missing\n"
+    assert "pvenode task log" in screen(analyze({path: f"INFO: starting\n{error}"}))
+    assert "pvenode task log" not in screen(analyze({path: error}))
+
+
+def test_a_time_without_an_incident_gets_the_actions_and_the_metrics_that_stopped():
+    update = "update /var/lib/rrdcached/db/pve2-{} {}:{}\n"
+    lines = []
+    for second in range(-300, 300, 10):
+        received = 1000 * (300 + min(second, 0))
+        lines.append(update.format("vm/100", SIX_O_CLOCK_S + second, f"1:0.1:512:100:8:0:{received}:0:0:0"))
+        if second <= 0:
+            lines.append(update.format("storage/alpha/nas", SIX_O_CLOCK_S + second, "1000:100"))
+    files = log(f"05:59:00 {SUDO}") | {"alpha/var/lib/rrdcached/journal/rrd.journal.1773000000.0": "".join(lines)}
+    case = analyze(files, at="06:01")
+    (fact,) = (fact for fact in case.summary.facts if fact.topic == "requested_time")
+    assert "jlee" in fact.answer
+    assert "traffic of VM 100 fell to almost zero" in screen(case)
+    assert "The metrics of storage nas on alpha stopped after 06:00:00" in screen(case)
+    for at, answer in (("03:00", "No change"), ("05:58", "ifreload")):
+        assert answer in lead_with_time(make_document(case), f"2026-03-14T{at}:00Z").summary.facts[0].answer
+
+
+def cluster_without_gamma(refusal, lrm):
+    members = "".join(f"0x0000000{number} 1 {name}\n" for number, name in enumerate(("alpha", "beta", "gamma"), 1))
+    quorum = f"Quorum information\nNodes: 3\nNode ID: 0x00000001\nQuorate: Yes\n\nMembership information\n    Nodeid      Votes Name\n{members}"
+    active = "active, Sat Mar 14 06:30:00 2026"
+    status = f"quorum OK\nmaster alpha ({active})\nlrm alpha ({active})\nlrm gamma ({lrm or active})\nservice vm:130 (gamma, started)"
+    return {
+        **load_pack().bases["three-nodes"],
+        **log(),
+        **output("pvecm-status", "pvecm status", quorum),
+        **output("ha-manager-status", "ha-manager status", status),
+        "alpha/etc/pve/nodes/gamma/qemu-server/130.conf": "cores: 1\nmemory: 512\n",
+        "alpha/collect/cluster.tsv": f"# pveforensics collect 0.4.0 --cluster\noutcome\twhat\twhy\nmissing\tgamma\t{refusal}\n",
+    }
+
+
+def test_a_member_with_a_refused_login_and_a_stale_lrm_is_not_online():
+    case = analyze(
+        cluster_without_gamma("Permission denied (publickey).", "old timestamp - dead?, Sat Mar 14 06:10:00 2026")
+    )
+    assert case.summary.status is Status.ONGOING
+    assert "gamma is unresponsive" in case.summary.headline
+    assert {node.name: node.state for node in case.at_end.nodes}["gamma"] is NodeState.UNKNOWN
+    assert {guest.guest: guest.state for guest in case.at_end.guests}["vm:130"] is GuestState.UNKNOWN
+    assert "VM 130" in screen(case)
+    assert "on gamma:" not in screen(case).partition("Log in to gamma")[0]
+
+
+def test_a_working_member_that_ssh_does_not_reach_is_neither_a_failure_nor_an_all_clear():
+    case = analyze(cluster_without_gamma("ssh: connect to host gamma port 22: No route to host", ""))
+    assert case.summary.status is Status.UNKNOWN
+    assert case.summary.headline.startswith("gamma could not be collected")
