@@ -4,8 +4,9 @@ from collections.abc import Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
-from pveforensics.model import Event, Facts, working_things
+from pveforensics.model import Event, Facts, Interval, working_things
 from pveforensics.model.findings import ErrorStanding
+from pveforensics.model.outages import PROOFS, Aspect, Capability
 from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant, longest_pause_us
 
 STARTUP_US = 3 * MINUTE
@@ -15,32 +16,20 @@ LINES_PER_TRANSITION = 10
 
 _RECENT_US = HOUR
 _SHORTEST_SILENCE_US = 2 * MINUTE
-_POLLING = ("pvestatd", "pvescheduler", "pve-ha-crm", "pve-ha-lrm", "pve-firewall")
-_WORK_OF_PROGRAM = {"pmxcfs": "pmxcfs", "corosync": "quorum"} | {name: f"service:{name}" for name in _POLLING}
-"""These repeat their work at least every minute, and with it any error that persists."""
 
 
 class ErrorJudge:
     """Compares the times of errors with the boots of their nodes, and with what was found working there."""
 
     def __init__(self, facts: Facts) -> None:
-        self._working = working_things(facts.history.intervals)
-        listings = (interval for interval in facts.history.intervals if interval.state == "listed")
-        signs = [listing for listing in listings if listing.fields.get("status") == "running"]
-        signs += (shown for thing, shown in self._working.items() if thing.startswith("service:pve"))
-        found = ((line.node, shown.start.us) for shown in signs if shown.start for line in shown.evidence[:1])
-        self._found_working_us = dict(sorted(found))
+        self._outages = facts.history.outages
+        self._found_working_us = _times_found_working(facts.history.intervals)
         self._first_line_us = dict(sorted(((span.node, span.start.us) for span in facts.coverage), reverse=True))
         starts = sorted((boot.node, boot.start.us) for boot in facts.history.boots if boot.start)
         self._last_boot_us = dict(starts)
         self._startups = {
             node: SpanIndex(times, lambda start_us: (start_us - SECOND, start_us + STARTUP_US))
             for node, times in group_by_key(starts).items()
-        }
-        self._last_task_us = {
-            (event.program, event.node): event.at.us
-            for event in facts.events
-            if event.kind == "task.end" and event.at is not None and event.fields.get("status") == "OK"
         }
 
     def standing_of(self, lines: Sequence[Event]) -> ErrorStanding:
@@ -52,27 +41,30 @@ class ErrorJudge:
     def _standing_on(self, node: str, lines: Sequence[Event]) -> ErrorStanding:
         if any(line.at is None for line in lines):
             return ErrorStanding.OPEN
-        if self.is_of_every_boot(lines):
+        if self._is_of_every_boot(lines):
             return ErrorStanding.HABITUAL
-        first = min(line.at for line in lines if line.at)
-        last = max(line.last or line.at for line in lines if line.at)
-        found_us = self._found_working_us.get(node, 0)
-        # A burst of a line that was rare before is an event of its own, and is news.
-        onset = max((line.at for line in lines if line.at and line.count > LINES_PER_TRANSITION), default=first)
-        recent_us = max(found_us - _RECENT_US, self._last_boot_us.get(node, 0))
-        is_old = first.us < found_us and (onset.us < recent_us or self._begins_with_log(node, onset))
-        if is_old and last > first and last.us >= recent_us and not self._begins_with_log(node, last):
+        first, *_, last = sorted(moment for line in lines if line.at for moment in (line.at, line.last or line.at))
+        if not self._is_old(node, first, lines):
+            return ErrorStanding.PASSED if all(map(self.has_worked_after, lines)) else ErrorStanding.OPEN
+        if self._is_recent(node, last):
             return ErrorStanding.RECURRING
-        if is_old:
-            return ErrorStanding.HABITUAL if self._begins_with_log(node, first) else ErrorStanding.PASSED
-        return ErrorStanding.PASSED if all(map(self.has_worked_after, lines)) else ErrorStanding.OPEN
+        return ErrorStanding.HABITUAL if self._begins_with_log(node, first) else ErrorStanding.PASSED
+
+    def _is_old(self, node: str, first: Instant, lines: Sequence[Event]) -> bool:
+        """Return whether a line appeared well before its node was found working. A burst of it is news again."""
+        onset = max((line.at for line in lines if line.at and line.count > LINES_PER_TRANSITION), default=first)
+        return onset.us < self._found_working_us.get(node, 0) and not self._is_recent(node, onset)
+
+    def _is_recent(self, node: str, moment: Instant) -> bool:
+        since_us = max(self._found_working_us.get(node, 0) - _RECENT_US, self._last_boot_us.get(node, 0))
+        return moment.us >= since_us and not self._begins_with_log(node, moment)
 
     def _begins_with_log(self, node: str, first: Instant) -> bool:
         """Return whether a line is too close to the start of the log to be called new, and not close to its end."""
         is_at_start = first.us <= self._first_line_us.get(node, 0) + STARTUP_US
         return is_at_start and first.us < self._found_working_us.get(node, 0) - STARTUP_US
 
-    def is_of_every_boot(self, lines: Sequence[Event]) -> bool:
+    def _is_of_every_boot(self, lines: Sequence[Event]) -> bool:
         """Return whether the lines of one node were logged at several startups, and apparently at no other time."""
         node = lines[0].node
         startups = self._startups.get(node)
@@ -97,11 +89,19 @@ class ErrorJudge:
             return False
         last = error.last or error.at
         pause_us = longest_pause_us(error.at, last, error.count) if last > error.at else 0
-        return self._last_work_us(error.program, error.node) > last.us + max(pause_us, _SHORTEST_SILENCE_US)
-
-    def _last_work_us(self, program: str, node: str) -> int:
-        shown = self._working.get(f"{_WORK_OF_PROGRAM.get(program)}@{node}")
-        shown_us = shown.start.us if shown and shown.start else 0
+        silent_us = last.us + max(pause_us, _SHORTEST_SILENCE_US)
         # A service that waits for requests may be active and silent only because nobody has tried again.
-        quiet_us = self._found_working_us.get(node, 0) - _RECENT_US
-        return max(self._last_task_us.get((program, node), 0), shown_us, quiet_us)
+        if self._found_working_us.get(error.node, 0) - _RECENT_US > silent_us:
+            return True
+        return (
+            self._outages.first_success(Capability(Aspect.WORK, error.program, error.node), silent_us, PROOFS)
+            is not None
+        )
+
+
+def _times_found_working(intervals: Sequence[Interval]) -> dict[str, int]:
+    """Return when command output last showed a running guest or a Proxmox VE service on each node."""
+    listings = (interval for interval in intervals if interval.state == "listed")
+    signs = [listing for listing in listings if listing.fields.get("status") == "running"]
+    signs += (shown for thing, shown in working_things(intervals).items() if thing.startswith("service:pve"))
+    return dict(sorted((line.node, sign.start.us) for sign in signs if sign.start for line in sign.evidence[:1]))

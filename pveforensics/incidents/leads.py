@@ -110,7 +110,10 @@ class LeadFinder:
         alike = [problem for problem in incident.view.problems if problem.class_ == fault.class_]
         nodes = frozenset((*fault.nodes, *nodes_of(alike)))
         starts_us = dict(self._previous_starts(fault, at))
-        since_us = max(at.us - HOUR, min(starts_us.values(), default=0))
+        outages = self._index.outages.of_findings([fault])
+        # A success can still follow the action that ends it, for as long as that takes effect.
+        worked_us = [outage.last_worked.at.us - MINUTE for outage in outages if outage.last_worked]
+        since_us = max(at.us - HOUR, min(starts_us.values() or worked_us, default=0))
         return _Onset(fault, at, nodes, since_us, starts_us | dict(self._previous_boots(fault, at, since_us)))
 
     def _actions_before(self, onset: _Onset) -> list[Action]:

@@ -51,7 +51,7 @@ def _closest(leads: Iterable[Lead], moment: Instant) -> list[Lead]:
 def _actions(index: CaseIndex, moment: Instant) -> Iterator[Lead]:
     history = index.case.history
     near = [action for action in history.actions if abs(action.at.us - moment.us) <= NEAR_US]
-    yield from word_leads(list(filter(is_deliberate, near)))
+    yield from word_leads([action for action in near if is_deliberate(action)])
     # A stored report has only its changes.
     for change in () if history.actions else history.changes:
         if change.at and change.is_time_exact and abs(change.at.us - moment.us) <= NEAR_US:

@@ -25,6 +25,10 @@ def find_failed_starts(context: StateContext) -> Iterator[Need]:
 
 def _need(failure: Finding, guest: str, facts: RepairFacts) -> Need:
     fixes = fix_records(failure)
+    if not fixes and (failure.headline.because or failure.headline.detail):
+        # Another start would only print the error that the report quotes.
+        hint = "" if facts["is_vm"] else "If it does not name the reason, add `--debug` to the next start."
+        fixes = [{"fix": "Correct what the error of the failed start names", "look": "", "warning": hint}]
     if not fixes:
         return Need("guest-start-unexplained", guest, facts, (failure,), guests=(guest,), settles=(guest,))
     return Need("guest-start-error", guest, {**facts, "fixes": fixes}, (failure,), guests=(guest,))
