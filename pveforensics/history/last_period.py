@@ -127,9 +127,7 @@ class _LastEvidence:
 
     def periods(self) -> tuple[NodePeriod, ...]:
         """Return the recorded periods, followed by the state at the end. That holds from the end of all logs."""
-        state = self._by_logs() or self._as_listed() or self._as_source_of_output()
-        if state is not None and state.state is NodeState.ONLINE and self._is_unresponsive():
-            state = None
+        state = self._last_state()
         if not self._node.periods:
             return (replace(state, start=self._cluster.end),) if state else ()
         *earlier, last = self._node.periods
@@ -143,6 +141,11 @@ class _LastEvidence:
         if reaches_end and (state.state, state.basis) == (last.state, last.basis):
             return (*earlier, replace(state, start=last.start, end=None))
         return (*earlier, replace(last, end=last.end or start), replace(state, start=start, end=None))
+
+    def _last_state(self) -> NodePeriod | None:
+        state = self._by_logs() or self._as_listed() or self._as_source_of_output()
+        is_online = state is not None and state.state is NodeState.ONLINE
+        return None if is_online and self._is_unresponsive() else state
 
     def _by_logs(self) -> NodePeriod | None:
         """Return the first state that the logs support. The peers' view is newer than a log that has ended."""

@@ -101,11 +101,14 @@ def find_obstructions(
         can_wait = bool(tasks) or failed.kind is ResourceKind.STORAGE or failure.impact.effect == "hung"
         processes = (process for node in failure.nodes for process in _waiting_processes(view, node))
         yield from islice((process for process in processes if can_wait or failed.runs_as(process.name)), 1)
-        since = failure.start or index.end
-        recent = messages.logged_since(since.us - NEAR_US) if since else ()
-        own = (error for error in recent if error.node in failure.nodes and failed.is_described_by(error))
-        if errors := [error for error in own if not is_stated_by(error, [failure])]:
-            yield first_of_last_burst(errors)
+        if since := failure.start or index.end:
+            yield from _last_error(failed, failure, messages.logged_since(since.us - NEAR_US))
+
+
+def _last_error(failed: FailedObject, failure: Finding, recent: Iterable[ErrorMessage]) -> Iterator[ErrorMessage]:
+    own = (error for error in recent if error.node in failure.nodes and failed.is_described_by(error))
+    if errors := [error for error in own if not is_stated_by(error, [failure])]:
+        yield first_of_last_burst(errors)
 
 
 def find_blocked_work(index: CaseIndex, view: TimelineIndex) -> Iterator[WaitingProcess]:

@@ -124,13 +124,17 @@ def _state_of_guest(record: GuestRecord, end: EndOfLogs, ongoing: Finding | None
     listed = record.listed_state(end)
     if (ongoing is None and state.state is GuestState.UNKNOWN) or _is_outdated(state, listed):
         state = listed
-    host = end.nodes.get(state.node)
-    if state.state is GuestState.RUNNING and host and host.is_unreachable and host.state is NodeState.UNKNOWN:
+    if _runs_on_silent_node(state, end):
         state = GuestAtEnd(record.guest)  # HA keeps listing the last state that the node reported.
     if ongoing is not None and state.state is not GuestState.DOWN and not _has_started_since(state, ongoing):
         lines = ongoing.proof or ongoing.evidence[:1]
         state = GuestAtEnd(record.guest, _STATES_OF_EFFECTS[ongoing.impact.effect], state.node, ongoing.start, lines)
     return state if state.evidence else GuestAtEnd(record.guest)
+
+
+def _runs_on_silent_node(state: GuestAtEnd, end: EndOfLogs) -> bool:
+    host = end.nodes.get(state.node, NodeAtEnd(state.node))
+    return state.state is GuestState.RUNNING and host.is_unreachable and host.state is NodeState.UNKNOWN
 
 
 def _is_outdated(logged: GuestAtEnd, listed: GuestAtEnd) -> bool:

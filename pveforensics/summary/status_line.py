@@ -184,9 +184,7 @@ def _describe_running_without_storage(index: CaseIndex, at_end: AtEnd, stated: S
 
 def _describe_unknown(index: CaseIndex, at_end: AtEnd) -> list[str]:
     nodes = _node_sentences(_without_hosts(at_end), _UNKNOWN_NODES, index.count_nodes())
-    unreachable = {node.name for node in index.case.at_end.nodes if node.is_unreachable}
-    unknown = (guest.guest for guest in at_end.guests if guest.state is GuestState.UNKNOWN)
-    hosts = {guest: node for guest in unknown if (node := at_end.guest_nodes.get(guest, "")) in unreachable}
+    hosts = _guests_out_of_reach(index.case.at_end)
     others = replace(at_end, guests=tuple(guest for guest in at_end.guests if guest.guest not in hosts))
     sentences = [*nodes, *_guest_sentences(others, _UNKNOWN_GUESTS)]
     if hosts:
@@ -333,11 +331,17 @@ def _without_unrelated_guests(index: CaseIndex, at_end: AtEnd, leading: Sequence
     incidents = [incident for incident in index.case.incidents if not current.isdisjoint(incident.findings)]
     related = {guest for key in current for guest in index.findings[key].guests}
     related.update(hit.guest for incident in incidents for hit in incident.guests if hit.planned is not True)
-    unreachable = {node.name for node in at_end.nodes if node.is_unreachable}
-    related.update(guest for guest, node in at_end.guest_nodes.items() if node in unreachable)
+    related.update(_guests_out_of_reach(at_end))
     impaired = (GuestState.DOWN, GuestState.HUNG)
     guests = (guest for guest in at_end.guests if guest.guest in related or guest.state in impaired)
     return replace(at_end, guests=tuple(guests))
+
+
+def _guests_out_of_reach(at_end: AtEnd) -> dict[str, str]:
+    """Return the node of each guest whose state is unknown because that node could not be collected."""
+    unreachable = {node.name for node in at_end.nodes if node.is_unreachable}
+    unknown = (guest.guest for guest in at_end.guests if guest.state is GuestState.UNKNOWN)
+    return {guest: node for guest in unknown if (node := at_end.guest_nodes.get(guest, "")) in unreachable}
 
 
 def _without_hosts(at_end: AtEnd) -> AtEnd:

@@ -25,7 +25,9 @@ def find_failed_starts(context: StateContext) -> Iterator[Need]:
 
 def _need(failure: Finding, guest: str, facts: RepairFacts) -> Need:
     fixes = fix_records(failure)
-    if not fixes and (failure.headline.because or failure.headline.detail):
+    # LXC shows what a hook printed only with debug output.
+    is_in_hook = any("hook" in line.text for line in failure.evidence)
+    if not fixes and not is_in_hook and (failure.headline.because or failure.headline.detail):
         # Another start would only print the error that the report quotes.
         hint = "" if facts["is_vm"] else "If it does not name the reason, add `--debug` to the next start."
         fixes = [{"fix": "Correct what the error of the failed start names", "look": "", "warning": hint}]
