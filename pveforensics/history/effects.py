@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from pveforensics.history.backups import aborted_runs
 from pveforensics.history.guests import bridge_uplinks, exclusions, refused_moves
 from pveforensics.history.guests.data_ages import find_data_ages
+from pveforensics.history.guests.failed_reboots import find_failed_restarts
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
@@ -19,7 +20,13 @@ _TRACKERS = (
     bridge_uplinks.track,
     exclusions.track,
 )
-_FIELD_FINDERS = (find_data_ages, find_uses, find_ceph_users, aborted_runs.find_guests_of_failed_jobs)
+_FIELD_FINDERS = (
+    find_failed_restarts,
+    find_data_ages,
+    find_uses,
+    find_ceph_users,
+    aborted_runs.find_guests_of_failed_jobs,
+)
 """Each yields the positions of intervals with further fields for them."""
 
 

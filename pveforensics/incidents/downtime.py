@@ -73,7 +73,9 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
     has_gaps = len(outages) > 1 and row.end is not None
     first = outages[0] if has_gaps else last
     row = replace(row, presumed=first.presumed and not _has_failed_over(index, first.interval))
-    if row.ongoing and first.presumed:
+    if first.unplanned_from:
+        row = replace(row, start=first.unplanned_from)
+    elif row.ongoing and first.presumed:
         row = _with_presumed_start(index, row, first.interval)
     else:
         row = _with_start(index.look_up(first.ended_by), row, first.interval, has_gaps=has_gaps)
@@ -219,6 +221,8 @@ def _describe_effect(row: ImpactRow, outages: Sequence[GuestOutage], first: Gues
     """Return the text for the effect column, such as `Down, restarted on pve2`. `first` gives the row its start."""
     if len(outages) > 1:
         effect = f"Down {len(outages)} times"
+    elif first.is_repair:
+        effect = "Stopped for the repair"
     elif first.planned and first.state in ("stopped", "ended"):
         effect = f"Stopped by {first.actor}" if first.actor else "Stopped on request"
     else:

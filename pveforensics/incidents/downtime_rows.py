@@ -85,6 +85,7 @@ def _rows_of_guest(
     """Return the downtimes in the guest's record, and the rest of the time for which the report calls it unavailable."""
     rows = [row_of_outage(index, outage) for outage in outages]
     taken = SpanIndex(_spans_of_recorded(outages, rows), lambda span: open_span(span.start, span.end))
+    rows += (_planned_part(index, outage, outage.unplanned_from) for outage in outages if outage.unplanned_from)
     others = select_other_effects(index, outages, impact)
     unavailable = (row for effect in _UNAVAILABLE for row in others if row.effect == effect)
     for row in unavailable:
@@ -96,6 +97,16 @@ def _rows_of_guest(
         if row.effect == "unknown" and (doubt := _row_of_doubt(index, row, node_outages)):
             rows += _outside(doubt, taken)
     return sorted(rows, key=order_of_time)
+
+
+def _planned_part(index: CaseIndex, outage: GuestOutage, end: Instant) -> DowntimeRow:
+    """Return the row of the planned time before a guest failed to start. It belongs to no incident."""
+    down = replace(outage.interval, end=end, fields={**outage.interval.fields, "end_basis": ""})
+    stop = replace(
+        outage, interval=down, planned=True, unplanned_from=None, incident="", stays_down="", data_age_s=None
+    )
+    row = row_of_outage(index, replace(stop, caused_by=next(iter(outage.ended_by), None), node_after=""))
+    return replace(row, text="Stopped as planned, until its start failed", restarted_by="")
 
 
 def select_other_effects(
@@ -117,7 +128,8 @@ def order_of_time(row: ImpactRow) -> tuple[bool, int]:
 def _spans_of_recorded(outages: Sequence[GuestOutage], rows: Sequence[DowntimeRow]) -> Iterator[_Span]:
     """Yield the period of each recorded downtime. The record supplies the edges that are too uncertain to report."""
     for outage, row in zip(outages, rows, strict=True):
-        if start := row.start or outage.interval.start:
+        start = row.start if row.start and not outage.unplanned_from else outage.interval.start
+        if start:
             start_bound = row.start_bound if row.start else "about"
             yield _Span(start, outage.interval.end, start_bound, row.end_bound if row.end else "earliest")
 
@@ -148,7 +160,11 @@ def _row_of_doubt(index: CaseIndex, row: ImpactRow, node_outages: _NodeOutages) 
             dated = replace(row, start=outage.start, start_bound="about")
             return DowntimeRow(**asdict(dated), planned=False, node_before=known_node(outage.start), finding=finding)
     may_have_stopped = any(failure.class_ in _MAY_STOP_GUESTS for failure in _failures_behind(index, row))
-    return _row_of_finding(index, row) if may_have_stopped and row.restart != "doubled" else None
+    return (
+        _row_of_finding(index, row)
+        if may_have_stopped and row.restart != "doubled" and row.observed != "spared"
+        else None
+    )
 
 
 def _span_of(row: DowntimeRow) -> _Span | None:

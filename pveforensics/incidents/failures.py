@@ -9,6 +9,8 @@ from pveforensics.timebase import Instant
 
 HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss", "guest_stopped"})
 REQUIREMENT_RULE = "requirement-unmet"
+_NEEDED_BY_WEB_INTERFACE = ("web@", "service:pveproxy@", "service:pvedaemon@", "service:pve-cluster@")
+_WEB_FUNCTIONS = ("function:web_interface@", "function:remote_access@")
 
 
 class Classified(Protocol):
@@ -100,3 +102,10 @@ def role_of_requirement(finding: Finding) -> str:
 def withholds_quorum(finding: Finding) -> bool:
     """Return whether the nodes of a finding have no quorum. Without corosync, no loss of quorum is reported."""
     return finding.class_ == "quorum_loss" or finding.rule == "corosync-setup-broken"
+
+
+def interrupts_web_interface(failure: Finding) -> bool:
+    """Return whether the web interface of a node cannot be used for as long as a failure lasts."""
+    if any(need.startswith(_NEEDED_BY_WEB_INTERFACE) for need in failure.needs_working):
+        return True
+    return any(match.first.fields.get("user", "").startswith(_WEB_FUNCTIONS) for match in failure.facts[:1])

@@ -22,6 +22,7 @@ from pveforensics.incidents.guest_surroundings import (
 )
 from pveforensics.incidents.guests_at_end import SPARE_RUNNING_GUESTS
 from pveforensics.incidents.linking.impact import backups_by_guest, last_backups, lasting_losses
+from pveforensics.incidents.requested_stops import RequestedStops
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     Case,
@@ -34,7 +35,7 @@ from pveforensics.model import (
     Incident,
     Interval,
 )
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
+from pveforensics.timebase import MINUTE, SECOND
 
 _OWN_ENDS = ("killed", "crashed", "ended", "stopped")
 """The states of a downtime that began with a line about the guest's process, so that its node was still running."""
@@ -51,8 +52,6 @@ _EARLY_S = 5.0
 """An effect may be logged this long before the first line about its cause."""
 _SHUTDOWN_US = 3 * MINUTE
 """A guest that HA asks to stop may take this long to do so."""
-_RESTART_US = 15 * MINUTE
-"""A start that follows a requested stop within this time is part of the same work."""
 _SAME_START_US = 15 * MINUTE
 """An LRM starts a guest within this time after the CRM's order."""
 
@@ -136,6 +135,7 @@ class _OutageFinder:
         self._ends = SpanIndex(ends, lambda end: open_span(end.start or end.end, end.end))
         self._blockers = index_failures(index, filter(may_block_any_guest, filter(is_failure, findings)))
         self._quorum_losses = index_failures(index, filter(withholds_quorum, findings))
+        self._stops = RequestedStops(index, self._quorum_losses)
 
     @cached_property
     def _requested_stops(self) -> Mapping[str, Sequence[Finding]]:
@@ -169,8 +169,9 @@ class _OutageFinder:
 
     def _attribute(self, outage: GuestOutage, ends: Sequence[Finding], naming: SpanIndex[Finding]) -> GuestOutage:
         """Return a downtime with its cause and its incident. `naming` holds the failures that name the guest."""
-        blocker = self._find_blocker(outage, ends, naming) or self._failed_autostart(outage)
-        if blocker is not None or any(map(has_failed_to_start, ends)):
+        shutdown = next((end for end in ends if end.class_ in _SHUTDOWNS), None)
+        outage, blocker = self._stops.reconsider(outage, shutdown, naming)
+        if any(map(has_failed_to_start, ends)):
             outage = replace(outage, planned=False)
         # If a planned shutdown became an outage, the cause is what kept the guest down.
         cause = next(filter(is_failure, ends), blocker) or next(iter(ends), None)
@@ -195,25 +196,6 @@ class _OutageFinder:
             return None
         is_context = cause.class_ in _SHUTDOWNS and cause.id != incident.root and cause.id not in self._linked
         return None if is_context else incident
-
-    def _find_blocker(self, stop: GuestOutage, ends: Sequence[Finding], naming: SpanIndex[Finding]) -> Finding | None:
-        """Return the failure that turned a planned stop into an outage by keeping the guest from starting again."""
-        if not _is_with_shutdown(ends):
-            return _failed_restart(stop, naming) or _failed_move(stop, naming)
-        back = ends[0].end or stop.down_to
-        # A loss that began long after the node was back is not why the guest stayed down.
-        for loss in self._quorum_losses.touching(*open_span(stop.down_from, back.plus(_SAME_END_S) if back else None)):
-            if _has_waited_for(loss, stop):
-                return loss
-        return _failed_start_after_boot(self._index, stop, naming)
-
-    def _failed_autostart(self, stop: GuestOutage) -> Finding | None:
-        """Return the failure of the unit that should have started a guest at boot."""
-        if stop.planned or stop.stays_down != "start_at_boot_failed":
-            return None
-        unit = f"service:pve-guests@{stop.node_before}"
-        failures = self._blockers.touching(*open_span(stop.down_from, None))
-        return next((failure for failure in reversed(failures) if failure.subject == unit), None)
 
     def _quorum_loss_before_fence(self, outage: GuestOutage) -> Finding | None:
         """Return the loss of quorum that made HA give up the node of a guest, if no finding reports that node's end."""
@@ -303,46 +285,6 @@ def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Findi
         if failure.start is not None and (is_one_task or not is_job):
             affecting.append(failure)
     return min(affecting, key=lambda failure: _distance_s(failure, outage), default=None)
-
-
-def _has_waited_for(loss: Finding, stop: GuestOutage) -> bool:
-    """Return whether a guest that was stopped for work on its node stayed down until that node regained quorum."""
-    if stop.down_from is None or loss.start is None or stop.node_before not in loss.nodes or not is_failure(loss):
-        return False
-    if stop.down_from.us > loss.start.us:
-        return False
-    if stop.down_to is None or loss.end is None:
-        return stop.down_to == loss.end
-    return -_EARLY_S <= stop.down_to.seconds_since(loss.end) <= _RECOVERY_S - _EARLY_S
-
-
-def _failed_restart(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
-    """Return the failed start that followed a requested stop so soon that the guest was only meant to restart."""
-    if not stop.planned or stop.down_from is None:
-        return None
-    first_us = stop.down_from.us
-    last_us = min(first_us + _RESTART_US, stop.down_to.us if stop.down_to else FOREVER_US)
-    return next(filter(has_failed_to_start, naming.touching(first_us, last_us)), None)
-
-
-def _failed_move(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
-    """Return the failed migration for which a guest was stopped in vain."""
-    if not stop.planned or stop.down_from is None or stop.node_after not in ("", stop.node_before):
-        return None
-    near = naming.around(stop.down_from, round(_EARLY_S * SECOND))
-    return next((failure for failure in near if failure.rule == "migration-failed"), None)
-
-
-def _failed_start_after_boot(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
-    """Return the first failed start of a guest after the reboot for which it was stopped."""
-    stopped = stop.down_from
-    for failure in find_obstacles(index, index.record_of(stop.guest), stop.interval, (naming,)):
-        if stopped is None or failure.start is None or not has_failed_to_start(failure):
-            continue
-        boots = index.node_series(stop.node_before).boots.touching(stopped.us, failure.start.us)
-        if any(boot.next_start and stopped.us < boot.next_start.us <= failure.start.us for boot in boots):
-            return failure
-    return None
 
 
 def _has_recovered_from(end: Finding, previous: GuestOutage | None) -> bool:

@@ -83,6 +83,11 @@ def _row_of_guest(
     if twice := _second_instances(index, guest, failures):
         return _row_of_second_instance(index, view, guest, twice)
     if unplanned := [outage for outage in outages if not outage.planned and not outage.kept_running]:
+        # The restart that ends a hang is the smaller part of the outage.
+        if failures and all(outage.is_repair for outage in unplanned):
+            hang = _row_of_named_guest(index, view, guest, failures, None)
+            if hang.effect in ("hung", "unreachable"):
+                return hang
         row = row_of_outages(index, unplanned)
         return replace(row, evidence=row.evidence or view.head.evidence[:1])
     if all(_was_off_during(index, guest, failure) for failure in failures):
@@ -100,6 +105,7 @@ def _is_operation(failure: Finding) -> bool:
     concerns_only_replica = failure.class_ == "replication_divergence" and failure.impact.effect == "unknown"
     return (
         concerns_only_replica
+        or failure.rule == "migration-fails"
         or failure.class_ in SPARE_RUNNING_GUESTS
         or failure.traits.harm is FailureHarm.COPIES_ONLY
     )
@@ -314,9 +320,10 @@ def _with_times_of(finding: Finding, row: ImpactRow) -> ImpactRow:
     start = failure_time(finding)
     meaning = start.meaning if start else Meaning.ITSELF
     row = replace(row, start=start, start_bound=bound_of(meaning))
-    # A span whose start is only the earliest possible one gives no lower bound.
+    # A span whose start is only the earliest possible one gives an upper bound at best.
     if meaning.is_earliest:
-        return row
+        ended = _with_span_of(finding, row)
+        return replace(ended, bound="at_most") if ended.end and finding.ending is Ending.RECOVERY else row
     row = _with_span_of(finding, row)
     return replace(row, bound="at_least") if meaning.is_latest and row.end else row
 

@@ -6,7 +6,7 @@ from functools import cached_property, partial
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_problem
+from pveforensics.incidents.failures import is_failed_start, is_problem
 from pveforensics.incidents.linking.links import reach
 from pveforensics.model import NODE_ENDING_CLASSES, Criticality, Finding, Incident
 from pveforensics.timebase import DAY, MINUTE
@@ -62,7 +62,7 @@ class IncidentView:
         self.causes_of = group_by_key((link.effect, link.cause) for link in incident.links)
         self.weights = {finding.id: self._weigh(finding) for finding in self.problems}
         heaviest = max(self.problems, key=lambda each: (self.weights[each.id], each.confidence, -start_us(each)))
-        self.head = self._explained_run(heaviest) or heaviest
+        self.head = self._explained_run(heaviest) or self._first_failed_start(heaviest) or heaviest
         self.group = [each for each in self.problems if is_same_failure(self.head, each)]
         is_guest_missing = any(guest.down_to is None for guest in self.guests)
         self.weight = self.weights[heaviest.id] + _WITHOUT_END * is_guest_missing
@@ -94,6 +94,15 @@ class IncidentView:
             if is_explained and not (began_before_logs and status.headline.because):
                 return run
         return None
+
+    def _first_failed_start(self, task: Finding) -> Finding | None:
+        """Return the failed start that had already left the guest of another kind of failed task down."""
+        if task.class_ != "task_failure" or is_failed_start(task):
+            return None
+        starts = (start for start in self.problems if is_failed_start(start) and start.guests == task.guests)
+        return min(
+            (start for start in starts if start.start and start_us(start) < start_us(task)), key=start_us, default=None
+        )
 
     def _weigh(self, finding: Finding) -> int:
         """Return how much a finding deserves the headline, given the guests and the node outages of this incident."""

@@ -4,16 +4,20 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import duration_between
-from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.durations import bounded_duration, duration_between
+from pveforensics.incidents.failures import interrupts_web_interface, is_failure
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, FailureHarm, Finding, ImpactRow
 from pveforensics.model.outages import (
     Aspect,
     Capability,
     Outage,
+    SeenIn,
 )
-from pveforensics.timebase import FOREVER_US, MINUTE, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
+
+_LONGEST_RETRY_US = 30 * MINUTE
+"""A failed replication, which is the slowest to do so, is retried within this time."""
 
 
 class OutageLength(NamedTuple):
@@ -36,18 +40,20 @@ def outages_of_incident(index: CaseIndex, view: IncidentView) -> list[Outage]:
 
 
 def is_outage(view: IncidentView, impact: Sequence[ImpactRow]) -> bool:
-    """Return whether a guest, a node, quorum or the storage of guests was lost."""
+    """Return whether a guest, a node, quorum, the web interface or the storage of guests was lost."""
     has_harmed_guest = any(row.effect != "unknown" or row.restart == "doubled" for row in impact)
-    return has_harmed_guest or any(map(_is_loss, filter(is_failure, view.findings)))
+    return has_harmed_guest or any(map(is_loss, filter(is_failure, view.findings)))
 
 
-def _is_loss(failure: Finding) -> bool:
-    """Return whether a node went down, or was without quorum or an important storage for more than a moment."""
+def is_loss(failure: Finding) -> bool:
+    """Return whether a node went down, or was without quorum, its web interface or a storage for more than a moment."""
     if failure.traits.harm in (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN):
         return True  # However brief, it can have damaged data.
     if failure.class_ in NODE_ENDING_CLASSES:
         # A node survives an oops or a lockup, unless another finding shows its end.
         return failure.class_ != "kernel_crash" or failure.rule == "kernel-panicked"
+    if interrupts_web_interface(failure):
+        return _has_lasted(failure)
     if failure.class_ not in ("quorum_loss", "storage_failure") or failure.course is not Course.OUTAGE:
         return False
     start, end = failure.start, failure.end
@@ -57,11 +63,48 @@ def _is_loss(failure: Finding) -> bool:
     return failure.criticality.rank >= Criticality.HIGH.rank and not is_brief
 
 
+def _has_lasted(failure: Finding) -> bool:
+    """Return whether a failure has no end, or is known to have lasted longer than the restart of a service takes."""
+    if failure.end is None:
+        return failure.course is not Course.EVENT
+    return failure.start is not None and failure.end.us - failure.start.us >= MINUTE
+
+
+def time_of_restoration(outages: Sequence[Outage], main: Sequence[Finding]) -> Instant | None:
+    """Return when all that the main failure broke worked again, if that was seen soon enough to date its end."""
+    broken = {seen.capability for failure in main for seen in failure.observations}
+    ends = [_dated_end(outage) for outage in outages if outage.capability in broken]
+    return max(filter(None, ends), default=None) if all(ends) else None
+
+
+def _dated_end(outage: Outage) -> Instant | None:
+    proof = outage.worked_again
+    if proof is None or proof.source is SeenIn.OUTPUT or proof.at.meaning is Meaning.OUTPUT:
+        return None
+    silence_us = proof.at.us - max(failure.last_us for failure in outage.failures)
+    return proof.at if silence_us <= _LONGEST_RETRY_US else None
+
+
+def _length_of_web_outage(outages: Sequence[Outage]) -> OutageLength | None:
+    """Return the length of a single outage that is over. Unless a start dates its end, its last error bounds it."""
+    if len(outages) != 1 or outages[0].worked_again is None:
+        return None
+    start = outages[0].failures[0].at
+    proof = outages[0].worked_again
+    is_started = proof.source is SeenIn.LOG and proof.capability.aspect is Aspect.SERVICE
+    if is_started or proof.source in (SeenIn.RESTART, SeenIn.STATE):
+        return OutageLength(proof.at.seconds_since(start), duration_between(start, proof.at))
+    seconds = outages[0].failures[-1].at.seconds_since(start)
+    return OutageLength(seconds, bounded_duration(seconds, "at_least")) if seconds >= 1 else None
+
+
 def length_of_failure(index: CaseIndex, view: IncidentView) -> OutageLength | None:
     """Return the time from the main failure to its recovery, if both are known.
 
     If the failure recurred within the incident, this is its longest period, because the time in between is no outage.
     """
+    if interrupts_web_interface(view.head) and (length := _length_of_web_outage(index.outages.of_findings(view.group))):
+        return length
     spans = []
     for failure in view.group:
         recovery = _recovery_of(index, failure)
@@ -83,7 +126,7 @@ def _recovery_of(index: CaseIndex, failure: Finding) -> Instant | None:
     start = failure.start
     if start is None:
         return None
-    if failure.class_ in NODE_ENDING_CLASSES and _is_loss(failure):
+    if failure.class_ in NODE_ENDING_CLASSES and is_loss(failure):
         returns = [index.returns_of(node).after(start.us) for node in failure.nodes]
         return max(filter(None, returns), default=None) if all(returns) else None
     is_continuous = failure.course is not Course.EVENT and not failure.intermittent

@@ -15,7 +15,7 @@ from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.incidents.lost_uplinks import LostUplink
 from pveforensics.incidents.milestones import Milestone
-from pveforensics.incidents.outages import OutageLength
+from pveforensics.incidents.outages import OutageLength, time_of_restoration
 from pveforensics.incidents.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
@@ -130,6 +130,14 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return self.view.incident.id
 
     @property
+    def restored_at(self) -> Instant | None:
+        """When its guests and what its main failure broke were working again, if it is over and the logs date that."""
+        if self.status is not Status.RECOVERED:
+            return None
+        ends = (time_of_restoration(self.outages, self.view.group), *(row.end for row in self.impact))
+        return max(filter(None, ends), default=None)
+
+    @property
     def faults(self) -> list[Finding]:
         """What has to be corrected, causes first. Its other problems merely result from these, or are risks."""
         view = self.view
@@ -147,7 +155,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
 
     @property
     def is_outage(self) -> bool:
-        """Whether a guest, a node, quorum or the storage of guests was lost."""
+        """Whether a guest, a node, quorum, the web interface or the storage of guests was lost."""
         return self.category is IncidentCategory.OUTAGE
 
     @property

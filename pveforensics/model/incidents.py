@@ -74,6 +74,10 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
     """Why nothing starts the guest again, such as `no_onboot`."""
     removed: bool = False
     removed_by: str | None = None
+    unplanned_from: Instant | None = None
+    """When a planned downtime became an outage, because the guest could not start."""
+    is_repair: bool = False
+    """True if the guest or its node was restarted in order to end the failure in `caused_by`."""
 
 
 class Incident(Struct, frozen=True, dict=True):

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.failures import interrupts_web_interface, is_failure, nodes_of
 from pveforensics.incidents.impact_rows import are_operations
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import FailureHarm, ImpactRow
@@ -46,6 +46,14 @@ def _outcome(row: ImpactRow) -> str:
     return row.observed if row.observed in _SENTENCES else "unknown"
 
 
+def describe_web_outage(incident: AssessedIncident) -> Iterator[str]:
+    """Yield for how long the web interface was unavailable, if that is the main failure and it is over."""
+    view = incident.view
+    nodes = nodes_of(view.group)
+    if incident.is_outage and incident.length and len(nodes) == 1 and interrupts_web_interface(view.head):
+        yield f"The web interface on {nodes[0]} was unavailable for {incident.length.text}."
+
+
 def describe_without_guests(incident: AssessedIncident) -> str:
     """Return the impact of an incident in which no guest is named or was down."""
     failures = list(filter(is_failure, incident.view.findings))
@@ -54,6 +62,8 @@ def describe_without_guests(incident: AssessedIncident) -> str:
     are_services = {failure.class_ for failure in failures} == {"service_failure"}
     if are_services and incident.view.head.traits.harm is FailureHarm.NONE:
         return "This failure does not affect running guests."
+    if incident.is_main_failure_over and failures and all(map(interrupts_web_interface, failures)):
+        return "No guest downtime is logged for this incident."
     if empty_nodes := incident.nodes_without_guests:
         return f"{list_nodes(empty_nodes)} hosted no guests, and no downtime is logged for the guests of other nodes."
     if unused := " or ".join(incident.storages_without_guests):

@@ -20,7 +20,7 @@ from pveforensics.summary.clauses import describe, title_of, write_clause
 from pveforensics.summary.headline import plain_text
 from pveforensics.summary.headline_names import add_guest_names
 from pveforensics.summary.impact import describe_backup_coverage, describe_impact
-from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_without_guests
+from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_web_outage, describe_without_guests
 from pveforensics.summary.long_standing import write_own_headline
 from pveforensics.summary.times import TimePhrases
 
@@ -43,6 +43,7 @@ def summarize_incident(
     """Return the summary of one incident, which is the same whether or not it leads the report."""
     view = incident.view
     title = describe(view.group, logs.count_nodes())
+    last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
     return IncidentSummary(
         incident=incident.id,
         title=_with_ongoing_failure(logs, incident, title),
@@ -52,7 +53,7 @@ def summarize_incident(
         severity=most_severe(view.problems, view.head).criticality,
         status=incident.status,
         start=incident.at if view.start else None,
-        end=min(view.end, incident.end) if view.end and incident.end else view.end,
+        end=max(filter(None, (last_sign, incident.restored_at)), default=None),
         nodes=tuple(sort_names(nodes_of(incident.node_loss or view.group))),
         roles=incident.roles,
         impact=_summarize_impact(incident),
@@ -73,7 +74,7 @@ def _chart_label(incident: AssessedIncident) -> str:
     is_ongoing = incident.status is Status.ONGOING
     if not incident.is_outage:
         return "Ongoing failure" if is_ongoing and not incident.long_standing else ""
-    label = _LABELS.get(incident.view.head.class_, "Guest outage")
+    label = _LABELS.get(incident.view.head.class_, "Guest outage" if incident.impact else "Service outage")
     if is_ongoing:
         are_nodes_back = incident.view.head.class_ in NODE_ENDING_CLASSES and incident.length is not None
         return f"{label}, partly recovered" if are_nodes_back else f"{label}, ongoing"
@@ -98,6 +99,6 @@ def _summarize_impact(incident: AssessedIncident) -> str:
     """Return the impact in a few sentences. Silence does not prove that there was none, so that takes a rating."""
     rows, rating = incident.impact, incident.rating
     if not rows and rating.level is ImpactLevel.NONE:
-        return rating.reason
+        return " ".join((*describe_web_outage(incident), rating.reason))
     sentences = [*describe_impact(rows), *describe_unproven_effects(rows), *describe_backup_coverage(rows)]
-    return " ".join(sentences) or describe_without_guests(incident)
+    return " ".join(sentences or (*describe_web_outage(incident), describe_without_guests(incident)))

@@ -1,7 +1,7 @@
 id: blocked-services
 rules: [services-blocked]
 unless: part.fields.problem=package_unfinished|package_removed|file_modified|file_missing|sshd_config|host_keys|shell|home|boot_mount
-answers: [base-service-failed, daemon-reports-error, daemon-crashed, daemon-start-limit, unit-in-bad-state, ordering-cycle, pmxcfs-not-running, proxy-without-certificate, guest-not-running]
+answers: [base-service-failed, daemon-reports-error, daemon-crashed, daemon-start-limit, unit-in-bad-state, ordering-cycle, pmxcfs-not-running, proxy-without-certificate, proxy-without-access-log, guest-not-running]
 subject: "{part.fields.needs}"
 stage: quorum
 goal: Restore the Proxmox VE services[[ on {node}]].

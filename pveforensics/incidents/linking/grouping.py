@@ -9,6 +9,7 @@ from itertools import pairwise, product
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.resources import are_unrelated
 from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.incidents.linking.attempts import pair_attempts
 from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK
 from pveforensics.incidents.linking.separation import join_findings
@@ -50,6 +51,7 @@ def group_findings(
         *_of_moved_jobs(failures),
         *_on_same_disk(failures),
         *_of_sibling_daemons(failures),
+        *pair_attempts(failures, periods),
     )
     return join_findings(findings, related, periods.outages, continuations)
 

@@ -49,7 +49,7 @@ class CausePeriods:
         if start_us(effect) <= over_us + path.after_recovery * SECOND:
             return True
         first_us = start_us(cause) - GRACE_S * SECOND - doubt_us
-        return any(down.start and first_us <= down.start.us <= over_us for down in self._downtimes_during(effect))
+        return any(down.start and first_us <= down.start.us <= over_us for down in self.downtimes_during(effect))
 
     def over_us(self, cause: Finding) -> float:
         """Return the time by which a cause is known to have been over, or infinity if nothing shows that."""
@@ -86,7 +86,7 @@ class CausePeriods:
         gains_us = (gain.at.us if gain else math.inf for gain in gains)
         return min(max(gains_us, default=math.inf), booted_us + _STARTUP_US)
 
-    def _downtimes_during(self, effect: Finding) -> list[Interval]:
+    def downtimes_during(self, effect: Finding) -> list[Interval]:
         """Return the downtimes that the guests of a finding were in when it began."""
         at_us = start_us(effect)
         indexes = (self._downtimes.get(f"guest:{guest}") for guest in effect.guests)

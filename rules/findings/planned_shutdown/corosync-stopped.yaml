@@ -3,11 +3,13 @@ class: planned_shutdown
 title: "corosync was stopped cleanly on {node}"
 summary: "corosync was stopped cleanly on {node}[[ at {stop.start}]]. Link and membership messages on the other nodes at that time are expected."
 headline:
-  says: "left the cluster in a planned corosync stop"
+  says: "{outside.fields.state}"
   reason: "corosync was stopped[[ on {elsewhere}]]"
+phrases:
+  outside.fields.state: {"": "left the cluster in a planned corosync stop", inquorate: "was already without quorum when corosync was stopped"}
 course: event
 criticality: info
-severity_reason: "the stop was planned"
+severity_reason: "the stop was requested"
 confidence: 0.95
 check: "Planned corosync stop"
 component: cluster
@@ -16,6 +18,8 @@ find:
   - {as: stop, state: service.down, where: {unit: corosync, ended: clean}, on: same}
   - {as: alone, absence: {state: node.ended, where: {manner: clean}, on: same, between: [stop.start - 2m, stop.start + 10m]}, coverage: best_effort}
   - {as: not_told, absence: {event: corosync_killed_by_peer, on: same, between: [stop.start - 5s, stop.start + 5s]}, coverage: best_effort}
+  # A stop on a node that has been without quorum is an attempt at a repair.
+  - {as: outside, state: node.inquorate, on: same, between: [stop.start - 10s, stop.start - 10s], optional: true}
 start: stop.start
 end: stop.end
 diagnose:

@@ -17,7 +17,8 @@ merge: 1h
 find:
   - as: error
     any:
-      - {event: [service.daemon_error, service.proxy_error, corosync_fatal_exit], on: same}
+      - {event: [service.daemon_error, corosync_fatal_exit], on: same}
+      - {event: service.proxy_error, where: {file: ""}, on: same}
       - {event: pmxcfs_stopped, where: {rc: "-1"}, on: same}
   - as: known
     absence: {any: [{state: [service.down, service.blocked, task.failed], on: same, between: [error.start - 2m, error.end + 2m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [error.start - 1m, error.end + 2m]}, {event: pmxcfs_start_failed, where: {lock: pmxcfs}, on: same, between: [error.start - 15s, error.end]}, {event: [boot_started, service.daemon_already_running, service.proxy_certificate, backup.failed, backup.guest_failed], on: same, between: [error.start - 2m, error.end + 1m]}]}

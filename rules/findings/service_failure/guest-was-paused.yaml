@@ -22,6 +22,8 @@ course: outage
 impact: {effect: hung, text: "Paused"}
 criticality: low
 severity_reason: "the VM has been resumed"
+criticality_when:
+  - {to: info, because: "a user requested the pause and ended it", when: {state: guest.resumed, where: {why: request, guest: "{pause.fields.guest}"}, on: same, between: [pause.start, pause.start]}}
 confidence: 0.9
 per: node
 merge: {within: 10m, by: [why, storage, paused_by], subjects: any}
@@ -30,6 +32,7 @@ find:
   - {as: pause, state: guest.resumed, on: same}
 prevent:
   - text: "Monitor the status of each VM and the free space of its storage, because a paused VM is listed as running"
+    where: {why: full}
 why: |
   QEMU pauses a VM when its storage refuses a write, and logs nothing. Afterward, only the task that resumed it remains.
 not_to_confuse:

@@ -10,6 +10,7 @@ headline:
   says: "could not load its {error.fields.part} {error.fields.file}"
   since: "has been unable to load its {error.fields.part} {error.fields.file}"
   now: "cannot load its {error.fields.part} {error.fields.file}"
+  recovered: "was serving the web interface again"
   consequence: "The web interface and API cannot accept connections without it."
 phrases:
   error.fields.part: {"private key": "certificate key"}

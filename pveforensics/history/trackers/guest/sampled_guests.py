@@ -11,11 +11,13 @@ from msgspec.structs import replace
 
 from pveforensics.history.nodes import NodeDeath, losses_by_start, may_have_gone_down
 from pveforensics.history.trackers.guest.guest_explanations import end_of_logs_us
+from pveforensics.history.trackers.guest.guest_requests import requests_between
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.columns import HEARTBEAT_S
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity, SampleRun
 from pveforensics.model import BootManner, ClosedBy, Evidence, Interval, cite_sample
+from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _ROUND_US = 30 * SECOND
@@ -159,12 +161,23 @@ class SampledGuest:
         if down.start is None:
             return down
         until_us = down.end.us - _ROUND_US if down.end else FOREVER_US
-        for at, sample in self._returns(down):
-            if down.start.us + _STAMP_US < at.us - at.error_us and at.us + at.error_us < until_us:
+        for stamp, sample in self._returns(down):
+            at = self._end_of_start(down, stamp) if stamp == sample.at else stamp
+            if down.start.us + _STAMP_US < stamp.us - stamp.error_us and at.us + at.error_us < until_us:
                 fields = self._seen_at(at)
                 lines = distinct_lines(*down.evidence[:3], cite_sample(sample, Quantity.UPTIME))
                 return replace(down, end=at, fields={**down.fields, **fields, "unseen_on": ""}, evidence=lines)
         return down
+
+    def _end_of_start(self, down: Interval, stamp: Instant) -> Instant:
+        """Return the end of the start task in which a sample was taken, or else the time of the sample.
+
+        A guest counts as running from its first process on, and pvestatd dates a whole round by its beginning.
+        """
+        guest = down.subject.removeprefix("guest:")
+        tasks = requests_between(self._view, guest, stamp.us - _SAMPLE_HOLDS_US, stamp.us + _STAMP_US)
+        ends = (task.end for task in tasks if task.type in STARTING_TASKS and task.has_succeeded and task.end)
+        return max((stamp, *ends))
 
     def _returns(self, down: Interval) -> list[tuple[Instant, MetricSample]]:
         """Return the times at which the guest is first shown running again, in order."""

@@ -322,11 +322,18 @@ def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
         if event.at is not None and event.kind not in FAILURES
     )
     # A failing process still logs for a moment, so only a line more than two seconds later shows it running again.
-    alive = next((at for at in logged_at if last is not None and at.us > last.us + 2 * SECOND), None)
+    later = (at for at in logged_at if last is not None and at.us > last.us + 2 * SECOND)
+    alive = next((at for at in later if not _fails_around(view, node, unit, at)), None)
     if alive is not None and (end is None or alive.us < end.us):
         outage.fields["restarted"] = "yes"
         return outage.as_interval(alive, ClosedBy.ALIVE)
     return outage.as_interval(end, ClosedBy.BOOT_END if end is not None else ClosedBy.NOTHING)
+
+
+def _fails_around(view: TimelineIndex, node: str, unit: str, at: Instant) -> bool:
+    """Return whether a line of a unit belongs to a start that failed. Just before a shutdown, that opens no outage."""
+    events = view.events_between(node, at.us - 2 * SECOND, at.us + 2 * SECOND, *FAILURES)
+    return any(failure.unit == unit for _, event in events if (failure := _failure_of_event(event)))
 
 
 def _failure_of_event(event: Event) -> _UnitFailure | None:

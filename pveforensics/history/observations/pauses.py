@@ -13,10 +13,12 @@ from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import Interval, cite_sample
 from pveforensics.model.dependencies import Defect, DefectKind
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation
-from pveforensics.setup.collected.build import configuration_of_view
-from pveforensics.timebase import HOUR, Meaning
+from pveforensics.setup.dated import setup_of
+from pveforensics.timebase import Meaning
 
 _TASKS = ("qmpause", "qmresume", "qmstart")
+_REPAIR_S = 1800
+"""The steps of one repair follow each other within this time."""
 
 
 def observe_pauses(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observation]:
@@ -47,8 +49,10 @@ def _on_full_storage(
     view: TimelineIndex, previous: GuestRequest | None, resume: GuestRequest, following: GuestRequest | None
 ) -> Iterator[Observation]:
     """Yield the pause before a resume, if a storage of the VM had filled up, and whether that resume helped."""
-    guest = configuration_of_view(view).guests.get(resume.guest)
-    for storage in sorted({disk.storage for disk in guest.disks if disk.holds_data} if guest else ()):
+    # The repair may have moved the disk away before the resume.
+    times = (resume.at.plus(-_REPAIR_S), resume.at)
+    disks = (disk for at in times for disk in setup_of(view).disks(resume.guest, at).value or ())
+    for storage in sorted({disk.storage for disk in disks}):
         subject = MetricSubject("storage", storage, resume.node)
         full = find_exhaustion(view.timeline.metric_store, subject, previous.at if previous else None, resume.at)
         if full is None:
@@ -59,7 +63,9 @@ def _on_full_storage(
             lines = (cite_sample(full.last_free, Quantity.DISK_USED),)
             yield replace(pause, at=full.last_free.at.meant_as(Meaning.LAST_LINE), evidence=lines)
         yield pause
-        is_repeated = following is not None and following.type != "qmpause" and following.at.us - resume.at.us < HOUR
+        is_repeated = (
+            following is not None and following.type != "qmpause" and following.at.seconds_since(resume.at) < _REPAIR_S
+        )
         if following and is_repeated and full.persists:
             if following.type == "qmstart":
                 yield _of_task(following, None)

@@ -1,0 +1,191 @@
+"""Finds the requested stops that were no planned work: the guest could not start again, or the stop was a repair."""
+
+from msgspec.structs import replace
+
+from pveforensics.common.span_index import SpanIndex, open_span
+from pveforensics.findings.failed_capabilities import has_logged_recovery
+from pveforensics.findings.time_order import start_us
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure
+from pveforensics.incidents.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
+from pveforensics.incidents.outages import is_loss
+from pveforensics.model import Course, Finding, GuestOutage
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND
+
+_RESTART_US = 15 * MINUTE
+"""A start that follows a requested stop within this time is part of the same work."""
+_EARLY_S = 5.0
+"""An effect may be logged this long before the first line about its cause."""
+_RECOVERY_S = 600.0
+"""Guests start within this time after their node has gained quorum."""
+_UNITS_THAT_START_GUESTS = ("service:pve-cluster@", "service:pve-guests@")
+_REPAIRED_BY_REBOOTS = ("service_failure", "storage_failure", "quorum_loss")
+
+
+class RequestedStops:
+    """Judges downtimes by the failures of their guests and nodes, which it indexes once."""
+
+    def __init__(self, index: CaseIndex, quorum_losses: SpanIndex[Finding]) -> None:
+        self._index = index
+        self._quorum_losses = quorum_losses
+        failures = list(filter(is_failure, index.case.findings))
+        self._failed_units = index_failures(index, filter(_prevents_start_at_boot, failures))
+        self._node_failures = index_failures(index, filter(_calls_for_reboot, failures))
+
+    def reconsider(
+        self, stop: GuestOutage, shutdown: Finding | None, naming: SpanIndex[Finding]
+    ) -> tuple[GuestOutage, Finding | None]:
+        """Return a downtime and the failure that made it unplanned, if any. `naming` has the failures of its guest."""
+        unplanned = replace(stop, planned=False)
+        if shutdown is None:
+            if failure := _failed_restart(stop, naming) or _failed_move(stop, naming) or _failed_backup(stop, naming):
+                return unplanned, failure
+            blocker = _late_failed_start(stop, naming)
+            repaired = _hang_before(stop, naming)
+        else:
+            blocker = self._missing_quorum(stop, shutdown) or _failed_start_after_boot(self._index, stop, naming)
+            blocker = blocker or self._failed_boot(stop, shutdown)
+            repaired = self._failure_before_reboot(shutdown) if stop.down_to else None
+        if blocker := blocker or self._failed_autostart(stop):
+            since = failure_time(blocker)
+            was_planned = (stop.planned or shutdown is not None) and repaired is None
+            is_dated = since is not None and not since.meaning.is_latest and _is_within(stop, since.us)
+            return replace(unplanned, unplanned_from=since if was_planned and is_dated else None), blocker
+        return (replace(unplanned, is_repair=True), repaired) if repaired and stop.planned else (stop, None)
+
+    def _missing_quorum(self, stop: GuestOutage, shutdown: Finding) -> Finding | None:
+        """Return the loss of quorum that a guest waited for. One that began long after the boot is not the reason."""
+        back = shutdown.end or stop.down_to
+        losses = self._quorum_losses.touching(*open_span(stop.down_from, back.plus(60) if back else None))
+        return next((loss for loss in losses if _has_waited_for(loss, stop)), None)
+
+    def _failed_boot(self, stop: GuestOutage, shutdown: Finding) -> Finding | None:
+        """Return the first failure after a boot of a unit without which no guest starts, if the guest waited for it."""
+        if shutdown.end is None:
+            return None
+        for failure in self._failed_units.touching(shutdown.end.us, shutdown.end.us + _RESTART_US):
+            is_of_boot = stop.node_before in failure.nodes and start_us(failure) >= shutdown.end.us
+            if is_of_boot and _was_delayed_by(failure, stop):
+                return failure
+        return None
+
+    def _failed_autostart(self, stop: GuestOutage) -> Finding | None:
+        """Return the failure of the unit that should have started a guest at boot."""
+        if stop.planned or stop.stays_down != "start_at_boot_failed":
+            return None
+        unit = f"service:pve-guests@{stop.node_before}"
+        failures = self._failed_units.touching(*open_span(stop.down_from, None))
+        return next((failure for failure in reversed(failures) if failure.subject == unit), None)
+
+    def _failure_before_reboot(self, shutdown: Finding) -> Finding | None:
+        """Return the recent failure of a node that lasted until it was rebooted, unless other shutdowns had caused it."""
+        incident = self._index.incident_of(shutdown.id)
+        if incident is None or shutdown.start is None or shutdown.end is None:
+            return None
+        if shutdown.end.us - shutdown.start.us > _RESTART_US:
+            return None
+        is_maintenance = any(root.class_ == "planned_shutdown" for root in self._index.look_up([incident.root]))
+        for failure in self._node_failures.touching(shutdown.start.us - MINUTE, shutdown.start.us):
+            is_own = self._index.incident_of(failure.id) is incident and shutdown.nodes[0] in failure.nodes
+            if is_own and not is_maintenance and MINUTE <= shutdown.start.us - start_us(failure) <= DAY:
+                return failure
+        return None
+
+
+def _prevents_start_at_boot(failure: Finding) -> bool:
+    return any(name.startswith(_UNITS_THAT_START_GUESTS) for name in (failure.subject, *failure.needs_working))
+
+
+def _calls_for_reboot(failure: Finding) -> bool:
+    """Return whether a failure is serious enough that a reboot during it is taken for its repair."""
+    return failure.class_ in _REPAIRED_BY_REBOOTS and (is_loss(failure) or failure.traits.interrupts == "cluster")
+
+
+def _is_within(stop: GuestOutage, at_us: int) -> bool:
+    first_us, last_us = open_span(stop.down_from, stop.down_to)
+    return stop.down_from is not None and first_us < at_us < last_us
+
+
+def _was_delayed_by(unit: Finding, stop: GuestOutage) -> bool:
+    """Return whether a guest should have started at boot, and did so only with the repair of a unit or not at all."""
+    if unit.end is not None and unit.course is not Course.EVENT and unit.end.us - start_us(unit) < MINUTE:
+        return False
+    if stop.down_to is None:
+        is_repaired = unit.recovered_by is not None or has_logged_recovery(unit)
+        return stop.stays_down == "start_at_boot_failed" and not stop.planned and not is_repaired
+    over = unit.recovered_by or unit.end
+    over_us = over.us if over else FOREVER_US
+    is_in_time = start_us(unit) + MINUTE <= min(stop.down_to.us, over_us) and stop.down_to.us <= over_us + _RESTART_US
+    return is_in_time and stop.node_after in ("", stop.node_before)
+
+
+def _hang_before(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the hang or the held lock that a restart of the guest was meant to end."""
+    if stop.down_from is None or stop.down_to is None or stop.down_to.us - stop.down_from.us > _RESTART_US:
+        return None
+    if stop.interval.fields.get("request") not in ("stop", "reboot"):
+        return None
+    for failure in naming.touching(stop.down_from.us - MINUTE, stop.down_from.us):
+        is_stuck = failure.class_ == "stuck_lock" or failure.impact.effect in ("hung", "unreachable")
+        # A guest also misses some queries while it shuts down.
+        if is_stuck and MINUTE <= stop.down_from.us - start_us(failure) <= DAY:
+            return failure
+    return None
+
+
+def _late_failed_start(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the first failed start of a guest that had been off for a while, if it was then brought up within a day."""
+    if not stop.planned or stop.down_from is None or stop.down_to is None:
+        return None
+    during = naming.touching(max(stop.down_from.us, stop.down_to.us - DAY), stop.down_to.us)
+    return next(
+        (failure for failure in during if is_failed_start(failure) and _is_within(stop, start_us(failure))), None
+    )
+
+
+def _failed_backup(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the aborted backup that had stopped a guest, and so never started it again."""
+    if not stop.planned or stop.down_from is None or stop.interval.fields.get("request") != "backup":
+        return None
+    during = naming.touching(*open_span(stop.down_from, stop.down_to))
+    return next((failure for failure in during if failure.rule == "backup-task-aborted"), None)
+
+
+def _has_waited_for(loss: Finding, stop: GuestOutage) -> bool:
+    """Return whether a guest that was stopped for work on its node stayed down until that node regained quorum."""
+    if stop.down_from is None or loss.start is None or stop.node_before not in loss.nodes or not is_failure(loss):
+        return False
+    if stop.down_from.us > loss.start.us:
+        return False
+    if stop.down_to is None or loss.end is None:
+        return stop.down_to == loss.end
+    return -_EARLY_S <= stop.down_to.seconds_since(loss.end) <= _RECOVERY_S - _EARLY_S
+
+
+def _failed_restart(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the failed start that followed a requested stop so soon that the guest was only meant to restart."""
+    if not stop.planned or stop.down_from is None:
+        return None
+    first_us = stop.down_from.us
+    last_us = min(first_us + _RESTART_US, stop.down_to.us if stop.down_to else FOREVER_US)
+    return next(filter(has_failed_to_start, naming.touching(first_us, last_us)), None)
+
+
+def _failed_move(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the failed migration for which a guest was stopped in vain."""
+    if not stop.planned or stop.down_from is None or stop.node_after not in ("", stop.node_before):
+        return None
+    near = naming.around(stop.down_from, round(_EARLY_S * SECOND))
+    return next((failure for failure in near if failure.rule == "migration-failed"), None)
+
+
+def _failed_start_after_boot(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the first failed start of a guest after the reboot for which it was stopped."""
+    stopped = stop.down_from
+    for failure in find_obstacles(index, index.record_of(stop.guest), stop.interval, (naming,)):
+        if stopped is None or failure.start is None or not has_failed_to_start(failure):
+            continue
+        boots = index.node_series(stop.node_before).boots.touching(stopped.us, failure.start.us)
+        if any(boot.next_start and stopped.us < boot.next_start.us <= failure.start.us for boot in boots):
+            return failure
+    return None
