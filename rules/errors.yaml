@@ -1207,6 +1207,15 @@
 
 # These errors do not name one cause, so the headline quotes them.
 
+- id: file-system-not-mountable
+  means: damaged
+  match: 'can''t read superblock|bad option, bad superblock|Structure needs cleaning|fsconfig\S* (?:system call )?failed: Bad message'
+  sample: "can't read superblock on /dev/loop0"
+  fix:
+    - text: "Check that the storage has free space and that the kernel logs no I/O errors. Then copy the volume of the stopped container, and repair its file system with `pct fsck`"
+      caution: "A repair can discard data, so do not run it without the copy."
+      where: {during: start, guests: {contains: "ct:"}}
+
 - id: id-mapping
   means: missing
   match: 'newuidmap'

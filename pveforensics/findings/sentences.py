@@ -31,6 +31,13 @@ _SINGULAR_VERB = LazyPattern(rf"^ ({'|'.join(_PLURAL_VERBS)})\b")
 _PREPOSITION = LazyPattern(r"\b(?:of|by|for|from|to|in|on|with) $")
 
 
+def _duration_in_words(match: FactMatch | None) -> tuple[str, bool]:
+    """Return how long a step lasted, and whether that is known. A duration of zero is not worth stating."""
+    if match is None or match.start is None or match.end is None:
+        return UNKNOWN_TIME, False
+    return duration_words(abs(match.end.seconds_since(match.start))), match.end > match.start
+
+
 def _with_plural_verb(before: str, behind: str) -> str:
     """Return the text `behind` a list of several guests, with its leading verb in the plural ("were" for "was").
 
@@ -193,10 +200,7 @@ class SentenceWords:
         if part in ("start", "at", "end", "when"):
             return self._time_in_words(name, part)
         if part == "duration":
-            if match is None or match.start is None or match.end is None:
-                return UNKNOWN_TIME, False
-            # A duration of zero is not worth stating.
-            return duration_words(abs(match.end.seconds_since(match.start))), match.end > match.start
+            return _duration_in_words(match)
         if match is None:
             return "unknown", False
         if part.startswith("fields."):
@@ -204,6 +208,8 @@ class SentenceWords:
             return self._field_in_words(f"{name}.{part}", value)
         if part == "quote":
             return (quote_line(match.evidence[0]), True) if match.evidence else ("unknown", False)
+        if part == "node" and match.node == UNKNOWN_NODE:
+            return THIS_NODE, False
         text_by_part = {"node": match.node, "count": str(match.count), "state": match.fields.get("state", "")}
         return text_by_part[part] or "unknown", True
 

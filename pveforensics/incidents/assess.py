@@ -13,7 +13,7 @@ from pveforensics.incidents.incident_view import IncidentView, is_planned_work, 
 from pveforensics.incidents.long_standing import mark_long_standing
 from pveforensics.incidents.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.milestones import find_milestones
-from pveforensics.incidents.notable import view_notable_finding, view_requested_stops
+from pveforensics.incidents.notable import view_notable_finding, view_requested_stops, view_undated_errors
 from pveforensics.incidents.outages import is_outage, length_of_failure, outages_of_incident
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
@@ -40,6 +40,8 @@ def assess_case(case: Case) -> Assessment:
     is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)
     if is_uneventful and not case.unresolved_errors and (notable := view_notable_finding(index)):
         incidents.append(assess_incident(index, notable))
+    elif any(incident.has_failed for incident in incidents):
+        incidents += (assess_incident(index, view) for view in view_undated_errors(index, views))
     return Assessment(index, rank_incidents(index, mark_long_standing(index, incidents)))
 
 

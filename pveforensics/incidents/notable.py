@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
-from pveforensics.model import Criticality, Finding
+from pveforensics.model import Criticality, Finding, FindingKind
 from pveforensics.timebase import HOUR
 
 _MAINTENANCE_ROUND_US = 4 * HOUR
@@ -17,6 +17,16 @@ def view_requested_stops(index: CaseIndex) -> list[IncidentView]:
     stops = (finding for finding in index.case.findings if finding.class_ == "guest_stopped")
     by_reason = group_by_key(((stop.headline.says, stop.headline.because), stop) for stop in stops)
     return [_view_equals(equals) for equals in by_reason.values()]
+
+
+def view_undated_errors(index: CaseIndex, others: Sequence[IncidentView]) -> list[IncidentView]:
+    """Return a view of each kind of configuration error that was logged without a time, and so may be the newest."""
+    viewed = {finding.id for view in others for finding in view.findings}
+    remaining = (finding for finding in index.case.counted_findings if finding.id not in viewed)
+    undated = (finding for finding in remaining if not finding.start and not finding.end)
+    logged = (finding for finding in undated if finding.kind is FindingKind.EVENT and index.is_from_logs(finding))
+    errors = (finding for finding in logged if finding.class_ == "misconfiguration" and _is_notable(finding))
+    return [_view_equals(equals) for equals in group_by_key((error.rule, error) for error in errors).values()]
 
 
 def view_notable_finding(index: CaseIndex) -> IncidentView | None:

@@ -23,6 +23,9 @@ _NOTICE = re.compile(_WORDS["notice"], re.IGNORECASE)
 _QUIET = LazyPattern(rf"(?:{_WORDS['quiet']})(?!\S)")
 _OBJECTION = LazyPattern(_OWN_WORD.format(_WORDS["objection"]), re.IGNORECASE)
 _ROUTINE = re.compile(_WORDS["routine"], re.IGNORECASE)
+_REMARK = LazyPattern(
+    r"#{2,6} |(?:[A-Za-z][a-z']*,? (?:[\w',.-]+ ){0,30})?(?:`[^`']+`|(?:I|I'\w+|me|[Mm]y|We|[Oo]ur) )"
+)
 _GAVE_UP = LazyPattern(r"\b(?:too many .*(?:failures|errors|retries)|giving up)\b")
 _FAILED_STEP = LazyPattern(r"\w.*(?::| -) command '.*' failed: (?:exit code|got signal)")
 _HARMLESS = re.compile(_WORDS["harmless"])
@@ -66,6 +69,11 @@ class FailureReason(NamedTuple):
     line: str = ""
 
 
+def is_remark(line: str) -> bool:
+    """Return whether a person wrote a line: a heading, or a sentence that has code or is in the first person."""
+    return _REMARK.match(line) is not None
+
+
 def find_reason(lines: Sequence[str], closing: str = "", verdicts: Sequence[str] = ()) -> FailureReason:
     """Return the most specific error in the output `lines` of one operation, such as a backup job.
 
@@ -73,6 +81,7 @@ def find_reason(lines: Sequence[str], closing: str = "", verdicts: Sequence[str]
     that says more than "failed" wins, in this order: `closing`, `verdicts`, the output of the program that failed,
     errors with a known meaning, and any other error.
     """
+    lines = [line for line in lines if not is_remark(line)]
     # QEMU prefixes its messages with `kvm: `. They count even if they contain no typical error word.
     troubles = [line for line in lines if is_trouble(line) or line.startswith("kvm: ")]
     known = list(filter(is_specific, troubles))

@@ -6,7 +6,7 @@ from operator import attrgetter
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import distance_us
-from pveforensics.model import IncidentSummary, OtherProblem
+from pveforensics.model import FindingKind, IncidentSummary, OtherProblem, Status
 from pveforensics.model.wording import count_words
 from pveforensics.timebase import SECOND, duration_words, parse_moment
 
@@ -26,18 +26,25 @@ def list_other_problems(
         remark = f" The report lists {count_words(rest, 'more problem')} of this kind." if rest else ""
         for incident in shown:
             findings = tuple(finding.id for finding in incident.ongoing or incident.view.group)
-            problems.append(
-                OtherProblem(
-                    described[incident.id].headline + remark, incident.id, findings, bool(incident.long_standing)
-                )
-            )
+            is_in_doubt = not incident.ongoing and _is_undated_failure(incident)
+            doubt = " It is unknown whether this persists." if is_in_doubt else ""
+            text = described[incident.id].headline + doubt + remark
+            problems.append(OtherProblem(text, incident.id, findings, bool(incident.long_standing)))
     return tuple(problems)
 
 
 def _is_current(incident: AssessedIncident) -> bool:
     if incident.long_standing:
         return incident.id == incident.long_standing.newest
-    return bool(incident.ongoing) or incident.is_requested_stop
+    return bool(incident.ongoing) or incident.is_requested_stop or _is_undated_failure(incident)
+
+
+def _is_undated_failure(incident: AssessedIncident) -> bool:
+    """Return whether something went wrong at an unknown time, so that it may be as recent as the leading incident."""
+    head = incident.view.head
+    is_logged_error = head.class_ == "misconfiguration" and head.kind is FindingKind.EVENT
+    is_undated = incident.at is None and head.start is None and head.end is None
+    return is_undated and incident.status is not Status.RECOVERED and (incident.has_failed or is_logged_error)
 
 
 def _kind_of(incident: AssessedIncident) -> tuple[str, bool]:

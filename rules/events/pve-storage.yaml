@@ -1454,11 +1454,55 @@
         left: '0.9 GiB'
   not:
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [WRN] Health check failed: mon alpha is low on available space (MON_DISK_LOW)'
+- id: ceph-osd-store-unusable
+  kind: storage.ceph_osd_damaged
+  says: A Ceph OSD cannot start because it cannot open its object store.
+  program: [ceph-osd]
+  match: '(?:(?P<osd>osd\.\d+) \d+ )?OSD:init: unable to mount object store|ERROR: osd init failed: .+|_open_db erroring opening db'
+  storm: true
+  versions: all
+  source: 'ceph/ceph:src/osd/OSD.cc, src/ceph_osd.cc, src/os/bluestore/BlueStore.cc'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha ceph-osd[912]: 2026-03-04T02:14:31.000+0000 7f1200000700 -1 osd.2 0 OSD:init: unable to mount object store'
+      fields:
+        osd: 'osd.2'
+  not:
+    - 'Mar  4 02:14:31 alpha ceph-osd[912]: 2026-03-04T02:14:31.000+0000 7f1200000700 -1 osd.2 41 log_to_monitors true'
+# OSDs use RocksDB too, so its messages are about a monitor only if the line shows that.
+- id: ceph-mon-database-corrupt
+  kind: storage.ceph_mon_damaged
+  says: A Ceph monitor cannot start because its data store is corrupt or unreadable.
+  program: [ceph-mon]
+  tagged: true
+  match: '(?P<what>rocksdb: Corruption|Corruption: (?:block checksum mismatch|bad block))'
+  storm: true
+  versions: all
+  source: 'facebook/rocksdb:table/block_fetcher.cc'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha ceph-mon[912]: rocksdb: Corruption: bad record length'
+  not:
+    - 'rocksdb: Corruption: bad record length'
+- id: ceph-database-corrupt
+  kind: storage.ceph_database_corrupt
+  says: The RocksDB database of a Ceph daemon is corrupt.
+  general: true
+  match: '(?:rocksdb: Corruption|Corruption: (?:block checksum mismatch|bad block))(?:: [A-Za-z ]+)?'
+  program: [ceph-osd]
+  storm: true
+  versions: all
+  source: 'facebook/rocksdb:table/block_fetcher.cc'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha ceph-osd[912]: rocksdb: Corruption: bad record length'
+  not:
+    - 'Mar  4 02:14:31 alpha ceph-osd[912]: rocksdb: Shutdown complete'
 - id: ceph-mon-damaged
   kind: storage.ceph_mon_damaged
   says: A Ceph monitor cannot start because its data store is corrupt or unreadable.
   program: [ceph-mon]
-  match: '(?P<what>rocksdb: Corruption|error opening mon data directory|unable to read magic from mon data|Corruption: (?:block checksum mismatch|bad block))'
+  match: '(?P<what>error opening mon data directory|unable to read magic from mon data|Corruption: .*/store\.db/)'
   storm: true
   versions: all
   source: 'ceph/ceph:src/ceph_mon.cc; facebook/rocksdb:table/block_fetcher.cc'

@@ -118,6 +118,9 @@
   verdict: trouble
   diagnose: [ceph, osds]
   rules: [ceph-unhealthy]
+- kinds: [storage.ceph_osd_damaged, storage.ceph_database_corrupt]
+  verdict: trouble
+  diagnose: [ceph, osds]
 - kinds: [storage.ceph_mon_no_space]
   verdict: trouble
   diagnose: [space, ceph]

@@ -62,11 +62,39 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
             yield Requirement(user, (route,), RequirementPurpose.REACH, stanza.line_of("gateway"), "gateway", defect)
         elif defect := check_without_uplink(view, network) or _find_removed_gateway(view, network):
             yield Requirement(user, (route,), RequirementPurpose.REACH, defect=defect)
+        is_excerpt = not network.stanzas or network.listing is None
+        if is_excerpt and defect is None and (dead := _find_dead_uplink(view, node)):
+            yield Requirement(user, (route,), RequirementPurpose.REACH, defect=dead)
         for source in _lost_time_sources(view, node)[:1]:
             lines = distinct_lines(source.line)
             silence = NodeDefect(DefectKind.DOWN, source["source"], evidence=lines, problem="time_source")
             server = Resource(ResourceKind.SERVER, source["source"], node)
             yield Requirement(NodeFunction.CLOCK.on(node), (server,), RequirementPurpose.REACH, defect=silence)
+
+
+def _find_dead_uplink(view: TimelineIndex, node: str) -> NodeDefect | None:
+    """Return the interface that all default routes use, or else the only one with an address, if it has no link."""
+    if routes := default_routes(view, node):
+        dead = routes[0] if all(route["linkdown"] for route in routes) else None
+    else:
+        dead = _find_only_bridge_down(view, node)
+    if dead is None:
+        return None
+    name = dead["dev"] if routes else dead["iface"]
+    facts = {"iface": name, "port": name, "file": f"/{INTERFACES_FILE}"}
+    return NodeDefect(DefectKind.DOWN, "UP", "DOWN", evidence=distinct_lines(dead.line), problem="no_link", facts=facts)
+
+
+def _find_only_bridge_down(view: TimelineIndex, node: str) -> ListedRow | None:
+    """Return a bridge with an address from the output of `ip address`, if no interface with an address is up."""
+    outputs = view.snapshots_of(node, "ip_addresses") or view.snapshots_of(node, "ip_brief")
+    interfaces = {row["iface"]: ListedRow(row, output) for output in outputs for row in output.rows}
+    if interfaces.pop("lo", None) is None:
+        return None  # The output was filtered or shortened.
+    addressed = [row for row in interfaces.values() if row["addresses"] and not row["addresses"].startswith("fe80:")]
+    if not all(row["state"].endswith("DOWN") for row in addressed):
+        return None
+    return next((row for row in addressed if row["iface"].startswith("vmbr")), None)
 
 
 def uplink_of(network: NodeNetwork) -> Stanza | None:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator
-from itertools import takewhile
+from itertools import pairwise, takewhile
 
 from msgspec.structs import replace
 
@@ -25,6 +25,7 @@ _SHOWN = (
 
 _PROSE = LazyPattern(r"#{2,6} |\*\*|[A-Z][\w']*,?(?: \S+){2}")
 """A heading or a sentence, which ends a file in a page of notes. No setting begins with a capitalized word."""
+_LINES_BETWEEN_BLOCKS = 3
 _SETTING = LazyPattern(r"[a-z][\w.-]*(?::| \{)|[\s#\[}]")
 
 
@@ -45,12 +46,21 @@ def shown_files(page: DocumentPage) -> Iterator[tuple[DocumentPage, str]]:
     for (index, node, command), end in zip(prompts, ends, strict=False):
         if path := path_shown_by(command):
             lines = page.lines[index + 1 : end]
+            if "@" not in page.lines[index]:
+                lines = _first_block(lines)
             if not prompt_command(page.lines[index]):
                 lines = _settings_below_caption(lines)
                 if not lines:
                     continue
             data = "\n".join((*lines, "")).encode("utf-8", "surrogatepass")
             yield replace(page, path=page.path + path, data=data, lines=("",) * (index + 1) + lines), node
+
+
+def _first_block(lines: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the lines up to the gap that two fences and a sentence leave between the code blocks of notes."""
+    filled = [index for index, line in enumerate(lines) if line.strip()]
+    ends = (above + 1 for above, below in pairwise(filled) if below - above > _LINES_BETWEEN_BLOCKS)
+    return lines[: next(ends, len(lines))]
 
 
 def _settings_below_caption(lines: tuple[str, ...]) -> tuple[str, ...]:

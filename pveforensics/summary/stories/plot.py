@@ -56,7 +56,9 @@ def find_consequences(logs: LogContext, incident: AssessedIncident, covered: Col
     candidates = []
     for finding in filter(is_failure, view.findings):
         is_serious_effect = finding.id in effects and finding.criticality.rank >= Criticality.HIGH.rank
-        matters = is_serious_effect or finding.id in logs.ongoing or finding is later
+        # Without times, nothing shows that a failure is a mere side effect of another.
+        is_undated = not (finding.start or finding.end or incident.at) and finding.criticality is not Criticality.LOW
+        matters = is_serious_effect or is_undated or finding.id in logs.ongoing or finding is later
         if matters and not _adds_nothing(view, finding, by_jobs[finding.jobs], with_old_data):
             candidates.append(finding)
     candidates.sort(key=lambda finding: (finding is not later, finding.id not in logs.ongoing, -weigh_finding(finding)))

@@ -23,6 +23,7 @@ KINDS = (
 )
 
 _JOIN_US = 5 * SECOND  # A peer joins within this time after its link came up.
+_LEAVE_US = 30 * SECOND  # A peer leaves within this time after its last link failed.
 
 ALL = "*"
 """The link number of an outage that only the message `has no active links` shows."""
@@ -69,6 +70,14 @@ class _LinkReader(Struct):
             if is_still_cut_off:
                 in_use = lost[0] if len(lost) == 1 else (number, self.best.get(number, "0"))
                 self.end_outages([in_use, (number, ALL)], ring.at, "up", ring.evidence[:1])
+
+    def dismiss(self, ring: RingMembership) -> None:
+        """Record that a link was the last one if its peer left right after it failed. An excerpt may lack knet's line."""
+        for key, outage in self.down.items():
+            has_just_failed = outage.start is not None and ring.at.us - outage.start.us <= _LEAVE_US
+            has_no_other_link = self.best.get(key[0], key[1]) == key[1]
+            if has_just_failed and has_no_other_link and self.view.resolve(key[0]) in ring.departed:
+                self.down[key] = replace(outage, fields={**outage.fields, "last_link": "yes"})
 
     def _is_latest_loss(self, key: tuple[str, str]) -> bool:
         """Return whether an outage left no link to its peer, and none has come up since."""
@@ -138,12 +147,13 @@ def link_outages(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     reader = _LinkReader(view, node, TimeSequence(joins, lambda ring: ring.at))
     runs = list(corosync_runs(view, node))
     messages: list[tuple[Instant, Event | RingMembership]] = [*view.dated_events(node, *KINDS)]
-    messages += ((ring.at, ring) for ring in joins)
+    messages += ((ring.at, ring) for ring in ring_memberships(view, node))
     for at, message in sorted(messages, key=lambda dated: dated[0].us):
         while runs and runs[0].end is not None and runs[0].end.us <= at.us:
             reader.end_outages(reader.down, runs.pop(0).end, "stopped")
             reader.connected.clear()
         if isinstance(message, RingMembership):
+            reader.dismiss(message)
             reader.admit(message)
         # Messages after a stop of corosync result from that stop and not from the network.
         elif runs and (runs[0].start is None or runs[0].start.us <= at.us):

@@ -34,6 +34,18 @@ HANGS: dict[str, str] = read_table(__file__, "network_signs.toml")["hangs"]
 
 UNBOUND, LOST, BACK = "nic_unbound", "nic_link_down", "nic_link_up"
 
+_EFFECTS_OF_LOST_LINK = (
+    "knet_link_down",
+    "knet_no_active_links",
+    "totem_token_lost",
+    "corosync_quorum_lost",
+    "pmxcfs_quorum_lost",
+    "storage.nfs_down",
+    "storage.cifs_down",
+    "storage.iscsi_down",
+    "storage.offline",
+)
+
 CARDS_START_US = 4 * MINUTE
 """NICs are reconfigured repeatedly for this long after a boot, until the last service is running."""
 
@@ -405,9 +417,12 @@ def _is_long_kernel_log(view: TimelineIndex, node: str) -> bool:
 def _flaps(view: TimelineIndex, node: str, kind: str, least: int) -> list[Interval]:
     """Return the flapping of each NIC that at least `least` unexplained events of one kind show."""
     by_card: dict[str, list[Event]] = defaultdict(list)
+    effects = (event for event in view.events_of(node, *_EFFECTS_OF_LOST_LINK) if event.at is None)
+    files_with_effect = {event.evidence[0].path for event in effects}
     for event in view.events_of(node, kind):
-        # Without a timestamp or an uptime, the line may be from the boot.
-        if not explain_lost_link(view, node, event) and (event.at is not None or uptime_us(event) is not None):
+        # Without a timestamp or an uptime, the line may be from the boot, unless it was pasted with its effect.
+        is_timed = event.at is not None or uptime_us(event) is not None
+        if (is_timed or event.evidence[0].path in files_with_effect) and not explain_lost_link(view, node, event):
             by_card[first_field(event, "ifname", "ifname2")].append(event)
     return [flaps for card, losses in by_card.items() for flaps in _flaps_of_card(node, card, losses, least)]
 

@@ -26,6 +26,8 @@ def storages_of_sign(view: TimelineIndex, node: str, sign: StorageSign) -> Seque
 def _find_storages(view: TimelineIndex, node: str, by: str, name: str, kind: str) -> list[str]:
     """Return the storages on a part. Without a usable name, as for an iSCSI session, a single storage must fit."""
     storages = configuration_of_view(view).storages_on(node)
+    if by == "thin" and not storages:
+        return _listed_storage_on_pool(view, node, name)
     is_device_number = by == "thin" and re.fullmatch(r"\d+:\d+", name)
     if name == WINDOWS_SHARE or is_device_number:
         return _only_storage_of_type(storages, kind)
@@ -39,6 +41,17 @@ def _find_storages(view: TimelineIndex, node: str, by: str, name: str, kind: str
     return _with_disks_of_target(
         storages, [storage.id for storage in storages if _lies_on(view, node, storage, by, name)]
     )
+
+
+def _listed_storage_on_pool(view: TimelineIndex, node: str, pool: str) -> list[str]:
+    """Return the thin storage in `pvesm status` that has the pool's usual name, or else the only full one."""
+    rows = [row for dump in view.snapshots_of(node, "pvesm_status") for row in dump.rows if row["type"] == "lvmthin"]
+    usual_names = ["local-lvm"] if pool == "pve/data" else pool.split("/")
+    ids = {row["storage"] for row in rows if row["storage"] in usual_names}
+    logged_pools = {event.fields.get("pool") for event in view.events_of(node, "storage.thin_filling")}
+    if not ids and len(logged_pools) <= 1:
+        ids = {row["storage"] for row in rows if row.get("percent", "").startswith("100")}
+    return list(ids) if len(ids) == 1 else []
 
 
 def _lies_on(view: TimelineIndex, node: str, storage: Storage, by: str, name: str) -> bool:

@@ -15,7 +15,7 @@ from pveforensics.sources.readings import DOUBTFUL, DocumentReading, UndatedSnap
 _HOST = r"[A-Za-z0-9][\w.-]*"
 _WHOLE_HOST = r"[A-Za-z0-9](?:[\w.-]{0,252}\w)?"
 _PROMPT = LazyPattern(
-    rf"\s*(?:\[?[\w.-]+@(?P<host>{_HOST})[ :][^#$]{{0,200}}[#$]|(?P<short>{_HOST}):[~/][\w./~-]{{0,200}}[#$])(?:\s+(?P<command>\S.*)?)?$",
+    rf"\s*(?:\[?[\w.-]+@(?P<host>{_HOST})[ :][^#$]{{0,200}}(?P<sign>[#$])|(?P<short>{_HOST}):[~/][\w./~-]{{0,200}}[#$])(?:\s+(?P<command>\S.*)?)?$",
     re.ASCII,
 )
 _REMOTE_COMMAND = LazyPattern(
@@ -33,13 +33,15 @@ _BANNER = LazyPattern(
 )
 _COMMAND = LazyPattern(
     r"\b(?P<tool>pvecm (?:status|nodes)|corosync-quorumtool|corosync-cfgtool|ha-manager status|journalctl|last\b|timedatectl|date\b|pvesr (?:list|status)|pvesm (?:list|status)"
-    r"|zfs list|zpool (?:list|status)|(?:qm|pct) (?:list|config)|pveversion|lvs\b|df\b|cat /|ha-manager (?:group)?config|smartctl\b|dmesg\b|ceph\b|pvesh get|systemctl\b)"
+    r"|zfs list|zpool (?:list|status)|(?:qm|pct) (?:list|config|status)|pveversion|lvs\b|df\b|cat /|ha-manager (?:group)?config|smartctl\b|dmesg\b|ceph\b|pvesh get|systemctl\b)"
 )
+_ADMINISTRATION = LazyPattern(r"(?:sudo|doas|su|qm|pct|ip|zfs|zpool|vzdump|hostname)\b|pve|.*/var/log/")
+_CLIENT_TOOL = LazyPattern(r"(?:ping|nc|dig|traceroute|curl|wget|nmap|docker|kubectl|terraform|tofu|ansible[\w-]*) ")
 _BARE_PROMPT = LazyPattern(rf"\s*[#$]\s+(?P<command>{_COMMAND.pattern}.*?)\s*$")
 _CAPTION = LazyPattern(r"(?:#{2,6} |\*\*)\S.*|(?:[-*] |\d\. )?[A-Za-z`/].*(?::\**|`.*)\s*$")
 """A heading, or a sentence that ends in a colon or contains code. In notes, such a line takes the place of a prompt."""
 _CAPTION_COMMAND = LazyPattern(
-    rf"`[#$]? ?(?P<quoted>{_COMMAND.pattern}[^`]*)`|(?P<bare>(?:qm|pct) config \d+|(?:pve[cs][mr]|ha-manager|zpool|zfs|qm|pct) (?:status|list|(?:group|rules )?config)\b)"
+    rf"`[#$]? ?(?P<quoted>{_COMMAND.pattern}[^`]*)`|(?P<bare>(?:qm|pct) (?:config|status) \d+|(?:pve[cs][mr]|ha-manager|zpool|zfs|qm|pct) (?:status|list|(?:group|rules )?config)\b)"
 )
 _CAPTION_FILE = LazyPattern(
     r"(?P<path>/etc/[\w./-]*\w)|\b(?P<name>(?:storage|resources|groups|rules|replication|jobs|datacenter)\.cfg|corosync\.conf)\b"
@@ -69,13 +71,20 @@ def prompt_command(line: str) -> tuple[str, str] | None:
     """Return the node (possibly empty) and the command of a prompt or banner line, or None for any other line."""
     found = _PROMPT.match(line)
     if found:
-        return found["host"] or found["short"], (found["command"] or "").strip()
+        command = (found["command"] or "").strip()
+        is_workstation = _CLIENT_TOOL.match(command) or (found["sign"] == "$" and not _needs_node(command))
+        return "" if is_workstation else found["host"] or found["short"], command
     if found := _BARE_PROMPT.match(line):
         return "", found["command"]
     found = _BANNER.match(line)
     if found and _COMMAND.search(found["command"]):
         return found["host"] or "", found["command"].strip()
     return None
+
+
+def _needs_node(command: str) -> bool:
+    """Return whether a command of an ordinary user suggests a node. `ping` or `ssh` is typed on a workstation too."""
+    return bool(_COMMAND.match(command) or _ADMINISTRATION.match(command))
 
 
 def caption_command(line: str) -> tuple[str, str] | None:

@@ -24,8 +24,10 @@ def _read(page: DocumentPage) -> DocumentReading:
     output, command = CommandOutput(page), _COMMAND.search(page.path)
     output.dumps = []
     for text in output:
-        if output.command is not None:
-            command = _COMMAND.search(output.command)
+        if named := _COMMAND.search(text):
+            command = named
+        elif output.command is not None:
+            command = None
         elif command and (found := _STATUS.match(text)):
             output.dumps.append(DumpDraft(node=output.node))
             output.add({"vmid": command["vmid"], "status": found["status"]})

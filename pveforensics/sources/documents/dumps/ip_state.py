@@ -21,6 +21,11 @@ _ROUTE = re.compile(
 _NEIGHBOR = re.compile(
     rf"(?a)^\s*(?P<address>{_IP}) dev \S+ .*?\b(?P<state>REACHABLE|STALE|DELAY|PROBE|FAILED|INCOMPLETE|PERMANENT|NOARP)\b"
 )
+_BRIEF = re.compile(
+    rf"(?a)^\s*(?P<iface>[\w.-]{{1,15}})(?:@\S+)? +(?P<state>UP|DOWN|UNKNOWN|LOWERLAYERDOWN) +(?P<addresses>{_IP}/\d.*)"
+)
+"""An interface with an address in `ip -br address`, which shows neither its flags nor its bridge."""
+_BRIEF_BRIDGE = re.compile(r"^\s*vmbr\S+ +[A-Z]+ ")
 _OTHER_NAMESPACE = LazyPattern(r"if\d+|NONE")
 _TYPES = frozenset({"bridge", "bond", "vlan", "veth", "tun", "vxlan", "openvswitch", "dummy", "wireguard", "vrf"})
 _DETAILS = ("mac", "type", "vlan_id", "vlan_filtering", "address_line", "address_text")
@@ -106,6 +111,11 @@ def _neighbor_row(text: str) -> dict[str, str] | None:
     return {**found.groupdict(), **_values_after(text, "dev", "lladdr")} if found else None
 
 
+def _brief_row(text: str) -> dict[str, str] | None:
+    found = _BRIEF.match(text)
+    return found.groupdict() if found else None
+
+
 def _table_reader(
     kind: str, score: Callable[[DocumentPage], float], parse: Callable[[str], dict[str, str] | None]
 ) -> DocumentReader:
@@ -133,6 +143,7 @@ READERS = (
     ),
     _table_reader("ip_neighbors", score_by_lines(_NEIGHBOR, sure=0.56), _neighbor_row),
     _table_reader("ip_routes", score_by_lines(_ROUTE, sure=0.55), _route_row),
+    _table_reader("ip_brief", score_by_lines(_BRIEF, _BRIEF_BRIDGE, sure=0.55), _brief_row),
 )
 KINDS = frozenset(reader.kind for reader in READERS)
 """The lines of these kinds are also known messages, such as a route whose link is down."""

@@ -4,10 +4,17 @@ import functools
 import itertools
 import re
 from collections.abc import Sequence
+from itertools import takewhile
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.raw_lines import shown_part
-from pveforensics.rulepack.reasons import ends_unexpectedly, innermost_parameter_error, is_refusal, shorten_command
+from pveforensics.rulepack.reasons import (
+    ends_unexpectedly,
+    innermost_parameter_error,
+    is_refusal,
+    is_remark,
+    shorten_command,
+)
 from pveforensics.sources.documents.dumps.backup_states import read_backup_states
 from pveforensics.sources.documents.dumps.command_output import (
     CommandOutput,
@@ -198,7 +205,8 @@ def _find_result(lines: Sequence[str]) -> tuple[int, str, str]:
     for number in range(len(lines), 0, -1):
         if found := _RESULT.match(lines[number - 1]):
             result = next(name for name in ("ok", "error", "warnings") if found[name])
-            parts = (found["error"], *lines[number : number + 3]) if found["error"] else ()
+            below = takewhile(lambda line: line.strip() and not is_remark(line), lines[number : number + 3])
+            parts = (found["error"], *below) if found["error"] else ()
             return number, result, " ".join(part.strip() for part in parts if part.strip())
     return 1, "", ""
 

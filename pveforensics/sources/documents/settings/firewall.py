@@ -12,7 +12,7 @@ _PATH = LazyPattern(r"(?a)(?:^|/)(?:cluster|(?:nodes/(?P<node>[\w.-]+)/)?host|(?
 _SECTION = LazyPattern(r"\[(?P<name>[^\]]+)\]")
 _RULE = LazyPattern(r"(?P<off>\|)?\s*(?P<direction>\w+)\s+(?:(?P<macro>[\w-]+)\()?(?P<action>[\w-]+)")
 _OPTIONS = {"p": "proto", "i": "iface"} | {name: name for name in ("source", "dest", "proto", "dport", "iface")}
-_EMPTY_ROW = dict.fromkeys(("key", "value", "enabled", "direction", "action", "macro", *_OPTIONS.values()), "")
+_EMPTY_ROW = dict.fromkeys(("key", "value", "enabled", "direction", "action", "macro", "other", *_OPTIONS.values()), "")
 
 
 def _score(page: DocumentPage) -> float:
@@ -40,7 +40,7 @@ def _read(page: DocumentPage) -> DocumentReading:
 
 
 def _entry(section: str, text: str) -> dict[str, str]:
-    """Return the columns of an option, an alias, a member of an IP set or a rule."""
+    """Return the columns of an option, an alias, a member of an IP set or a rule. `other` marks further conditions."""
     if section in ("options", "aliases"):
         key, _, value = text.expandtabs().partition(":" if section == "options" else " ")
         return {"key": key.strip().lower(), "value": value.strip()}
@@ -53,6 +53,7 @@ def _entry(section: str, text: str) -> dict[str, str]:
         "direction": rule["direction"].upper(),
         "action": rule["action"],
         "macro": rule["macro"] or "",
+        "other": "yes" if options.keys() - {"log", *_OPTIONS} else "",
         **{column: options[name] for name, column in _OPTIONS.items() if name in options},
     }
 

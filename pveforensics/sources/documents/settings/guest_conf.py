@@ -17,6 +17,10 @@ _PATH = LazyPattern(
 # Thomas-Krenn's getpvelogs.sh copies the files to these directories.
 _FOLDER = LazyPattern(r"(?:^|/)(?P<kind>vm|ct)-configs/\d{3,9}\.conf$", re.ASCII)
 _NAME = LazyPattern(r"(?:^|[^0-9])(?P<vmid>[1-9]\d{2,8})\.(?:conf|txt)$", re.ASCII)
+_NAME_AFTER_VMID = LazyPattern(
+    r"(?ai)^(?:(?:vm|ct|lxc|qemu)[-_ ]?)?(?P<vmid>[1-9]\d{2,8})[-_. ]+[a-z(].*\.(?:conf|cfg|txt)$"
+)
+_OTHER_VERSION = LazyPattern(r"(?i)[-_. (](?:old|bak|orig|copy|before|conf\.\w+\.)")
 _SECTION = LazyPattern(r"^\[(?P<name>[^\]\s][^\]]{0,80})\]\s*$")
 _PAIR = LazyPattern(r"^(?P<key>[A-Za-z][\w.-]*):\s*(?P<value>.*?)\s*$", re.ASCII)
 _QEMU = LazyPattern(
@@ -45,7 +49,7 @@ def score(page: DocumentPage) -> float:
         return 0.7 if lines else 0.0
     if _FOLDER.search(page.path):
         return 0.9 if known else 0.0
-    return _score_loose_file(page.name, lines, known, len(keys))
+    return _score_loose_file(_vmid_in_name(page), lines, known, len(keys))
 
 
 def is_original(page: DocumentPage) -> bool:
@@ -62,16 +66,23 @@ def _count_guest_keys(keys: list[str]) -> int:
     return max(vm_keys, container_keys)
 
 
-def _score_loose_file(name: str, lines: list[str], known_keys: int, all_keys: int) -> float:
+def _vmid_in_name(page: DocumentPage) -> str:
+    """Return the VMID in a file name. `101-web.conf` counts only outside /etc/pve, where it would be a spare copy."""
+    named = _NAME.search(page.name)
+    if "etc/pve/" not in page.path and not _OTHER_VERSION.search(page.name):
+        named = _NAME_AFTER_VMID.search(page.name) or named
+    return named["vmid"] if named else ""
+
+
+def _score_loose_file(vmid: str, lines: list[str], known_keys: int, all_keys: int) -> float:
     """Score a file outside the usual directories.
 
     It needs a name such as `101.conf`, and half its keys must be known.
     """
-    named = _NAME.search(name)
-    if named is None or 2 * known_keys < all_keys:
+    if not vmid or 2 * known_keys < all_keys:
         return 0.0
     # People often paste only the line that matters. A disk with the VMID of the file name identifies the guest.
-    has_own_disk = any(f"-{named['vmid']}-disk-" in line for line in lines)
+    has_own_disk = any(f"-{vmid}-disk-" in line for line in lines)
     return 0.8 if known_keys >= 4 or has_own_disk else 0.0
 
 
@@ -84,10 +95,9 @@ def read(page: DocumentPage) -> DocumentReading:
     current = {row["key"]: row["value"] for row in reversed(rows) if not row["section"]}
     is_container = _is_container(page.path, current)
     in_etc_pve = _PATH.search(page.path)
-    named = _NAME.search(page.name)
     node = (in_etc_pve["node"] or "") if in_etc_pve else ""
     fields = {
-        "vmid": named["vmid"] if named else "",
+        "vmid": _vmid_in_name(page),
         "type": "ct" if is_container else "vm",
         "node": node,
         "name": current.get("hostname" if is_container else "name", ""),
