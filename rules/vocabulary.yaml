@@ -134,7 +134,7 @@ states:
       extent perhaps last_reply other table destination address spare error, shown_by: ip_routes}
     isolated: {fields: last_reply iface file number gateway subnet, shown_by: ip_routes}
     without_dns: {fields: user needs purpose chain defect expected actual problem server, shown_by: name_servers}
-    not_forwarding: {fields: user needs purpose chain defect expected actual problem bridge sids subnet outbound lacks_nat
+    not_forwarding: {fields: user needs purpose chain defect expected actual problem bridge sids subnet outbound lacks_nat firewall_bridges
       program table number client filter_chain base_chain owner, shown_by: forwarding}
     without_time: {fields: user needs purpose chain defect expected actual problem, shown_by: chrony_sources}
     without_link_address: {fields: user needs purpose chain defect expected actual problem address redundant iface file number peer peer_address new_version lacks port master successor, shown_by: ip_addresses}
@@ -217,6 +217,7 @@ states:
   guest:
     down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to unseen_on actor request unrequested stays_down removed removed_by, seen_by: any, start_is_bound: true}
     running: {fields: node basis, seen_by: any}
+    outbound_only: {fields: guest how option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
     disconnected: {fields: guest how option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
     idle: {fields: node, seen_by: any}
     not_started: {fields: node, seen_by: any}

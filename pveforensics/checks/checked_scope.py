@@ -4,16 +4,26 @@ from collections.abc import Callable, Iterator, Mapping
 
 from pveforensics.index.evidence import distinct_lines, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model.scope import CheckedArea, CheckedScope, ClosedSshPort, FirewallLimit, UnloggedLinkLoss
+from pveforensics.model.scope import (
+    CheckedArea,
+    CheckedScope,
+    ClosedSshPort,
+    FirewallLimit,
+    NetworkModel,
+    UnevaluatedSetting,
+    UnloggedLinkLoss,
+)
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import network_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.filtered_access import find_ssh_drop
+from pveforensics.setup.dependencies.forwarding import find_unevaluated_forwarding
+from pveforensics.setup.dependencies.guest_networks import find_internal_vlan
 from pveforensics.setup.dependencies.network_users import is_spare_interface
 from pveforensics.setup.dependencies.node_defects import listed_status, newest_rows
 from pveforensics.setup.dependencies.node_network import is_gateway_responding
-from pveforensics.setup.dependencies.remote_access import host_firewall
+from pveforensics.setup.dependencies.remote_access import find_unevaluated_access, host_firewall
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.dependencies.web_clients import last_web_clients
 from pveforensics.setup.dependencies.web_proxy import is_responding
@@ -36,6 +46,7 @@ def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScop
         modified_files=_modified_files(view),
         firewall=next(_firewall_limits(view), None),
         closed_ssh=next(_closed_ssh_ports(view), None),
+        unevaluated=tuple(_unevaluated_settings(view)),
         link_loss=next(_unlogged_link_losses(view), None),
     )
 
@@ -111,6 +122,18 @@ def _firewall_limits(view: TimelineIndex) -> Iterator[FirewallLimit]:
         firewall = host_firewall(view, node)
         if firewall is not None and firewall.admits_only_management(WEB_PORT):
             yield FirewallLimit(node, tuple(firewall.management_names), firewall.switch.evidence)
+
+
+def _unevaluated_settings(view: TimelineIndex) -> Iterator[UnevaluatedSetting]:
+    finders = {
+        NetworkModel.WEB_ACCESS: find_unevaluated_access,
+        NetworkModel.FORWARDING: find_unevaluated_forwarding,
+        NetworkModel.VLANS: find_internal_vlan,
+    }
+    for node in view.nodes:
+        for model, find in finders.items():
+            if lines := find(view, node):
+                yield UnevaluatedSetting(node, model, lines)
 
 
 def _closed_ssh_ports(view: TimelineIndex) -> Iterator[ClosedSshPort]:

@@ -167,7 +167,7 @@ def _firewall_block(view: TimelineIndex, source: Member, target: Member, clients
         "file": block.file,
         "name": block.file.rpartition("/")[2],
         "number": block.row["line"],
-        "clients": ",".join(str(client.network_address) for client in clients),
+        "clients": "" if block.is_in_blacklist else ",".join(str(client.network_address) for client in clients),
     }
     return target, facts, block.evidence
 

@@ -41,7 +41,7 @@ def write_checks(
     `doubts` has the reasons why nodes could not be checked. `was_tried` is True if the first step of the rule gave a
     definite result on any node. If no row results, one general "could not check" row is returned.
     """
-    reasons = {doubt.node: doubt.reason for doubt in reversed(doubts)}
+    reasons = {doubt.node: doubt.reason for doubt in reversed(doubts)} | _beyond_model(rule, index)
     checked = [node for node in index.nodes if node not in reasons]
     rows: list[Check] = []
     if findings:
@@ -60,6 +60,13 @@ def write_checks(
         else "No log of any node was identified"
     )
     return [Check(rule.id, Outcome.COULD_NOT_CHECK, reason)]
+
+
+def _beyond_model(rule: Rule, index: FactIndex) -> dict[str, str]:
+    """Return a reason for each node with a setting that the rule cannot evaluate."""
+    settings = (setting for setting in index.unevaluated if setting.model == rule.check_conditions.evaluates)
+    lines = {setting.node: setting.evidence[0] for setting in settings}
+    return {node: f"The effect of line {line.line} of {line.path} is unknown" for node, line in lines.items()}
 
 
 def _nodes_with_result(findings: Sequence[Finding]) -> set[str]:

@@ -193,6 +193,7 @@ class FactIndex:
 
     def __init__(self, facts: Facts) -> None:
         self.dependencies = facts.history.dependencies
+        self.unevaluated = facts.history.scope.unevaluated
         intervals = facts.history.intervals
         states = ((f"{each.subject.partition(':')[0]}.{each.state}", each.node, each) for each in intervals)
         settings = (*facts.settings, *(each for each in intervals if each.subject.startswith("setting:")))

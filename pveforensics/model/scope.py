@@ -1,6 +1,6 @@
 """How far the collected state supports a report without a failure."""
 
-from enum import Enum, auto
+from enum import Enum, StrEnum, auto
 
 from msgspec import Struct
 
@@ -46,6 +46,22 @@ class UnloggedLinkLoss(Struct, frozen=True):
     evidence: tuple[Evidence, ...]
 
 
+class NetworkModel(StrEnum):
+    """The checks that predict traffic from settings, of which they know only the common ones."""
+
+    WEB_ACCESS = "web_access"
+    FORWARDING = "forwarding"
+    VLANS = "vlans"
+
+
+class UnevaluatedSetting(Struct, frozen=True):
+    """A setting of a node because of which a model cannot predict whether traffic passes."""
+
+    node: str
+    model: NetworkModel
+    evidence: tuple[Evidence, ...]
+
+
 class CheckedScope(Struct, frozen=True):
     """What was found working, and what the bundle does not show. An area with a fault is in neither list."""
 
@@ -56,4 +72,5 @@ class CheckedScope(Struct, frozen=True):
     modified_files: tuple[str, ...] = ()
     firewall: FirewallLimit | None = None
     closed_ssh: ClosedSshPort | None = None
+    unevaluated: tuple[UnevaluatedSetting, ...] = ()
     link_loss: UnloggedLinkLoss | None = None

@@ -381,6 +381,8 @@ class CheckConditions(Struct, frozen=True):
 
     fallback: bool = False
     """The rule reports what no other rule explains, or reads input that few bundles have. It counts as neither."""
+    evaluates: str = ""
+    """The check cannot pass on a node that has a setting which this `NetworkModel` does not know."""
     needs_backup_results: bool = False
     """The check cannot pass while the result of a backup task is unknown."""
     tasks: tuple[str, ...] = ()

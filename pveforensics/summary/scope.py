@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.status import is_anything_checked
 from pveforensics.model import KeyFact, join_names
-from pveforensics.model.scope import CheckedArea, CheckedScope
+from pveforensics.model.scope import CheckedArea, CheckedScope, NetworkModel
 
 _NAMES = {
     CheckedArea.GUESTS: "the status of guests",
@@ -16,6 +16,11 @@ _NAMES = {
     CheckedArea.SERVICES: "services",
     CheckedArea.WEB_INTERFACE: "the login page",
     CheckedArea.PACKAGE_FILES: "package files",
+}
+_UNEVALUATED = {
+    NetworkModel.WEB_ACCESS: "A firewall rule on {node} could not be checked, and may affect the web interface.",
+    NetworkModel.FORWARDING: "A firewall rule on {node} could not be checked, and may affect the traffic of guests.",
+    NetworkModel.VLANS: "A guest on {node} uses a VLAN that ends at its bridge, and so needs a router on that node.",
 }
 _OUT_OF_SIGHT = ("the inside of guests", "access from other networks")
 
@@ -31,7 +36,7 @@ def describe_scope(scope: CheckedScope) -> Iterator[KeyFact]:
         yield KeyFact("not_checked", "The current state of guests, storages, network and services.")
     elif scope.working or scope.unchecked:
         unchecked = _as_list([*(_NAMES[area] for area in scope.unchecked), *_OUT_OF_SIGHT])
-        obstacles = (scope.firewall, scope.closed_ssh, scope.link_loss)
+        obstacles = (scope.firewall, scope.closed_ssh, scope.link_loss, *scope.unevaluated[:1])
         lines = tuple(line for obstacle in obstacles if obstacle for line in obstacle.evidence)
         yield KeyFact("not_checked", unchecked, " ".join(_possible_obstacles(scope)), evidence=lines)
 
@@ -55,6 +60,8 @@ def _possible_obstacles(scope: CheckedScope) -> Iterator[str]:
         yield f"The firewall of {limit.node} admits the web interface only from {join_names(limit.networks, 4)}."
     if closed := scope.closed_ssh:
         yield f"On {closed.node}, {closed.program} blocks SSH from {closed.clients}."
+    for setting in scope.unevaluated[:1]:
+        yield _UNEVALUATED[setting.model].format(node=setting.node)
     if loss := scope.link_loss:
         times = "once" if loss.count == 1 else f"{loss.count} times"
         yield f"NIC {loss.nic} on {loss.node} has lost and regained its link {times} since the boot. No log shows when."

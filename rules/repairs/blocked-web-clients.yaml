@@ -5,7 +5,7 @@ stage: services
 goal: Restore access to the web interface[[ of {node}]]. Use the console.
 steps:
   - role: check
-    when: block.fields.problem=policy|rule|access_list|listen|filter|replies|loopback|banned
+    when: block.fields.problem=policy|rule|blacklist|access_list|listen|filter|replies|loopback|banned
     text: Confirm that the block[[ of {block.fields.expected}]] is not intended.
     expect: these connections are meant to work.
     otherwise: Stop, and leave the block in place.
@@ -18,6 +18,10 @@ steps:
     when: block.fields.problem=rule
     unless: block.fields.expected
     text: Disable the rule by putting `|` at the start of line {block.fields.number} of {block.fields.file}.
+    on: "{node}"
+  - role: change
+    when: block.fields.problem=blacklist
+    text: Remove or narrow the entry in line {block.fields.number} of {block.fields.file}. No rule can override the blacklist.
     on: "{node}"
   - role: change
     when: block.fields.problem=access_list

@@ -5,6 +5,11 @@ stage: guests
 goal: Give {use.fields.newest} its own {use.fields.family} address.
 steps:
   - role: check
+    when: use.fields.basis=suspected
+    text: Check the addresses inside the VMs, which can differ from their cloud-init settings.
+    expect: both {use.fields.newest} and {use.fields.actual} have {use.fields.address}.
+    otherwise: Stop, because there is no conflict. Only correct the outdated `ipconfig` option.
+  - role: check
     when: use.fields.owner=guest
     text: Check that {use.fields.address} belongs to {use.fields.actual}.
     expect: "{use.fields.newest} is the copy, or was given the address by mistake."

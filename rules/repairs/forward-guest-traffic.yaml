@@ -28,6 +28,18 @@ steps:
     command: ["nft insert rule {cut.words.table} {cut.fields.base_chain} iifname {cut.fields.bridge} oifname {cut.fields.outbound} accept", "nft insert rule {cut.words.table} {cut.fields.base_chain} oifname {cut.fields.bridge} ct state established,related accept"]
     allow: {program: the collected rules show that it is installed}
   - role: change
+    when: [cut.fields.firewall_bridges, cut.fields.program]
+    unless: cut.fields.program=nft
+    text: Accept the traffic on the bridges that the option `firewall=1` adds.
+    on: "{node}"
+    command: "{cut.fields.program} -I {cut.fields.base_chain} -i fwbr+ -o fwbr+ -j ACCEPT"
+  - role: change
+    when: [cut.fields.firewall_bridges, cut.fields.program=nft]
+    text: Accept the traffic on the bridges that the option `firewall=1` adds.
+    on: "{node}"
+    command: nft insert rule {cut.words.table} {cut.fields.base_chain} iifname 'fwbr*' oifname 'fwbr*' accept
+    allow: {program: the collected rules show that it is installed}
+  - role: change
     when: cut.fields.problem=disabled
     text: Enable IP forwarding.
     on: "{node}"
@@ -40,8 +52,11 @@ steps:
   - role: verify
     text: Ping your router from one of the guests.
     expect: replies.
+    otherwise: Collect again, because another rule may drop the traffic too.
 afterward:
-  - Add the same commands as `post-up` lines to {cut.fields.bridge} in /etc/network/interfaces, because a reboot discards them.
+  - Add the same commands as `post-up` lines to the bridge in /etc/network/interfaces, because a reboot discards them.
+  - text: If you enable the Proxmox VE firewall, keep the rule for `fwbr+` below the jump to PVEFW-FORWARD. Above it, the rule bypasses the firewalls of the guests.
+    when: [cut.fields.firewall_bridges, cut.fields.program=iptables-legacy]
 examples:
   - name: the policy drops bridged traffic
     base: forward-policy-drop

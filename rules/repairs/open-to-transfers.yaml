@@ -84,6 +84,12 @@ steps:
     acts: [reconnect nodes]
   - role: change
     when: problem=firewall
+    unless: clients
+    text: Remove the other nodes from the IP set `blacklist` in line {number} of {file}. No rule can override it.
+    on: "{any_node}"
+    acts: [reconnect nodes]
+  - role: change
+    when: [problem=firewall, clients]
     text: Admit SSH from the other nodes ahead of line {number} of {file}. The rule applies within 10 seconds.
     on: "{any_node}"
     command: pvesh create /nodes/{node}/firewall/rules --type in --action ACCEPT --proto tcp --dport 22 --source {clients} --enable 1

@@ -20,6 +20,11 @@ steps:
     on: "{node}"
     command: ip -br link show {cut.fields.port}
     expect: the state is `UP`.
+  - role: check
+    when: cut.fields.how=vlan
+    text: Confirm that VLAN {cut.fields.tag} is meant to reach the switch.
+    expect: its router or other hosts are outside {node}.
+    otherwise: Stop. If a guest on {node} routes that VLAN, start that guest instead.
   - role: change
     when: cut.fields.how=vlan
     text: >-

@@ -79,7 +79,9 @@ NFT = """table inet bans { # handle 1
 \tchain input { # handle 1
 \t\ttype filter hook input priority filter - 1; policy accept;
 \t\ttcp dport { 443, 8006 } ip saddr @banned counter packets 1 bytes 9 drop comment "tulip" # handle 4
-\t\tiifname != "lo" ct state established,related accept # handle 5"""
+\t\tiifname != "lo" ct state established,related accept # handle 5
+\t\tct state vmap { invalid : drop, established : accept, related : accept } # handle 6
+\t\tct state vmap { established : jump replies } # handle 7"""
 STUBS = {
     "iptables-legacy-save": f"echo '{IPTABLES}'",
     "nft": f"echo '{NFT}'",
@@ -155,6 +157,8 @@ def dumps(files):
         ("packet_filter", {"number": "2", "target": "ACCEPT", "other": "yes"}),
         ("packet_filter", {"source": "10.7.0.1,10.7.0.2", "dport": "443,8006", "target": "DROP", "other": ""}),
         ("packet_filter", {"number": "5", "in": "!lo", "states": "established,related", "other": ""}),
+        ("packet_filter", {"number": "6", "states": "established,related", "target": "ACCEPT", "other": ""}),
+        ("packet_filter", {"number": "7", "target": "VMAP"}),
         ("forwarding", {"ip_forward": "0"}),
         ("gateway_routes", {"address": "10.0.0.1", "dev": "vmbr0"}),
         ("name_servers", {"addresses": "10.0.0.53"}),

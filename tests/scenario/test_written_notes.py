@@ -103,11 +103,12 @@ def test_no_node_is_invented(tmp_path, files):
 
 
 @pytest.mark.parametrize(
-    ("first", "name"), [
+    ("first", "name"),
+    [
         ("kernel: ixgbe 0000:01:00.0 ens4: NIC Link is Down", "ens4"),
         ("kernel: e1000e 0000:00:19.0 ens4: Detected Hardware Unit Hang:", "ens4"),
         ("[CMAP  ] Received config version (3) is different than my config version (2)! Exiting", "config version"),
-    ]
+    ],
 )
 def test_all_undated_failures_are_on_the_first_screen(tmp_path, first, name):
     result = case_of_paste(tmp_path, f"{first}\nkernel: nfs: server filer not responding, still trying\n")

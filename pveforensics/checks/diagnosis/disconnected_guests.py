@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from pveforensics.checks.diagnosis.guest_firewalls import find_firewall_block, times_of_enabling
+from pveforensics.checks.diagnosis.guest_firewalls import OUTBOUND_ONLY, find_firewall_block, times_of_enabling
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.changes.edits import find_edits
@@ -44,7 +44,7 @@ class _Disconnection(NamedTuple):
 
 
 def track(view: TimelineIndex, configuration: Configuration, _intervals: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield `guest:<sid>@<n>` disconnected."""
+    """Yield `guest:<sid>@<n>` disconnected or outbound_only."""
     dependencies = dependencies_of_view(view)
     for guest in configuration.guests.values():
         keys = network_devices(guest)
@@ -210,4 +210,5 @@ def _as_state(view: TimelineIndex, guest: Guest, fault: _Disconnection) -> Inter
         "api_type": "qemu" if guest.sid.startswith("vm:") else "lxc",
     }
     lines = distinct_lines(guest.lines.get(fault.key), *fault.evidence)
-    return Interval(f"guest:{guest.sid}@{guest.node}", "disconnected", None, None, fields, lines)
+    state = OUTBOUND_ONLY if fault.how == OUTBOUND_ONLY else "disconnected"
+    return Interval(f"guest:{guest.sid}@{guest.node}", state, None, None, fields, lines)

@@ -15,6 +15,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import web_requests
 from pveforensics.model import Evidence
 from pveforensics.setup.collected.interfaces import parse_ip, parse_subnets
+from pveforensics.setup.dependencies.firewall import uses_nftables
 from pveforensics.setup.dependencies.listings import ListedRow, last_change_of, listing_of
 from pveforensics.setup.options import is_set
 from pveforensics.setup.parts import Guest
@@ -22,13 +23,16 @@ from pveforensics.setup.references import parse_properties
 from pveforensics.setup.versions.settings import CLUSTER_FIREWALL
 from pveforensics.timebase import MINUTE, Instant
 
+OUTBOUND_ONLY = "outbound_only"
+"""The default policy drops incoming connections but not replies, which suits a guest that offers no service."""
+
 _Sections = Mapping[str, Sequence[ListedRow]]
 _DEFAULT_POLICIES = {"IN": "DROP", "OUT": "ACCEPT"}
-_CONDITIONS = ("macro", "source", "dest", "proto", "dport")
+_CONDITIONS = ("macro", "source", "dest", "proto", "dport", "other")
 
 
 class FirewallBlock(NamedTuple):
-    """`how` is `firewall_in`, `firewall_out` or `ip_filter`."""
+    """`how` is `firewall_in`, `firewall_out`, `ip_filter` or `OUTBOUND_ONLY`."""
 
     how: str
     evidence: tuple[Evidence, ...]
@@ -43,12 +47,29 @@ def find_firewall_block(view: TimelineIndex, guest: Guest, key: str) -> Firewall
     if len(switches) < 2 or not _is_applied(view, guest.node) or not is_set(device, "firewall"):
         return None
     allowed = own.get(f"ipset ipfilter-{key}", ())
-    if _excludes(allowed, device.get("ip", "")):
+    # pve-firewall adds the configured address to the set, whereas proxmox-firewall takes the set as it is written.
+    if uses_nftables(view, guest.node) and _excludes(allowed, device.get("ip", "")):
         return FirewallBlock("ip_filter", distinct_lines(allowed[0].line, *switches))
-    for direction in _DEFAULT_POLICIES:
-        if drop := _find_drop(own, _rules(own, cluster, key), direction):
-            return FirewallBlock(f"firewall_{direction.lower()}", distinct_lines(drop.line, *switches))
+    return _find_closed_direction(own, cluster, key, switches)
+
+
+def _find_closed_direction(
+    own: _Sections, cluster: _Sections, key: str, switches: Sequence[Evidence | None]
+) -> FirewallBlock | None:
+    if drop := _find_drop(own, _rules(own, cluster, key), "IN"):
+        has_services = any(_offers_service(rule, cluster) for rule in own.get("rules", ()))
+        if has_services or _find_drop(own, _rules(own, cluster, key), "OUT"):
+            return FirewallBlock("firewall_in", distinct_lines(drop.line, *switches))
+        return FirewallBlock(OUTBOUND_ONLY, distinct_lines(drop.line, *switches))
+    if drop := _find_drop(own, _rules(own, cluster, key), "OUT"):
+        return FirewallBlock("firewall_out", distinct_lines(drop.line, *switches))
     return None
+
+
+def _offers_service(rule: ListedRow, cluster: _Sections) -> bool:
+    """Return whether a rule, even a disabled one, suggests that its guest is meant to accept connections."""
+    members = cluster.get(f"group {rule['action'].lower()}", ()) if rule["direction"] == "GROUP" else [rule]
+    return any((member["direction"], member["action"]) == ("IN", "ACCEPT") for member in members)
 
 
 def _is_applied(view: TimelineIndex, node: str) -> bool:

@@ -14,12 +14,16 @@ from pveforensics.setup.dependencies.web_clients import WebClients, last_web_cli
 from pveforensics.setup.service_table import SERVICES, SSH_PORT, WEB_PORT
 
 _FILTER_FILES = ("/etc/nftables.conf", "/etc/iptables/", "/etc/ufw/")
+_STILL_SERVED_S = 15
+"""The web interface polls more often, and nobody notices a lockout and collects a bundle this fast."""
 _LOCALHOST = ip_network("127.0.0.1/32")
 
 
 def find_filter_block(view: TimelineIndex, node: str, port: int) -> NodeDefect | None:
     """Return what drops the requests of the last clients to a port, the replies, or the local requests to pvedaemon."""
-    clients = last_web_clients(view, node) or _presumed_clients(view, node)
+    known = last_web_clients(view, node)
+    is_served = known is not None and is_being_served(view, node, known)
+    clients = None if is_served else known or _presumed_clients(view, node)
     if clients is not None and (defect := _find_client_block(view, node, clients, port)):
         return defect
     drop = _find_loopback_drop(view, node, "input") or _find_loopback_drop(view, node, "output")
@@ -30,9 +34,19 @@ def find_filter_block(view: TimelineIndex, node: str, port: int) -> NodeDefect |
     return NodeDefect(DefectKind.RESTRICTED, "", drop.rule["target"], evidence=lines, problem="loopback", facts=facts)
 
 
+def is_being_served(view: TimelineIndex, node: str, clients: WebClients) -> bool:
+    """Return whether requests still arrived when the rules were listed, which outranks what the rules suggest."""
+    listed = next((dump.at for dump in view.snapshots_of(node, "packet_filter")[-1:]), None)
+    if listed is None or listed.seconds_since(clients.last_request) > _STILL_SERVED_S:
+        return False
+    files = (row for row, _ in newest_rows(view, node, "file_times") if row["path"].startswith(_FILTER_FILES))
+    edits = filter(None, (epoch_time(row["modified"]) for row in files))
+    return all(clients.last_request.seconds_since(edited) > _STILL_SERVED_S for edited in edits)
+
+
 def find_ssh_drop(view: TimelineIndex, node: str, clients: WebClients) -> FilterDrop | None:
     """Return what keeps these clients from the SSH port, unless sshd is shown to use another one."""
-    request = _request_of(view, node, clients)
+    request = request_of(view, node, clients)
     ports = {row["port"] for row, _ in newest_rows(view, node, "listening_ports")}
     if request is None or (ports and str(SSH_PORT) not in ports):
         return None
@@ -59,7 +73,7 @@ def _presumed_clients(view: TimelineIndex, node: str) -> WebClients | None:
     return None
 
 
-def _request_of(view: TimelineIndex, node: str, clients: WebClients) -> FirstPacket | None:
+def request_of(view: TimelineIndex, node: str, clients: WebClients) -> FirstPacket | None:
     """Return the first packet of these clients, if it arrives from the network and the collected rules apply to it."""
     if clients.is_local or clients.network.version != 4:
         return None
@@ -74,7 +88,7 @@ def _request_of(view: TimelineIndex, node: str, clients: WebClients) -> FirstPac
 
 
 def _find_client_block(view: TimelineIndex, node: str, clients: WebClients, port: int) -> NodeDefect | None:
-    request = _request_of(view, node, clients)
+    request = request_of(view, node, clients)
     if request is None:
         return None
     reply = FirstPacket(

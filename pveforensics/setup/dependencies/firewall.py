@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
@@ -15,7 +16,9 @@ from pveforensics.setup.collected.interfaces import Subnet, parse_subnets
 from pveforensics.setup.dependencies.node_defects import newest_rows
 
 _MOST_RULES = 2_000
-_PROTOCOL_NUMBERS = {"tcp": "6", "udp": "17"}
+_BLACKLIST = "ipset blacklist"
+_SERVICE_NAMES = {22: "ssh", 443: "https"}
+PROTOCOL_NUMBERS = {"tcp": "6", "udp": "17"}
 _MACROS_OF_PORT = {22: ("SSH",), 443: ("HTTPS", "Web"), 8006: ("PMG",)}
 """The macros that include a port for which connections are evaluated."""
 
@@ -26,6 +29,16 @@ class FirewallLine(Struct, frozen=True):
     row: Mapping[str, str]
     file: str
     evidence: tuple[Evidence, ...]
+
+    @property
+    def is_beyond_model(self) -> bool:
+        """Whether a rule has an unknown action, or a condition that is not evaluated, such as a source port."""
+        return bool(self.row["other"]) or self.row["action"] not in ("ACCEPT", "DROP", "REJECT")
+
+    @property
+    def is_in_blacklist(self) -> bool:
+        """Whether it is an entry of the IP set `blacklist`, which no rule can override."""
+        return self.row["section"] == _BLACKLIST
 
 
 def parse_network(text: str) -> Subnet | None:
@@ -50,12 +63,15 @@ class HostFirewall:
         aliases = {line.row["key"].lower(): parse_network(line.row["value"]) for line in self._sections["aliases"]}
         self._aliases = {"local_network": local_network, **aliases}
         self.files = tuple(dict.fromkeys(line.file for line in lines))
+        self.is_nftables = any(_selects_nftables(line.row) for line in self._sections["options"])
         self.switch = self._options["enable"]
         self.management_networks = [self._aliases["local_network"], *self._members_of("management")]
         self.management_names = [str(network) for network in dict.fromkeys(self.management_networks) if network]
 
     def find_block(self, clients: Subnet, port: int) -> FirewallLine | None:
         """Return the rule that drops all connections of these clients to a management port, or else the `switch`."""
+        if entry := self._blacklisting(clients):
+            return entry
         if rule := self.find_rule(clients, port):
             return None if rule.row["action"] == "ACCEPT" else rule
         is_dropped = self._drops_by_default() and covers(self.management_networks, clients) is False
@@ -70,12 +86,35 @@ class HostFirewall:
             applies = covers(self._networks_of(rule.row[remote]), peers) if rule.row[remote] else True
             if applies is not False and rule.row["action"] == "ACCEPT":
                 return rule
+            if rule.is_beyond_model:
+                continue
             if applies and rule.row["iface"] in ("", iface) and not rule.row[local]:
                 return rule
         return None
 
+    def find_unevaluated(self, clients: Subnet, port: int) -> FirewallLine | None:
+        """Return a rule with an unknown condition that may decide on the connections of these clients."""
+        deciding = self.find_rule(clients, port)
+        for rule in self._rules_for(port):
+            source = rule.row["source"]
+            if rule.is_beyond_model and (not source or covers(self._networks_of(source), clients) is not False):
+                return rule
+            if rule is deciding:
+                break
+        return None
+
+    def _blacklisting(self, clients: Subnet) -> FirewallLine | None:
+        """Return the entry of the IP set `blacklist` for these clients. Only pve-firewall applies it, before any rule."""
+        if self.is_nftables or not covers(self._members_of("blacklist"), clients):
+            return None
+        entries = self._sections[_BLACKLIST]
+        return next(entry for entry in entries if covers([self._network_of(entry.row["value"])], clients))
+
     def admits_only_management(self, port: int) -> bool:
         """Return whether no rule concerns a port, so that only the `management_networks` can reach it."""
+        blacklist = self._members_of("blacklist")
+        if any(covers(blacklist, network) is not False for network in self.management_networks if network):
+            return False
         return self._drops_by_default() and not any(self._rules_for(port)) and None not in self.management_networks
 
     def _drops_by_default(self) -> bool:
@@ -114,11 +153,13 @@ class HostFirewall:
 
 def _concerns_port(rule: Mapping[str, str], port: int, protocol: str, direction: str) -> bool:
     """Return whether a rule is enabled and applies to packets to a TCP or UDP port."""
-    protocols = ("", protocol, _PROTOCOL_NUMBERS[protocol])
+    protocols = ("", protocol, PROTOCOL_NUMBERS[protocol])
     if (rule["enabled"], rule["direction"]) != ("yes", direction) or rule["proto"].lower() not in protocols:
         return False
     if rule["macro"]:
         return rule["macro"] in _MACROS_OF_PORT.get(port, ())
+    if _SERVICE_NAMES.get(port) in rule["dport"].split(","):
+        return True
     ranges = (entry.partition(":") for entry in rule["dport"].split(","))
     return not rule["dport"] or any(whole_number(low) <= port <= whole_number(high or low) for low, _, high in ranges)
 
@@ -144,6 +185,17 @@ def firewall_of(view: TimelineIndex, node: str, local_network: Subnet | None, co
             return None
         lines += [FirewallLine(row, path, lines_of_rows(dump, row)) for row in dump.rows]
     return HostFirewall(lines, local_network)
+
+
+@remembered
+def uses_nftables(view: TimelineIndex, node: str) -> bool:
+    """Return whether proxmox-firewall applies the rules of a node in place of pve-firewall."""
+    own = (dump for dump in view.snapshots_of(node, "firewall_config") if dump.fields["owner"] == node)
+    return any(_selects_nftables(row) for dump in own for row in dump.rows)
+
+
+def _selects_nftables(row: Mapping[str, str]) -> bool:
+    return (row["section"], row["key"], row["value"]) == ("options", "nftables", "1")
 
 
 def _applies_to(dump: Snapshot, node: str) -> bool:

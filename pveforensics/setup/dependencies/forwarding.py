@@ -7,60 +7,96 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Evidence
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import Stanza, Subnet, network_of, parse_ip, parse_subnets
 from pveforensics.setup.dependencies.firewall import parse_network
+from pveforensics.setup.dependencies.guest_networks import RunningDevice, running_devices
 from pveforensics.setup.dependencies.listings import ListedRow
-from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction, listed_status
+from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction, newest_rows
 from pveforensics.setup.dependencies.node_network import default_routes
-from pveforensics.setup.dependencies.packet_filter import FirstPacket, filter_chains, find_drop, has_interface
-from pveforensics.setup.parts import Guest, bridge_of
-from pveforensics.setup.references import parse_properties
+from pveforensics.setup.dependencies.packet_filter import (
+    FirstPacket,
+    filter_chains,
+    find_drop,
+    find_unevaluated_rule,
+    has_interface,
+)
 from pveforensics.setup.service_table import WEB_PORT
 
 
 def build(view: TimelineIndex) -> Iterator[Requirement]:
     """Yield an unmet requirement for each bridge whose running guests the node does not forward for."""
     settings = {dump.node: ListedRow(row, dump) for dump in view.dumps("forwarding") for row in dump.rows}
-    guests = (guest for guest in configuration_of_view(view).guests.values() if guest.node in settings)
-    running = (guest for guest in guests if listed_status(view, guest) == "running")
-    attached = group_by_key(
-        ((guest.node, device["bridge"]), (guest.sid, device))
-        for guest in running
-        for device in _untagged_devices(guest)
-    )
-    for (node, bridge), devices in attached.items():
-        stanza = network_of(view, node).stanzas.get(bridge)
-        if stanza is None or "bridge-ports" not in stanza.options:
-            continue
-        if defect := _check_forwarding(view, settings[node], stanza, devices):
-            part = Resource(ResourceKind.FIREWALL, bridge, node)
-            yield Requirement(NodeFunction.FORWARDING.on(node), (part,), RequirementPurpose.REACH, defect=defect)
+    for node, of_node in settings.items():
+        for bridge, devices in _devices_by_bridge(view, node).items():
+            if defect := _check_forwarding(view, of_node, bridge, devices):
+                part = Resource(ResourceKind.FIREWALL, bridge, node)
+                yield Requirement(NodeFunction.FORWARDING.on(node), (part,), RequirementPurpose.REACH, defect=defect)
+
+
+def find_unevaluated_forwarding(view: TimelineIndex, node: str) -> tuple[Evidence, ...]:
+    """Return the line of a rule that may drop the bridged traffic of a running guest, but cannot be evaluated."""
+    if not any(row["bridge_filter"] == "1" for row, _ in newest_rows(view, node, "forwarding")):
+        return ()
+    packets = map(_bridged_packet, _devices_by_bridge(view, node))
+    return next(filter(None, (find_unevaluated_rule(view, node, packet) for packet in packets)), ())
+
+
+def _devices_by_bridge(view: TimelineIndex, node: str) -> Mapping[str, Sequence[RunningDevice]]:
+    """Return the devices by their Linux bridge. Unless that is VLAN aware, each tag has a bridge of its own."""
+    network = network_of(view, node)
+    attached = []
+    for device in running_devices(view).get(node, ()):
+        if network.option(device.bridge, "bridge-ports"):
+            of_vlan = f"{device.bridge}v{device.tag}"
+            attached.append((of_vlan if of_vlan in network.live else device.bridge, device))
+    return group_by_key(attached)
 
 
 def _check_forwarding(
-    view: TimelineIndex, settings: ListedRow, bridge: Stanza, devices: Sequence[tuple[str, Mapping[str, str]]]
+    view: TimelineIndex, settings: ListedRow, bridge: str, devices: Sequence[RunningDevice]
 ) -> NodeDefect | None:
     """Return why the traffic of these network devices is not forwarded, with the guests that depend on them."""
-    if network_of(view, settings.source.node).live_ports(bridge.name):
-        sids = [sid for sid, _ in devices]
-        defect = _check_bridging(view, settings, bridge.name)
-    else:
-        sids = [sid for sid, device in devices if _is_only_way_out(view, sid, device)]
-        is_gateway = any(bridge.has_address(parse_ip(device.get("gw", ""))) for _, device in devices)
-        defect = _check_routing(view, settings, bridge, is_gateway=is_gateway)
-    if defect is None or not sids:
+    network = network_of(view, settings.source.node)
+    # By default, tagged frames bypass the packet filter. They have no tag on the bridge of a VLAN or of a firewall.
+    affected = [device for device in devices if not device.tag or device.bridge != bridge]
+    defect = None
+    if network.live_ports(bridge):
+        defect = _check_bridging(view, settings, bridge) if affected else None
+    elif stanza := network.stanzas.get(bridge):
+        affected = [device for device in affected if _is_only_way_out(view, device.sid, device.properties)]
+        defect = _check_routing(view, settings, stanza, affected) if affected else None
+    drops = _drops_on_firewall_bridges(view, settings, devices)
+    sids = [*(device.sid for device in affected if defect), *drops]
+    return _with_guests(defect or next(iter(drops.values()), None), bridge, sids, has_firewall_bridges=bool(drops))
+
+
+def _with_guests(
+    defect: NodeDefect | None, bridge: str, sids: Sequence[str], *, has_firewall_bridges: bool
+) -> NodeDefect | None:
+    if defect is None:
         return None
-    return replace(defect, facts={**defect.facts, "bridge": bridge.name, "sids": " ".join(dict.fromkeys(sids))})
+    facts = {**defect.facts, "bridge": bridge, "sids": " ".join(dict.fromkeys(sids))}
+    if defect.problem == "filter":
+        facts["outbound"] = bridge
+    if has_firewall_bridges:
+        facts["firewall_bridges"] = "yes"
+    return replace(defect, facts=facts)
 
 
-def _untagged_devices(guest: Guest) -> Iterator[Mapping[str, str]]:
-    """Yield the network devices without a VLAN tag. By default, tagged frames bypass the packet filter."""
-    for key, value in guest.options.items():
-        device = parse_properties(value) if key.startswith("net") and bridge_of(value) else {}
-        if "bridge" in device and "tag" not in device:
-            yield device
+def _drops_on_firewall_bridges(
+    view: TimelineIndex, settings: ListedRow, devices: Sequence[RunningDevice]
+) -> dict[str, NodeDefect]:
+    """Return what drops each guest's traffic on the bridge that `firewall=1` adds, even if the firewall is off."""
+    live = network_of(view, settings.source.node).live
+    behind = (device for device in devices if device.firewall_bridge in live)
+    return {device.sid: drop for device in behind if (drop := _check_bridging(view, settings, device.firewall_bridge))}
+
+
+def _bridged_packet(bridge: str) -> FirstPacket:
+    return FirstPacket("forward", protocol="tcp", inbound=bridge, outbound=bridge)
 
 
 def _is_only_way_out(view: TimelineIndex, sid: str, device: Mapping[str, str]) -> bool:
@@ -72,10 +108,12 @@ def _is_only_way_out(view: TimelineIndex, sid: str, device: Mapping[str, str]) -
 def _check_bridging(view: TimelineIndex, settings: ListedRow, bridge: str) -> NodeDefect | None:
     if settings["bridge_filter"] != "1":
         return None
-    return _find_filter_drop(view, settings, FirstPacket("forward", protocol="tcp", inbound=bridge, outbound=bridge))
+    return _find_filter_drop(view, settings, _bridged_packet(bridge))
 
 
-def _check_routing(view: TimelineIndex, settings: ListedRow, bridge: Stanza, *, is_gateway: bool) -> NodeDefect | None:
+def _check_routing(
+    view: TimelineIndex, settings: ListedRow, bridge: Stanza, devices: Sequence[RunningDevice]
+) -> NodeDefect | None:
     """Return why the guests of an internal bridge do not get out, if they are meant to."""
     node = settings.source.node
     subnet = next((subnet for subnet in bridge.subnets if subnet.version == 4), None)
@@ -83,7 +121,7 @@ def _check_routing(view: TimelineIndex, settings: ListedRow, bridge: Stanza, *, 
     if subnet is None or uplink == bridge.name or filter_chains(view, node) is None:
         return None
     has_nat = _has_nat(view, settings, subnet, uplink)
-    if has_nat is None and not is_gateway:
+    if has_nat is None and not _is_gateway(bridge, devices):
         return None
     lines = distinct_lines(settings.line, bridge.line_of("address"))
     facts = {"subnet": str(subnet), "outbound": uplink, "lacks_nat": "yes" if subnet.is_private and not has_nat else ""}
@@ -94,6 +132,10 @@ def _check_routing(view: TimelineIndex, settings: ListedRow, bridge: Stanza, *, 
         return NodeDefect(DefectKind.MISSING, evidence=lines, problem="no_nat", facts={**facts, "lacks_nat": "yes"})
     packet = FirstPacket("forward", subnet, protocol="tcp", inbound=bridge.name, outbound=uplink)
     return _find_filter_drop(view, settings, packet)
+
+
+def _is_gateway(bridge: Stanza, devices: Sequence[RunningDevice]) -> bool:
+    return any(bridge.has_address(parse_ip(device.properties.get("gw", ""))) for device in devices)
 
 
 def _has_nat(view: TimelineIndex, settings: ListedRow, subnet: Subnet, uplink: str) -> bool | None:

@@ -1,17 +1,54 @@
 """What the network device of a guest needs from its bridge (pve-common:src/PVE/Network.pm)."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
 
+from pveforensics.common.grouping import group_by_key
+from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Evidence
 from pveforensics.model.dependencies import Defect, DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import NodeNetwork, network_of
 from pveforensics.setup.dependencies.listings import listing_of, sections_of
-from pveforensics.setup.dependencies.network import guest_network
+from pveforensics.setup.dependencies.network import applied_section, guest_network
 from pveforensics.setup.dependencies.node_defects import listed_status
 from pveforensics.setup.options import is_set
 from pveforensics.setup.parts import Guest, bridge_of, split_words
 from pveforensics.setup.references import GuestReference, parse_properties
+
+
+class RunningDevice(NamedTuple):
+    """The network device `key` of a running guest. `tag` is 0 if it has no VLAN tag."""
+
+    guest: Guest
+    key: str
+    bridge: str
+    tag: int
+    properties: Mapping[str, str]
+
+    @property
+    def sid(self) -> str:
+        """The ID of the guest, such as `vm:100`."""
+        return self.guest.sid
+
+    @property
+    def firewall_bridge(self) -> str:
+        """The bridge that pve-firewall needs between the device and its own bridge."""
+        return f"fwbr{self.guest.vmid}i{self.key.removeprefix('net')}"
+
+
+@remembered
+def running_devices(view: TimelineIndex) -> Mapping[str, Sequence[RunningDevice]]:
+    """Return the network devices of the running guests by node."""
+    devices = []
+    for guest in configuration_of_view(view).guests.values():
+        for key in network_devices(guest) if listed_status(view, guest) == "running" else ():
+            properties = parse_properties(guest.options[key])
+            tag = whole_number(properties.get("tag"))
+            devices.append(RunningDevice(guest, key, bridge_of(guest.options[key]), tag, properties))
+    return group_by_key((device.guest.node, device) for device in devices)
 
 
 def network_devices(guest: Guest) -> list[str]:
@@ -28,7 +65,8 @@ def network_requirements(
     network = network_of(view, user.node)
     properties = parse_properties(guest.options[device.key])
     checks = []
-    if guest.sid.startswith("vm:"):
+    # QEMU passes an MTU only to a VirtIO device.
+    if "virtio" in (*properties, properties.get(""), properties.get("model")):
         checks.append(
             (bridge, RequirementPurpose.START, _small_mtu(network, bridge, whole_number(properties.get("mtu"))))
         )
@@ -37,7 +75,9 @@ def network_requirements(
     if tag := whole_number(properties.get("tag")):
         vlan = Resource(ResourceKind.VLAN_TAG, f"{bridge.name}.{tag}", user.node)
         checks.append((vlan, RequirementPurpose.START, _refused_tag(view, network, bridge)))
-        checks.append((vlan, RequirementPurpose.REACH, _filtered_tag(view, network, bridge.name, tag)))
+        filtered = _filtered_tag(view, network, bridge.name, tag)
+        if filtered and not _may_be_served_inside(view, guest, bridge.name, tag):
+            checks.append((vlan, RequirementPurpose.REACH, filtered))
     for resource, purpose, defect in checks:
         if defect is not None:
             yield Requirement(user, (resource,), purpose, device.evidence, device.key, defect)
@@ -85,7 +125,9 @@ def _refused_tag(view: TimelineIndex, network: NodeNetwork, bridge: Resource) ->
     if _is_vlan_aware(network, bridge.name):
         return None
     if bridge.kind is ResourceKind.VNET:
-        vnet = sections_of(view, "sdn_vnets").rows[bridge.name]
+        vnet = (
+            applied_section(view, network.node, "vnet", bridge.name) or sections_of(view, "sdn_vnets").rows[bridge.name]
+        )
         return None if is_set(vnet.values, "vlanaware") else vnet.defect(DefectKind.DISABLED, "vlanaware 1")
     if network.option(bridge.name, "bridge-ports") != "none" or network.live_ports(bridge.name):
         return None
@@ -111,6 +153,44 @@ def _filtered_tag(view: TimelineIndex, network: NodeNetwork, bridge: str, tag: i
         return None
     configured = network.stanzas[bridge].line_of("bridge-vids") if bridge in network.stanzas else None
     return Defect(DefectKind.MISSING, str(tag), vlans, evidence=distinct_lines(configured, *lines))
+
+
+def find_internal_vlan(view: TimelineIndex, node: str) -> tuple[Evidence, ...]:
+    """Return the line of a network device whose VLAN no uplink carries, but which the node or a guest may route."""
+    network = network_of(view, node)
+    for device in running_devices(view).get(node, ()):
+        is_internal = device.tag and _filtered_tag(view, network, device.bridge, device.tag)
+        if is_internal and _may_be_served_inside(view, device.guest, device.bridge, device.tag):
+            return distinct_lines(device.guest.lines.get(device.key))
+    return ()
+
+
+def _may_be_served_inside(view: TimelineIndex, guest: Guest, bridge: str, tag: int) -> bool:
+    """Return whether a VLAN may need no uplink. For a container, the reply or silence of its gateway decides."""
+    inside = listing_of(view, guest.node, "container_states", "vmid").rows.get(guest.vmid)
+    if inside is not None and inside["replies"] in ("yes", "no") and len(network_devices(guest)) == 1:
+        return inside["replies"] == "yes"
+    return _has_possible_router(view, guest.node, bridge, tag)
+
+
+@remembered
+def _has_possible_router(view: TimelineIndex, node: str, bridge: str, tag: int) -> bool:
+    """Return whether the node or a running guest is attached to both a VLAN and another network."""
+    own = network_of(view, node).stanzas.get(f"{bridge}.{tag}")
+    if own is not None and own.is_addressed and not own.gateway:
+        return True
+    attached = [device for device in running_devices(view).get(node, ()) if device.bridge == bridge]
+    members = {device.sid for device in attached if device.tag == tag}
+    return any(_may_route(device, tag) and members != {device.sid} for device in attached)
+
+
+def _may_route(device: RunningDevice, tag: int) -> bool:
+    if "trunks" in device.properties:
+        return _includes_vlan(device.properties["trunks"].replace(";", " "), tag)
+    # The port of an untagged device carries all VLANs, and a VM can set them up without any sign on the node.
+    if not device.tag and device.sid.startswith("vm:"):
+        return True
+    return device.tag in (0, tag) and len(network_devices(device.guest)) > 1
 
 
 def _includes_vlan(vlans: str, tag: int) -> bool:

@@ -148,15 +148,23 @@ def guest_network(view: TimelineIndex, name: str, node: str) -> Resource:
     return Resource(ResourceKind.VNET if is_vnet else ResourceKind.BRIDGE, name, node)
 
 
+def applied_section(view: TimelineIndex, node: str, section: str, name: str) -> ListedRow | None:
+    """Return a `vnet` or `zone` as it was last applied. A start reads that, and ignores edits that are pending."""
+    return listing_of(view, node, "sdn_running", "section", "name").rows.get(f"{section}/{name}")
+
+
 def describe_vnet(view: TimelineIndex, resource: Resource) -> ResourceState:
     """Return the zone of a VNet, and whether the SDN configuration has been applied on the node."""
-    section = sections_of(view, "sdn_vnets").rows.get(resource.name)
+    applied = applied_section(view, resource.node, "vnet", resource.name)
+    section = applied or sections_of(view, "sdn_vnets").rows.get(resource.name)
     if section is None:
         return ResourceState()
     network = network_of(view, resource.node)
     zone = Resource(ResourceKind.ZONE, section["zone"], resource.node)
     need = Requirement(resource, (zone,), RequirementPurpose.START, option_line(view, section.line, "zone"), "zone")
     is_seen = resource.name in network.live
+    if is_seen and applied is None and _has_pending_edit(view, zone):
+        return ResourceState(is_seen=True)
     defect = None
     if network.listing is not None and not is_seen:
         defect = Defect(
@@ -165,10 +173,19 @@ def describe_vnet(view: TimelineIndex, resource: Resource) -> ResourceState:
     return ResourceState((need,), defect, is_seen, is_complete=True)
 
 
+def _has_pending_edit(view: TimelineIndex, zone: Resource) -> bool:
+    """Return whether the zone of a running VNet is configured in a way with which that VNet could not exist."""
+    state = describe_zone(view, zone)
+    section = sections_of(view, "sdn_zones").rows.get(zone.name)
+    bridge = section["bridge"] if section else ""
+    network = network_of(view, zone.node)
+    return state.defect is not None or (bool(bridge) and bridge not in network.live and bridge not in network.stanzas)
+
+
 def describe_zone(view: TimelineIndex, resource: Resource) -> ResourceState:
     """Return whether an SDN zone includes the node, and the bridge that carries a VLAN or QinQ zone."""
     zones = sections_of(view, "sdn_zones")
-    zone = zones.rows.get(resource.name)
+    zone = applied_section(view, resource.node, "zone", resource.name) or zones.rows.get(resource.name)
     if zone is None:
         return ResourceState(defect=zones.absence_of(resource.name, zones.rows))
     nodes = split_words(zone["nodes"])

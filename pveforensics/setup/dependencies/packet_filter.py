@@ -8,17 +8,21 @@ from fnmatch import fnmatchcase
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
-from pveforensics.index.evidence import whole_number
+from pveforensics.index.evidence import distinct_lines, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Evidence
 from pveforensics.setup.collected.interfaces import Subnet
-from pveforensics.setup.dependencies.firewall import covers, parse_network
+from pveforensics.setup.dependencies.firewall import PROTOCOL_NUMBERS, covers, parse_network
 from pveforensics.setup.dependencies.listings import ListedRow
 
 _DEEPEST_JUMP = 16
 _NTP_PORT = 123
 _DROPS = ("DROP", "REJECT")
 _WITHOUT_VERDICT = ("", "LOG", "NFLOG", "MARK", "TCPMSS")
+_EXPRESSION = LazyPattern(r"!?(?:v?map$|[.&@<>]|$)")
+"""The collector took this for a value, but it begins a map, a concatenation, a mask, a named set or a comparison."""
 _OWNERS = {"DOCKER": "Docker", "ufw-": "ufw"}
 """The programs that set the policy of a chain, by the prefix of the chains to which it jumps."""
 
@@ -86,6 +90,17 @@ def find_drop(view: TimelineIndex, node: str, packet: FirstPacket) -> FilterDrop
     return None
 
 
+@remembered
+def find_unevaluated_rule(view: TimelineIndex, node: str, packet: FirstPacket) -> tuple[Evidence, ...]:
+    """Return the line of the first rule that may decide on a packet, but has an unknown condition or target."""
+    chains = filter_chains(view, node) or {}
+    evaluation = _ChainEvaluation(chains, packet)
+    for chain, rules in chains.items():
+        if rules[0]["hook"] == packet.hook:
+            evaluation.result_of(chain, 0)
+    return distinct_lines(*(rule.line for rule in evaluation.unevaluated[:1]))
+
+
 def find_own_traffic_drop(view: TimelineIndex, node: str) -> FilterDrop | None:
     """Return what drops the time requests of a node or their replies. Its other requests then usually fail too."""
     request = FirstPacket("output", protocol="udp", port=_NTP_PORT)
@@ -108,6 +123,7 @@ class _ChainEvaluation:
         self._chains = chains
         self._packet = packet
         self._results: dict[_ChainId, _ChainResult] = {}
+        self.unevaluated: list[ListedRow] = []
 
     def result_of(self, chain: _ChainId, depth: int) -> _ChainResult:
         """Return what a chain does. ACCEPT is treated like any other target that is no listed chain."""
@@ -120,7 +136,9 @@ class _ChainEvaluation:
     def _evaluate(self, chain: _ChainId, depth: int) -> _ChainResult:
         may_have_returned = False
         for rule in self._chains[chain][1:]:
-            target = rule["target"]
+            # Older collectors gave no target to a verdict map for the states of connections that are not new.
+            is_map_of_replies = rule["states"] == "vmap" and self._packet.state != "new"
+            target = rule["target"] or ("VMAP" if is_map_of_replies else "")
             applies = _matches(rule, self._packet)
             if applies is False or target in _WITHOUT_VERDICT:
                 continue
@@ -129,16 +147,22 @@ class _ChainEvaluation:
                 continue
             is_drop = target in _DROPS
             result = _ChainResult(drop=rule) if is_drop else self.result_of((*chain[:2], target), depth + 1)
+            if _is_beyond_model(rule) and (result.drop or result.may_accept):
+                self.unevaluated.append(rule)
             if result.may_accept or (result.drop and applies and not may_have_returned):
                 return result
         return _ChainResult()
+
+
+def _is_beyond_model(rule: ListedRow) -> bool:
+    return bool(rule["other"]) or rule["target"] in ("VMAP", "GOTO", "QUEUE", "NFQUEUE")
 
 
 def _matches(rule: ListedRow, packet: FirstPacket) -> bool | None:
     """Return whether a rule applies to a packet, or None if it may."""
     names_client = packet.is_of_web_client and bool(rule["client"])
     results = {
-        _test(rule["proto"], lambda names: packet.protocol in names if packet.protocol else None),
+        _test(rule["proto"], lambda names: _has_protocol(names, packet.protocol)),
         _test(rule["dport"], lambda ranges: _has_port(ranges, packet.port)),
         _test(rule["source"], lambda networks: names_client or _has_addresses(networks, packet.source)),
         _test(rule["dest"], lambda networks: _has_addresses(networks, packet.destination)),
@@ -154,8 +178,14 @@ def _matches(rule: ListedRow, packet: FirstPacket) -> bool | None:
 def _test(condition: str, test: Callable[[list[str]], bool | None]) -> bool | None:
     if not condition:
         return True
+    if _EXPRESSION.match(condition):
+        return None
     result = test(condition.removeprefix("!").split(","))
     return None if result is None else result != condition.startswith("!")
+
+
+def _has_protocol(names: Sequence[str], protocol: str) -> bool | None:
+    return not {protocol, PROTOCOL_NUMBERS[protocol], "all"}.isdisjoint(names) if protocol else None
 
 
 def _has_port(ranges: Sequence[str], port: int) -> bool | None:

@@ -6,11 +6,16 @@ from ipaddress import ip_network
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import join_names
+from pveforensics.model import Evidence, join_names
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_ip
-from pveforensics.setup.dependencies.filtered_access import describe_ports, find_filter_block
-from pveforensics.setup.dependencies.firewall import HostFirewall, covers, firewall_of, parse_network
+from pveforensics.setup.dependencies.filtered_access import (
+    describe_ports,
+    find_filter_block,
+    is_being_served,
+    request_of,
+)
+from pveforensics.setup.dependencies.firewall import FirewallLine, HostFirewall, covers, firewall_of, parse_network
 from pveforensics.setup.dependencies.listings import last_change_of
 from pveforensics.setup.dependencies.network import INTERFACES_FILE
 from pveforensics.setup.dependencies.node_defects import (
@@ -27,6 +32,7 @@ from pveforensics.setup.dependencies.node_name import (
     subnet_of_name,
 )
 from pveforensics.setup.dependencies.node_network import uplink_of
+from pveforensics.setup.dependencies.packet_filter import find_unevaluated_rule
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.dependencies.web_clients import WebClients, is_unused_since_edit, last_web_clients
 from pveforensics.setup.service_table import PROXY, PROXY_DEFAULTS, SSH_PORT, WEB_PORT
@@ -100,10 +106,28 @@ def _find_firewall_block(view: TimelineIndex, node: str, clients: WebClients | N
         expected=str(clients.network) if clients else "",
         actual=join_names(firewall.management_names) if block is firewall.switch else block.row["action"],
         evidence=block.evidence + (clients.evidence if clients else ()),
-        problem="policy" if block is firewall.switch else "rule",
+        problem=_kind_of_block(firewall, block),
         facts={"file": block.file, "number": block.row["line"], **ports},
         since=changed,
     )
+
+
+def _kind_of_block(firewall: HostFirewall, block: FirewallLine) -> str:
+    if block is firewall.switch:
+        return "policy"
+    return "blacklist" if block.is_in_blacklist else "rule"
+
+
+def find_unevaluated_access(view: TimelineIndex, node: str) -> tuple[Evidence, ...]:
+    """Return the line of a rule that may shut out the last users of a node, but cannot be evaluated."""
+    clients = last_web_clients(view, node)
+    if clients is None or clients.is_local or is_being_served(view, node, clients):
+        return ()
+    firewall = host_firewall(view, node)
+    if firewall is not None and (rule := firewall.find_unevaluated(clients.network, WEB_PORT)):
+        return rule.evidence
+    request = request_of(view, node, clients)
+    return find_unevaluated_rule(view, node, request) if request else ()
 
 
 def _bypasses_firewall(clients: WebClients | None, changed: Instant) -> bool:

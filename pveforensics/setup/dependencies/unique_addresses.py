@@ -66,7 +66,8 @@ def _addresses_of_node(view: TimelineIndex, node: str) -> Iterator[AddressUse]:
 
 def _addresses_of_guest(view: TimelineIndex, guest: Guest) -> Iterator[AddressUse]:
     """Yield the addresses of a guest's connected NICs. Those of a VM are known only if cloud-init sets them."""
-    has_cloud_init = any(disk.kind == "cloudinit" for disk in guest.disks)
+    has_own_network = "network" in parse_properties(guest.options.get("cicustom", ""))  # It replaces `ipconfig`.
+    has_cloud_init = not has_own_network and any(disk.kind == "cloudinit" for disk in guest.disks)
     for key in filter(_NIC_OPTION.fullmatch, guest.options):
         nic = parse_properties(guest.options[key])
         if not nic.get("bridge") or nic.get("link_down") == "1":

@@ -8,7 +8,7 @@ phrases:
     routed_filter: "{cut.fields.owner} drops routed traffic in chain {cut.fields.filter_chain}"
     disabled: "IP forwarding (net.ipv4.ip_forward) is disabled"
     no_nat: "no NAT rule for {cut.fields.subnet} is active on {cut.fields.outbound}"
-check: "Forwarding and NAT for running guests"
+check: {name: "Forwarding and NAT for running guests", evaluates: forwarding}
 course: fault
 kind: state
 headline:

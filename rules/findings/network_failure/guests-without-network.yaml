@@ -1,6 +1,6 @@
 id: guests-without-network
 class: network_failure
-check: "Network paths of running guests"
+check: {name: "Network paths of running guests", evaluates: vlans}
 title: "Bridge {cut.fields.bridge}[[ on {node}]] does not connect {guests}"
 summary: "The traffic of {guests} cannot pass bridge {cut.fields.bridge}[[ on {node}]] because {cut.fields.how}.[[ The uplink carries the VLANs {cut.fields.vlans}.]]"
 headline:

@@ -6,6 +6,7 @@ phrases:
   block.fields.problem:
     policy: "the firewall admits[[ {block.fields.actual} but]] not that network"
     rule: "the firewall rule in line {block.fields.number} of {block.fields.file} rejects the connections"
+    blacklist: "the IP set `blacklist` of the firewall includes that network"
     access_list: "{block.fields.file} denies that network"
     listen: "pveproxy listens only on {block.fields.actual} (LISTEN_IP in {block.fields.file})"
     filter: "{block.fields.owner} drops the connections in[[ rule {block.fields.number} of]] chain {block.fields.filter_chain}"
@@ -16,7 +17,7 @@ phrases:
     prefix: "the prefix length {block.fields.actual} of {block.fields.iface} excludes its neighbors"
     new_lease: "DHCP gave {block.fields.iface} the new address {block.fields.actual}"
     new_address: "the address of {block.fields.iface} was changed to {block.fields.actual}"
-check: "Firewall rules and access lists for the users of the web interface"
+check: {name: "Firewall rules and access lists for the users of the web interface", evaluates: web_access}
 course: fault
 kind: state
 headline:

@@ -613,3 +613,94 @@ def test_a_new_address_is_not_blamed_if_its_subnet_has_other_hosts(tmp_path):
     neighbors = {path: text.replace("10.0.0.9", "10.7.0.9") for path, text in SILENT_GATEWAY.items()}
     case = report_on(tmp_path, network(STATIC.replace("0.0.11", "7.0.11"), "inet 10.7.0.11/24") | neighbors)
     assert "gateway 10.0.0.1 is outside" in case.summary.headline
+
+
+def guest_firewall(rules):
+    own = {"etc/pve/firewall/200.fw": f"[OPTIONS]\nenable: 1\n{rules}"}
+    return firewall(clients="10.0.0.0/24") | containers("firewall=1,ip=10.0.0.50/24") | own
+
+
+def running_vm(settings):
+    listing = command("qm list", "VMID NAME STATUS MEM(MB) BOOTDISK(GB) PID\n100 edge running 512 8.00 41\n")
+    return {"etc/pve/nodes/oak/qemu-server/100.conf": f"cores: 1\n{settings}\n"} | listing
+
+
+def bridged_drop(*links, stanza=STATIC):
+    files = packet_filter(hook="forward", policy="DROP") | query("forwarding", {"ip_forward": 1, "bridge_filter": 1})
+    return files | network(stanza, links=("nic0 master vmbr0", *links, "vmbr0 "))
+
+
+VLAN_AWARE = f"{STATIC}\tbridge-vlan-aware yes\n\tbridge-vids 2-9\n"
+INNER_VLAN = network(VLAN_AWARE) | containers("tag=30")
+IP_FILTER = guest_firewall("[IPSET ipfilter-net0]\n10.0.0.77\n[RULES]\nIN SSH(ACCEPT)\n")
+NFTABLES = {"etc/pve/nodes/oak/host.fw": "[OPTIONS]\nnftables: 1\n"}
+BLACKLIST = firewall("[IPSET blacklist]\n10.0.0.0/16\n[RULES]\nIN ACCEPT\n", clients="10.0.0.0/24")
+CLOUD_INIT = "net0: virtio,bridge=vmbr0\nide2: local:100/vm-100-cloudinit.qcow2,media=cdrom\nipconfig0: ip=10.0.0.50/24"
+EDITED_ZONE = running_vm("net0: virtio,bridge=dmz") | network(links=("nic0 master vmbr0", "dmz ", "vmbr0 "))
+EDITED_ZONE |= {
+    "etc/pve/sdn/vnets.cfg": "vnet: dmz\n\tzone edge\n",
+    "etc/pve/sdn/zones.cfg": "simple: edge\n\tnodes elm\n",
+}
+APPLIED_ZONE = query(
+    "sdn_running", {"section": "vnet", "name": "dmz", "zone": "edge"}, {"section": "zone", "name": "edge"}
+)
+VALID = {
+    "IP filter without the static address": IP_FILTER,
+    "guest without services": guest_firewall(""),
+    "guest rule for a source port": guest_firewall("[RULES]\nOUT DROP -sport 25\nIN SSH(ACCEPT)\n"),
+    "blacklist with nftables": BLACKLIST | NFTABLES,
+    "own cloud-init network": running_vm(f"{CLOUD_INIT}\ncicustom: user=local:snippets/a,network=local:snippets/b"),
+    "MTU of an emulated NIC": running_vm("net0: e1000=BC:24:11:00:01:00,bridge=vmbr0,mtu=9000"),
+    "pending zone of a running VNet": EDITED_ZONE,
+    "pending zone next to the applied one": EDITED_ZONE | APPLIED_ZONE,
+    "tagged frames on a VLAN-aware bridge": bridged_drop(stanza=VLAN_AWARE) | containers("tag=5"),
+    "verdict map for replies": packet_filter(
+        {"out": "lo", "target": "ACCEPT"},
+        {"states": "vmap", "other": "yes"},
+        hook="output",
+        policy="DROP",
+        program="nft",
+    ),
+    "requests are being served": packet_filter(ACCEPT_LOOPBACK, policy="DROP")
+    | query("web_clients", {"network": "10.0.0.0/24", "last": epoch("10:28:55")}),
+}
+
+
+@pytest.mark.parametrize("changes", VALID.values(), ids=VALID)
+def test_a_valid_network_setup_is_no_outage(tmp_path, changes):
+    case = report_on(tmp_path, changes)
+    assert (case.summary.status, case.requirements) == ("no_failure", ())
+
+
+@pytest.mark.parametrize(
+    ("changes", "rule"),
+    [
+        (firewall("[RULES]\nIN REJECT -p tcp --sport 0:1023\n", clients="10.0.0.0/24"), "web-clients-blocked"),
+        (packet_filter({"in": "vmap", "target": "VMAP"}, policy="DROP", program="nft"), "web-clients-blocked"),
+        (
+            bridged_drop() | packet_filter({"other": "yes", "target": "DROP"}, hook="forward"),
+            "guest-traffic-not-forwarded",
+        ),
+        (INNER_VLAN | running_vm("net0: virtio,bridge=vmbr0"), "guests-without-network"),
+    ],
+)
+def test_a_setting_beyond_the_model_neither_fails_nor_passes(tmp_path, changes, rule):
+    case = report_on(tmp_path, changes)
+    assert case.summary.status == "no_failure"
+    assert {check.outcome for check in case.checks if check.rule == rule} == {"could_not_check"}
+
+
+@pytest.mark.parametrize(
+    ("changes", "correction"),
+    [
+        (IP_FILTER | NFTABLES, "ipfilter-net0 --cidr 10.0.0.50"),
+        (BLACKLIST, "entry in line 4 of /etc/pve/firewall/cluster.fw"),
+        (INNER_VLAN | running_vm("net0: virtio,bridge=vmbr0,trunks=2;3"), "VLAN 30 is meant to reach the switch"),
+        (running_vm(CLOUD_INIT), "addresses inside the VMs"),
+        (bridged_drop("nic0.5 master vmbr0v5", "vmbr0v5 ") | containers("tag=5"), "-i vmbr0v5 -o vmbr0v5"),
+        (bridged_drop("fwbr200i0 ", stanza=VLAN_AWARE) | containers("tag=5,firewall=1"), "-i fwbr+ -o fwbr+"),
+    ],
+)
+def test_a_setup_that_resembles_a_valid_one_is_repaired(tmp_path, changes, correction):
+    (repair,) = report_on(tmp_path, changes).repairs
+    assert any(correction in f"{step.text} {step.command}" for step in repair.steps)

@@ -37,11 +37,13 @@ sub nft_rule {
     $text =~ s/ comment ".*"| counter packets \d+ bytes \d+| log\b(?: prefix ".*?")?//g;
     $text =~ s/\@([\w-]+)/$sets->{$1} \/\/ "\@$1"/ge;
     $text =~ s/\{(.*?)\}/$1 =~ tr{ \t\n}{}dr/gse;
-    if ($text =~ s/ (?:(accept|drop|reject|return|masquerade|snat|queue|goto)\b|jump (\S+)).*//) {
-        $rule{target} = $2 // uc $1;
-    } elsif ($text =~ / vmap (\S+)/) {
+    if ($text =~ s/ ct state vmap ((?:\w+:(?:accept|drop),?)*\w+:accept(?:,\w+:drop)*)$//) {
         my $verdicts = $1;
-        $rule{target} = 'VMAP' if $text !~ /ct state vmap/ || $verdicts =~ /new/;
+        @rule{qw(target states)} = ('ACCEPT', join ',', $verdicts =~ /(\w+):accept/g);
+    } elsif ($text =~ s/ (?:(accept|drop|reject|return|masquerade|snat|queue|goto)\b|jump (\S+)).*//) {
+        $rule{target} = $2 // uc $1;
+    } elsif ($text =~ / vmap /) {
+        $rule{target} = 'VMAP';
     }
     $rule{proto} = $1 if $text =~ s/ (tcp|udp|icmp|icmpv6)(?= dport| type)//;
     $rule{proto} = 'ipv6' if $text =~ / ip6 /;
