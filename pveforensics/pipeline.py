@@ -26,6 +26,7 @@ from pveforensics.case.schema import Document
 from pveforensics.clocks import DatedEvents, date_alarming_lines, date_events
 from pveforensics.clocks.align import apply_manual_offsets
 from pveforensics.clocks.dating import date_stamps
+from pveforensics.clocks.dating.typed_notes import check_notes
 from pveforensics.clocks.dating.window import check_incident_time, parse_incident_time
 from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.common.free_memory import return_free_memory
@@ -62,6 +63,7 @@ from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import NodeNames
 from pveforensics.summary.accepted_findings import without_accepted
+from pveforensics.summary.annotations import make_annotations
 from pveforensics.summary.assemble import choose_opening, settle_case, write_summary
 from pveforensics.summary.lead_up.assemble import make_lead_ups
 from pveforensics.summary.leads import add_leads
@@ -109,6 +111,7 @@ def analyze(
     """
     entries = _load_accepted(options, pack)  # A mistake in the file must not wait for a long analysis.
     check_incident_time(options.at)
+    check_notes(options.notes)
     # No variable holds the sources here, so that `make_case` can free the parts that it has used.
     case = make_case(
         _read_bundles(paths, pack, options, limits, progress, redactor, show_bytes), pack, options, entries, redactor
@@ -200,6 +203,7 @@ def _run_stages(
     cut_paths = frozenset(log.path for log in sources.logs if log.is_cut)
     given = _DatedInput(sources, names, dated.common, alarms, cut_paths)
     case = _draw_conclusions(given, pack, options, entries)
+    case = replace(case, annotations=make_annotations(case, options.notes))
     case.history.dependencies.release_sources()
     return_free_memory()
     if redactor:

@@ -375,3 +375,14 @@
           address 10.0.0.11/24
           gateway 10.0.0.1
           bridge-ports nic9
+# VM 100 could not start at 02:10, and has been running since 02:20.
+- name: repaired-start
+  files:
+    alpha/etc/pve/nodes/alpha/qemu-server/100.conf: "name: web\nmemory: 512\nonboot: 1\n"
+    alpha/var/log/syslog: |
+      Mar 14 02:00:00 alpha systemd[1]: Started session-4.scope - Session 4 of User root.
+      Mar 14 02:05:00 alpha pmxcfs[1411]: [dcdb] notice: data verification successful
+      Mar 14 02:09:02 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001001:00002000:69B4C33C:qmshutdown:100:root@pam: OK
+      Mar 14 02:10:02 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001002:00003770:69B4C378:qmstart:100:root@pam: bridge 'vmbr1' does not exist
+      Mar 14 02:20:02 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001004:000121D0:69B4C5D0:qmstart:100:root@pam: OK
+      Mar 14 03:00:00 alpha CRON[2201]: (root) CMD (true)

@@ -136,6 +136,11 @@ def _may_be_immediate(step: AdvisedStep, problems: OpenProblems) -> bool:
 def _holds_across_incidents(step: AdvisedStep, problems: OpenProblems) -> bool:
     """Return whether a step protects data, or is a caution about guests or about a serious failure."""
     finding = problems.findings.get(step.main_finding)
+    is_about_past_loss = (
+        step.haste == "doubtful" and step.remedy.step == "look" and step.main_finding not in problems.ongoing
+    )
+    if is_about_past_loss and problems.has_recovered:
+        return False
     matters = finding is not None and (bool(finding.guests) or finding.criticality.rank >= Criticality.HIGH.rank)
     return step.purpose == Purpose.NOW and (step.haste in DATA_AT_RISK or (step.is_caution and matters))
 

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.repair_selection import as_advised_steps
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import Case, Finding, Remedy, Repair
+from pveforensics.model import Case, Finding, Remedy, Repair, RepairStage
 
 _MOST_COPIED_STEPS = 400  # A repair for hundreds of guests would otherwise be stored hundreds of times.
 
@@ -14,7 +14,8 @@ _MOST_COPIED_STEPS = 400  # A repair for hundreds of guests would otherwise be s
 def add_repairs_to_findings(case: Case) -> Case:
     """Return the case with the steps of a repair in each of its findings whose rule has no command to fix it."""
     goals = {repair.id: repair.goal.removesuffix(".") for repair in case.repairs}
-    copies = [(repair, _as_remedies(repair, goals)) for repair in case.repairs if repair.alternative_to is None]
+    fixes = (repair for repair in case.repairs if repair.stage is not RepairStage.LEFTOVERS)
+    copies = [(repair, _as_remedies(repair, goals)) for repair in fixes if repair.alternative_to is None]
     by_finding = group_by_key((key, remedies) for repair, remedies in copies for key in repair.findings)
     findings = []
     for finding in case.findings:

@@ -31,7 +31,7 @@ class OpenProblems:
         self.faults = {name: position for position, name in enumerate(dict.fromkeys(faults))}
         self.roots = self._find_roots(faults) or self.leading
         self._worst_rank = max((finding.criticality.rank for finding in serious), default=0)
-        self._has_recovered = status is Status.RECOVERED
+        self.has_recovered = status is Status.RECOVERED
         self._running = {guest.guest for guest in at_end.guests if guest.state is GuestState.RUNNING}
 
     def _find_roots(self, faults: Sequence[str]) -> set[str]:
@@ -73,12 +73,12 @@ class OpenProblems:
         if self._has_ended(finding, step.haste) and not is_unresolved:
             return False
         # A running node can still need a reboot, and a risk outlasts the incident that it caused.
-        return not self._has_recovered or step.remedy.while_same_boot or finding.class_ == "misconfiguration"
+        return not self.has_recovered or step.remedy.while_same_boot or finding.class_ == "misconfiguration"
 
     def _is_unrelated_load(self, finding: Finding) -> bool:
         """Return whether a finding only measures the load after an incident that is over and does not include it."""
         is_load = finding.reading and finding.class_ == "resource_exhaustion"
-        return is_load and self._has_recovered and finding.id not in self.incident
+        return is_load and self.has_recovered and finding.id not in self.incident
 
     def _is_harmless_task(self, task: Finding) -> bool:
         """Return whether a failed task is a side issue: it is outside the incident, or far less severe than that."""

@@ -7,27 +7,32 @@ from msgspec.structs import replace
 from pveforensics.incidents.certainty import claimed_causes
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import LIKELY, AdvisedStep, Finding, Purpose, Remedy
+from pveforensics.model.advice import DoneMeasure
 from pveforensics.model.wording import list_nodes
 
-_SECOND_LINK = "redundant link"
+SECOND_LINK = "redundant link"
+BONDED_UPLINK = "bonded uplink"
 _NODE_FAULTS = frozenset({"unclean_boot", "kernel_crash"})
 
 
-def choose_prevention(steps: Sequence[AdvisedStep], lead: AssessedIncident | None) -> tuple[AdvisedStep, ...]:
+def choose_prevention(
+    steps: Sequence[AdvisedStep], lead: AssessedIncident | None, done: Sequence[DoneMeasure] = ()
+) -> tuple[AdvisedStep, ...]:
     """Return the ordered steps with only the prevention on the first screen that addresses the leading outage.
 
     The other measures remain in the complete list.
     """
     if lead is None or not lead.is_outage:
         return tuple(steps)
-    if lead.lost_uplinks:
+    is_bonded = any((measure.incident, measure.goal) == (lead.id, BONDED_UPLINK) for measure in done)
+    if lead.lost_uplinks and not is_bonded:
         bond, steps = _bond_uplink(steps, lead)
         return _show_only(steps, [bond])
     contributors = {finding.id for finding in (*lead.faults, *filter(lead.has_contributed, lead.risks))}
     has_failed_path = _has_failed_path(lead)
 
     def would_have_helped(step: AdvisedStep) -> bool:
-        if step.remedy.goal == _SECOND_LINK and not has_failed_path:
+        if step.remedy.goal == SECOND_LINK and not has_failed_path:
             return False
         return not contributors.isdisjoint(step.findings)
 
@@ -60,12 +65,12 @@ def _bond_uplink(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> tuple[
     text_with_link = f"{text}. Then add a redundant corosync link on a separate NIC and switch"
     if stored := next((step for step in steps if step.remedy.text in (text, text_with_link)), None):
         return stored, list(steps)
-    link_steps = [step for step in steps if step.remedy.goal == _SECOND_LINK]
+    link_steps = [step for step in steps if step.remedy.goal == SECOND_LINK]
     needing_link = (key for step in link_steps for key in step.findings)
     findings = tuple(dict.fromkeys((lead.cause.finding.id, *needing_link)))
     remedy = replace(link_steps[0].remedy, text=text_with_link, goal="") if link_steps else Remedy(text, "later")
     bond = AdvisedStep(remedy, "again", findings, purpose=Purpose.PREVENT)
-    return bond, [*(step for step in steps if step.remedy.goal != _SECOND_LINK), bond]
+    return bond, [*(step for step in steps if step.remedy.goal != SECOND_LINK), bond]
 
 
 def _show_only(steps: Sequence[AdvisedStep], chosen: Sequence[AdvisedStep]) -> tuple[AdvisedStep, ...]:

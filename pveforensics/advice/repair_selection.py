@@ -15,7 +15,7 @@ from pveforensics.timebase import DAY, Instant
 
 _MOST_CONCURRENT = 2
 _KINDS = {StepRole.CHECK: "look", StepRole.PROTECT: "hold", StepRole.CHANGE: "press", StepRole.VERIFY: "look"}
-_HASTES = {RepairStage.DATA: "overwritten", RepairStage.REDUNDANCY: "unprotected"}
+_HASTES = {RepairStage.DATA: "overwritten", RepairStage.REDUNDANCY: "unprotected", RepairStage.LEFTOVERS: "unprotected"}
 _NODE_PROCEDURES = frozenset({"node-down", "corosync-down"})
 _GUEST_START = re.compile(r"(?:qm|pct) start |pvenode startall |ha-manager set \S+ --state started")
 
@@ -39,6 +39,7 @@ def select_repairs(
     own = _repairs_of(leading, planned)
     chosen = list(filter(_ends_an_outage, own)) or own
     chosen += filter(_ends_an_outage, _repairs_of(concurrent, planned))
+    chosen += [repair for repair in own if repair.stage is RepairStage.LEFTOVERS]
     chosen += _further_undos(chosen, planned)
     chosen += [repair for repair in planned if repair.stage is RepairStage.DATA]
     shown = _with_related(chosen, planned)
@@ -67,17 +68,24 @@ def _with_related(chosen: Sequence[Repair], planned: Sequence[Repair]) -> set[st
 
 
 def _ends_an_outage(repair: Repair) -> bool:
-    return repair.stage is not RepairStage.REDUNDANCY and repair.procedure != GUEST_STOPPED
+    return not repair.stage.can_wait and repair.procedure != GUEST_STOPPED
 
 
 def find_answered(repairs: Sequence[Repair]) -> set[str]:
     """Return the ids of the findings that the repairs resolve. Starting a guest does not resolve what stopped it."""
-    return {key for repair in repairs if repair.procedure not in GUEST_PROCEDURES for key in repair.findings}
+    resolving = (repair for repair in _without_leftovers(repairs) if repair.procedure not in GUEST_PROCEDURES)
+    return {key for repair in resolving for key in repair.findings}
+
+
+def _without_leftovers(repairs: Sequence[Repair]) -> list[Repair]:
+    return [repair for repair in repairs if repair.stage is not RepairStage.LEFTOVERS]
 
 
 def is_outage_addressed(repairs: Sequence[Repair], leading: Collection[str]) -> bool:
     """Return whether a repair deals with these findings, beyond asking about a guest."""
-    decided = (repair for repair in repairs if repair.procedure not in (GUEST_IN_DOUBT, GUEST_STOPPED))
+    decided = (
+        repair for repair in _without_leftovers(repairs) if repair.procedure not in (GUEST_IN_DOUBT, GUEST_STOPPED)
+    )
     return any(key in leading for repair in decided for key in repair.findings)
 
 

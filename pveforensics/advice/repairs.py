@@ -7,6 +7,8 @@ from msgspec.structs import replace
 
 from pveforensics.advice.adapt import find_prohibitions, is_forbidden
 from pveforensics.advice.backup_server_steps import needs_proxmox_ve
+from pveforensics.advice.done_prevention import set_aside_done_prevention
+from pveforensics.advice.finished_steps import without_finished_steps
 from pveforensics.advice.pacemaker import is_general_repair, is_pacemaker_cluster
 from pveforensics.advice.placeholders import RepairFacts, fill_shell, names_in, select_facts
 from pveforensics.advice.plan.drafts import RepairDraft, uses_table, write_goal
@@ -19,6 +21,7 @@ from pveforensics.advice.states.combined import combine_needs, suspends_ha
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.dead_nodes import find_alternative
 from pveforensics.advice.states.guests_down import GUEST_STOPPED, find_guests_down, find_start_obstacles
+from pveforensics.advice.states.leftovers import find_leftovers
 from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.advice.states.rejoining import rejoin_facts
 from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
@@ -46,10 +49,11 @@ class RepairPlanner:
         self._corrections = {procedure.id for procedure in of_guests if procedure.rules} | {GUEST_OPTION}
 
     def add_repairs(self, case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident]) -> Case:
-        """Return the case with its repairs, and without the remedies that these forbid."""
+        """Return the case with its repairs, and without the remedies that these forbid or that are done."""
         if not self._procedures or not case.findings:
             return case
         context = StateContext(index, incidents, self._view)
+        case = set_aside_done_prevention(replace(case, steps=without_finished_steps(case.steps, context)), context)
         notes = list(case.notes)
         needs: list[Need] = []
         needs += attempt(notes, (), find_matched_needs, context, self._procedures.values(), loss=_LOSS)
@@ -58,6 +62,9 @@ class RepairPlanner:
             needs += attempt(notes, (), finder, context, loss=_LOSS)
         # A missing repair may be the one that has to precede the start of a guest.
         starts = find_guests_down(context) if len(notes) == len(case.notes) else ()
+        # What is switched off may be all that protects data.
+        is_safe = len(notes) == len(case.notes) and not any(map(self._protects_data, needs))
+        needs += attempt(notes, (), find_leftovers, context, needs, loss=_LOSS) if is_safe else ()
         needs = combine_needs(_complete(needs, context), self._corrections)
         prohibitions = find_prohibitions(case.findings, case.history, case.at_end)
         by_repairs = Prohibitions()
@@ -72,6 +79,9 @@ class RepairPlanner:
         return replace(
             _without_forbidden(case, by_repairs), repairs=require_access(repairs, case.at_end), notes=tuple(notes)
         )
+
+    def _protects_data(self, need: Need) -> bool:
+        return need.unsaved is not None or (need.stage or self._procedures[need.procedure].stage) is RepairStage.DATA
 
     def _list_prohibitions(self, needs: Iterable[Need]) -> Iterator[tuple[str, Need, str]]:
         for need in needs:
@@ -185,7 +195,7 @@ class _Plan:
     def _list_prerequisites(self) -> Iterator[tuple[str, Need]]:
         """Yield each need with the guests, nodes, resources and incidents whose starts wait for it."""
         for draft in self._drafts:
-            for need in draft.needs if draft.stage is not RepairStage.REDUNDANCY else ():
+            for need in () if draft.stage.can_wait else draft.needs:
                 incidents = self._incidents_of(need) if draft.is_shared else ()
                 yield from ((key, need) for key in (*draft.restored_by(need), *incidents))
 

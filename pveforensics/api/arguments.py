@@ -49,6 +49,14 @@ def window_edge(name: str, time: object) -> str | None:
     raise UsageError(f"{name}={time!r}: The time is not valid. Use a datetime or a text such as '-2h'.")
 
 
+def note_list(notes: object) -> tuple[str, ...]:
+    """Return a single note or several as a tuple. Raises UsageError unless they are texts."""
+    listed = tuple(notes) if isinstance(notes, Iterable) and not isinstance(notes, str) else (notes,)
+    if not all(isinstance(note, str) for note in listed):
+        raise UsageError("notes: Each note must be a text such as '01:05 Replaced the cable'.")
+    return tuple(map(str, listed))
+
+
 def run_time(now: str | datetime | None) -> str | None:
     """Return `now` as the JSON report writes it. A time without a zone is in UTC."""
     if now is None:

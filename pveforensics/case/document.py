@@ -5,7 +5,7 @@ import io
 import json
 import re
 import zlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -26,6 +26,7 @@ from pveforensics.common.masking import collect_secrets, mask_secrets, mask_text
 from pveforensics.common.stored_formats import require_known_format
 from pveforensics.common.user_text import parse_json
 from pveforensics.errors import InputError, UsageError
+from pveforensics.model.case import Annotation
 from pveforensics.model.known_secrets import secrets_near
 
 # Cited events are always kept. Of the others, an even sample of at most this size is kept.
@@ -72,6 +73,8 @@ def _masked_parts(case: model.Case) -> schema.Document:
         impact=twins.convert(case.impact),
         downtimes=twins.convert(case.downtimes),
         story=twins.convert(case.story),
+        annotations=twins.convert(case.annotations),
+        prevention_done=twins.convert(case.prevention_done),
         log_excerpts=twins.convert(case.log_excerpts),
         metrics=twins.convert(case.metrics),
         guest_story=twins.convert(case.guest_story),
@@ -113,6 +116,12 @@ def replace_summary(document: schema.Document, case: model.Case) -> schema.Docum
     upgraded = {finding.id: finding for finding in case.findings}
     findings = [_with_derived_keys(each, upgraded[each.id], twins) for each in document.findings]
     return replace(document, findings=findings, evidence=twins.cited.lines, **parts)
+
+
+def add_annotations(document: schema.Document, notes: Sequence[Annotation]) -> schema.Document:
+    """Return a report with further notes, masked and in order of time."""
+    every = dict.fromkeys((*document.annotations, *TwinMaker(CitedLines()).convert(notes)))
+    return replace(document, annotations=sorted(every, key=lambda note: (note.at is None, note.at or "")))
 
 
 def replace_downtimes(document: schema.Document, case: model.Case) -> schema.Document:

@@ -11,6 +11,7 @@ import msgspec
 
 from pveforensics import model
 from pveforensics.case import schema
+from pveforensics.model.case import Annotation
 from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.timebase import SECOND, Instant, Meaning, TimeBasis, parse_moment
 
@@ -67,6 +68,8 @@ def restore_case(document: schema.Document) -> model.Case:
         requirements=restorer.twins(model.RequirementRow, document.requirements),
         repairs=restorer.twins(model.Repair, document.repairs or ()),
         steps=restorer.twins(model.AdvisedStep, document.steps),
+        prevention_done=tuple(document.prevention_done),
+        annotations=restorer.twins(Annotation, document.annotations),
         checks=restorer.twins(model.Check, document.checks),
         unexplained=tuple(map(restorer.unexplained, document.unexplained)),
         downtimes=restorer.twins(model.DowntimeRow, document.downtimes or ()),

@@ -23,6 +23,7 @@ from pveforensics.model import (
     WallClock,
     describe_finding,
 )
+from pveforensics.model.advice import DoneMeasure
 
 SCHEMA = "pveforensics.case/1"
 Time = (
@@ -557,6 +558,12 @@ class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     bound: str = "exact"
 
 
+class Annotation(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    at: Time = None
+    text: str = ""
+    incident: str | None = None
+
+
 class ExcerptLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     at: Time = None
     node: str = ""
@@ -775,6 +782,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     impact: list[ImpactRow] = []
     downtimes: list[DowntimeRow] | None = None
     story: list[StoryRow] = []
+    annotations: list[Annotation] = []
     log_excerpts: list[LogExcerpt] = []
     metrics: list[LeadUp] = []
     guest_story: GuestStory | None = None
@@ -796,6 +804,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     findings: list[Finding] = []
     repairs: list[Repair] | None = None  # It is None in the report of an earlier release.
     steps: list[AdvisedStep] = []
+    prevention_done: list[DoneMeasure] = []
     next_failure: NextFailure | None = None
     incidents: list[Incident] = []
     checks: list[Check] = []

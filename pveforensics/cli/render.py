@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from pveforensics.cli import arguments, notices, outputs, reports
+from pveforensics.cli.notes import Notes, add_notes
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.errors import UsageError
 from pveforensics.report.output_files import STDOUT, check_outputs, check_postmortem_output
@@ -29,6 +30,7 @@ def render(
     postmortem: arguments.Postmortem = None,
     downtime: arguments.Downtime = None,
     at: arguments.At = None,
+    notes: Notes = None,
     no_logs: arguments.NoLogs = False,
     redact: Redact = False,
     redact_map: RedactMap = None,
@@ -50,6 +52,9 @@ def render(
         document = read_document(case, f"run: pveforensics analyze {shlex.quote(case)}")
     if at:
         document = _lead_with(document, at)
+    if notes:
+        with redaction.learning_secrets():
+            document = add_notes(document, notes)
     if no_logs:
         document = keep_cited_lines(document)
     is_redacted = document.redaction is not None or redaction.redactor is not None

@@ -99,6 +99,14 @@ class AdvisedStep(Struct, frozen=True, gc=False):
         return self.findings[0] if self.findings else ""
 
 
+class DoneMeasure(Struct, frozen=True):
+    """Prevention for an incident that the collected configuration already has."""
+
+    incident: str
+    text: str
+    goal: str = ""
+
+
 class RepairStage(enum.StrEnum):
     """What a repair restores. Related repairs are carried out in this order, unless a step needs another."""
 
@@ -108,11 +116,18 @@ class RepairStage(enum.StrEnum):
     SERVICES = "services"
     GUESTS = "guests"
     REDUNDANCY = "redundancy"
+    LEFTOVERS = "leftovers"
+    """What was switched off or overridden during a failure."""
 
     @property
     def rank(self) -> int:
         """The position of the stage, from 0 for `data`."""
         return list(RepairStage).index(self)
+
+    @property
+    def can_wait(self) -> bool:
+        """Whether no guest and no other repair depends on it."""
+        return self in (RepairStage.REDUNDANCY, RepairStage.LEFTOVERS)
 
 
 class StepRole(enum.StrEnum):

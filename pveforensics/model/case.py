@@ -5,12 +5,13 @@ from collections.abc import Mapping
 from msgspec import Struct, field
 
 from pveforensics.metrics.store import MetricStore
-from pveforensics.model.advice import Repair
+from pveforensics.model.advice import DoneMeasure, Repair
 from pveforensics.model.evidence import BundleInfo, Event, NotRead, SourceInfo
 from pveforensics.model.findings import Finding, Verdicts
 from pveforensics.model.history import History, NodeInfo
 from pveforensics.model.incidents import AtEnd, GuestOutage, ImpactRow, Incident, RequirementRow
 from pveforensics.model.summary import DowntimeRow, GuestStory, LeadUp, LogExcerpt, StoryRow, Summary
+from pveforensics.timebase import Instant
 
 
 class NodeEndQuery(Struct, frozen=True):
@@ -51,11 +52,21 @@ class Options(Struct, frozen=True):
     """The incident of the first of these ends that the logs show leads the report, even if another one is worse."""
     baseline: str | None = None
     """The path of an earlier bundle, whose configuration shows the old values."""
+    notes: tuple[str, ...] = ()
+    """The values of `--note`."""
 
     def manual_clocks(self) -> dict[str, dict[str, object]]:
         """Return the time zones and clock offsets that were set for single nodes, as `generator.options` has them."""
         settings: dict[str, Mapping[str, object]] = {"timezones": self.timezones, "clock_offsets": self.clock_offsets}
         return {name: dict(by_node) for name, by_node in settings.items() if by_node}
+
+
+class Annotation(Struct, frozen=True):
+    """What an administrator knows and no log shows."""
+
+    at: Instant | None
+    text: str
+    incident: str | None
 
 
 class NextFailure(Struct, frozen=True):
@@ -90,6 +101,8 @@ class Case(Verdicts, frozen=True, kw_only=True):
     guest_outages: tuple[GuestOutage, ...] = ()
     requirements: tuple[RequirementRow, ...] = ()
     repairs: tuple[Repair, ...] = ()
+    prevention_done: tuple[DoneMeasure, ...] = ()
+    annotations: tuple[Annotation, ...] = ()
     summary: Summary = Summary()
     at_end: AtEnd = AtEnd()
     impact: tuple[ImpactRow, ...] = ()

@@ -15,6 +15,7 @@ from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure
 from pveforensics.model import FindingRole, IncidentCategory, NarrativeRole, Phrase, Purpose, Status, join_names
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
+from pveforensics.report.annotations import describe_note
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.guest_groups import GuestGroup, group_guests
 from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATUSES, label_of
@@ -264,6 +265,17 @@ class ReportContent:
         return [fact for fact in self.summary.facts if fact.topic not in _TOPICS_IN_NARRATIVE]
 
     @property
+    def notes(self) -> list[str]:
+        """Return the notes of the administrator. All are shown, whichever incident leads."""
+        return [describe_note(note) for note in self.doc.annotations]
+
+    @property
+    def prevention_done(self) -> str:
+        """Return the measures against the leading incident that are in place, or an empty string."""
+        texts = [measure.text for measure in self.doc.prevention_done if measure.incident == self.lead_id]
+        return " ".join(f"{text.removesuffix('.')} (already done)." for text in texts)
+
+    @property
     def story_title(self) -> str:
         """Return the heading of the narrative and the key facts."""
         is_risk = self.lead is not None and self.lead.category == IncidentCategory.RISK
@@ -407,7 +419,8 @@ class ReportContent:
     def without_actions(self) -> str:
         """Return what replaces the steps for now if there are none. Only evidence of a good state justifies "nothing"."""
         if self.repairs:
-            return ""
+            is_only_for_others = self.summary.status == "recovered" and not self.first_repairs.whole
+            return f"Nothing for this incident. {self._describe_recovery()}" if is_only_for_others else ""
         if any(fact.topic == "collect" for fact in self.summary.facts):
             return "Collect the logs and the state, because these files cannot show a failure."
         if self.doc.summary.status == "no_failure" and not self.actions:
@@ -434,7 +447,9 @@ class ReportContent:
     def actions_after(self, repairs: RepairSelection) -> list[ActionGroup]:
         """Return the steps of the first screen, numbered to follow those of these repairs."""
         immediate = (action for action in self.actions if action.is_immediate)
-        return group_actions(immediate, self.without_actions, first_number=repairs.next_number)
+        return group_actions(
+            immediate, self.without_actions, first_number=repairs.next_number, done=self.prevention_done
+        )
 
     @property
     def all_actions(self) -> list[ActionGroup]:

@@ -9,6 +9,7 @@ from pveforensics.case.incident_lookup import MOST_IN_FULL, listed_incidents
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import FindingRole, IncidentCategory, join_names
 from pveforensics.model.wording import sort_names
+from pveforensics.report.annotations import with_notes
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent, paragraph_of_leads, paragraphs_of
 from pveforensics.report.guest_groups import GuestGroup, group_guests
@@ -51,6 +52,8 @@ class IncidentPart:
             self.impact = _list_guests(impact, self.guest_groups)[:_MOST_GUESTS]
         self.rows = _listed_rows(_without_restarts(timeline, impact) if self.guest_groups else timeline)
         self.rows_left_out = len(timeline) - len(self.rows)
+        notes = (note for note in report.doc.annotations if incident in (note.incident, report.lead_id))
+        self.rows = with_notes(self.rows, notes)
         self.needs_caption = _needs_caption(report, impact, has_story=bool(self.paragraphs))
         self.guests_left_out = len(impact) - len(self.impact)
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]

@@ -10,6 +10,7 @@ from pveforensics.incidents.root_cause import cause_name
 from pveforensics.model import GuestState, IncidentCategory, Purpose
 from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.action_items import ActionItem, plan_action_items
+from pveforensics.report.annotations import describe_note, with_notes
 from pveforensics.report.cards import Card
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import (
@@ -27,6 +28,7 @@ from pveforensics.report.overview import when_words
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.postmortem_outline import Outline
 from pveforensics.report.repair_text import MarkupRepairs
+from pveforensics.report.repairs import DisplayedRepair
 from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.report.what_to_do import AdvisedAction
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
@@ -188,8 +190,10 @@ class _Postmortem:
 
     def _timeline(self) -> Iterator[str]:
         header = (f"Time ({self.clock.label})", "Event", "Evidence")
-        rows = [self._timeline_row(row) for row in self.outline.timeline]
+        notes = self.report.doc.annotations
+        rows = [self._timeline_row(row) for row in with_notes(self.outline.timeline, notes)]
         yield MARKDOWN.table(header, rows) if rows else "No events were identified for a timeline."
+        yield from (self._prose(describe_note(note)) for note in notes if note.at is None)
         if any(abs(node.clock_offset_s) >= 1 for node in self.report.doc.nodes):
             yield "The node clocks differed. These times are corrected, so they can differ from those in the log lines."
 
@@ -287,23 +291,24 @@ class _Postmortem:
     def _action_items(self) -> Iterator[str]:
         report = self.report
         yield _todo("Add your own actions, and give each item an owner and a due date.")
-        yield from self._repairs()
+        yield from self._repairs("Now", self.outline.repairs)
         for group in self.outline.action_groups:
             yield f"### {group.title}" if group.title else ""
             yield self._prose(group.note, report.end_of_logs)
             items = plan_action_items(group)
             yield _bullets(map(self._action_item, items))
             yield from () if items else map(self._caution, group.cautions)
+        yield from self._repairs("Other problems", self.outline.other_repairs)
         yield self._next_failure()
         if accepted := accepted_findings(report).rows:
             yield "### Accepted findings"
             yield _bullets(self._prose(f"{row.name} {row.text}", row.near) for row in accepted)
 
-    def _repairs(self) -> Iterator[str]:
+    def _repairs(self, title: str, repairs: Sequence[DisplayedRepair]) -> Iterator[str]:
         """Yield one checkbox for each repair, because one person takes all of its steps."""
         writer = MarkupRepairs(self.clock, MARKDOWN)
-        yield "### Now" if self.report.repairs else ""
-        for repair in self.report.repairs:
+        yield f"### {title}" if repairs else ""
+        for repair in repairs:
             yield f"- [ ] {self._prose(repair.title)}"
             if self.outline.has_steps_of(repair):
                 blocks = list(writer.body(repair))

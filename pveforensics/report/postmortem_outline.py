@@ -33,11 +33,14 @@ class Outline:
         self.other_outages = sorted(report.other_outages, key=lambda outage: _time_order(outage.start or outage.end))
         rows = self._select_rows()
         self.timeline = sorted(rows, key=lambda row: _time_order(row.at))
-        self.needs_dates = any(map(report.clock.date_if_different, known_times(*(row.at for row in rows))))
+        times = [row.at for row in rows] + [note.at for note in report.doc.annotations]
+        self.needs_dates = any(map(report.clock.date_if_different, known_times(*times)))
         self.cards = self._cards_of(self.failure) if self.failure else self._cards_without_failure()
         self._finding_ids = {key for card in self.cards for key in card.ids}
         if report.lead_id in report.incidents:
             self._finding_ids.update(report.incidents[report.lead_id].findings)
+        self.repairs = [repair for repair in report.repairs if self.has_steps_of(repair)]
+        self.other_repairs = [repair for repair in report.repairs if not self.has_steps_of(repair)]
         self.references = {key: f"E{number}" for number, key in enumerate(self._cited_lines(), 1)}
 
     def _select_rows(self) -> Sequence[schema.StoryRow]:
@@ -99,9 +102,14 @@ class Outline:
         """The steps for this incident, and what is urgent or forbidden now, whichever incident it belongs to."""
         report = self._report
         actions = filter(self._includes, report.actions)
-        return group_actions(actions, report.without_actions, first_number=1 + len(report.repairs))
+        return group_actions(
+            actions, report.without_actions, first_number=1 + len(self.repairs), done=report.prevention_done
+        )
 
     def _includes(self, action: AdvisedAction) -> bool:
+        has_recovered = self.failure is not None and self.failure.status == "recovered"
+        if has_recovered and not action.is_immediate:
+            return self._is_own(action.finding_ids)
         is_urgent = action.purpose == Purpose.NOW or (action.is_caution and action.is_immediate)
         return is_urgent or self._is_own(action.finding_ids)
 

@@ -158,9 +158,10 @@ def select_repairs(
 
 def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedAction]) -> DisplayedRepair:
     is_alternative = repair.alternative_to is not None
+    label = "Left over from the repair" if repair.stage == RepairStage.LEFTOVERS else "Repair"
     return DisplayedRepair(
         anchor=f"repair-{number}",
-        title=_labeled("Alternative" if is_alternative else "Repair", repair.goal),
+        title=_labeled("Alternative" if is_alternative else label, repair.goal),
         cautions=[as_sentence(caution) for caution in repair.cautions],
         table=repair.table,
         steps=[*map(_display_action, preceding), *_display_steps(repair.steps)],

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from pveforensics.model import Purpose, Status, join_names
 from pveforensics.model.wording import count_words
+from pveforensics.report.annotations import with_notes
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.impact_table import impact_sentence, worst_first
@@ -67,6 +68,7 @@ def terminal_summary(
     return _join_blocks(
         *screen.opening(has_status_label=True),
         _section(report.story_title.upper(), screen.story(has_background=True)),
+        "\n".join(map(screen.wrap, report.notes)),
         _section("OTHER INCIDENTS", screen.other_incidents()),
         _section("WHAT TO DO", screen.actions()),
         _section("IMPACT", screen.impact()),
@@ -146,6 +148,7 @@ class _Screen:
         return _join_blocks(
             *self.opening(has_status_label=False),
             "\n".join(story),
+            "\n".join(map(self.wrap, report.notes)),
             "\n".join(self.guest_groups(most_named=3)),
             "\n".join(self.other_incidents() if extent.has_other_incidents else later),
             _section("WHAT TO DO", self.urgent_actions(extent)),
@@ -290,6 +293,7 @@ class _Screen:
 
     def timeline(self) -> Iterator[str]:
         rows = [row for row in self.report.timelines[self.report.lead_id] if row.key]
+        rows = with_notes(rows, self.report.doc.annotations)
         clock = self.report.clock.for_list(time_us(row.at) for row in rows)
         times = [plain_prose(timestamp(row.at), clock) for row in rows]
         column = max(map(len, times), default=0)

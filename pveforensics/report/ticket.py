@@ -1,10 +1,11 @@
 """The ticket summary: the first screen, timeline and evidence in at most 4,000 characters of any markup language."""
 
 from collections.abc import Iterator, Sequence
-from itertools import groupby
+from itertools import accumulate, groupby
 from typing import NamedTuple
 
 from pveforensics.model.wording import count_words
+from pveforensics.report.annotations import describe_note, with_notes
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent, describe_occurrences, location_of
 from pveforensics.report.impact_table import impact_sentence, worst_first
@@ -19,6 +20,7 @@ from pveforensics.report.what_to_do import ActionGroup, AdvisedAction
 
 LIMIT = 4_000
 _LONGEST_SENTENCE = 600
+_ROOM_FOR_NOTES = 800
 _MOST_NAMED_GUESTS = 15
 
 
@@ -102,6 +104,7 @@ class _Ticket:
             self._prose(f"{LONG_STANDING}: {report.long_standing}") if report.long_standing else "",
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
             self._story() if extent.has_story else "",
+            self._notes(extent),
             self._overview(extent.outages),
             *self._actions(repairs, extent),
             self._next_failure() if extent.has_next_failure else "",
@@ -201,6 +204,15 @@ class _Ticket:
             blocks.append(self._labeled(label_of(TOPICS, fact.topic), text))
         return self._section(report.story_title, ["\n\n".join(blocks)] if blocks else [])
 
+    def _notes(self, extent: _Extent) -> str:
+        """Return the notes that the timeline does not show, as far as they leave room for the repair."""
+        unlisted = (note for note in self.report.doc.annotations if not (note.at and extent.has_timeline))
+        notes = [self._prose(describe_note(note)) for note in unlisted]
+        count = max(1, sum(length <= _ROOM_FOR_NOTES for length in accumulate(map(len, notes))))
+        if len(notes) > count:
+            notes[count:] = [f"The full report lists {count_words(len(notes) - count, 'more note')}."]
+        return "\n\n".join(notes)
+
     def _labeled(self, label: str, text: str) -> str:
         return f"{self.markup.bold(f'{self._plain(label, 80)}:')} {text}" if label else text
 
@@ -221,6 +233,7 @@ class _Ticket:
 
     def _timeline(self) -> str:
         key_rows = [row for row in self.report.timelines[self.report.lead_id] if row.key]
+        key_rows = with_notes(key_rows, self.report.doc.annotations)
         clock = self.report.clock.for_list(time_us(row.at) for row in key_rows)
         rows = []
         for row in key_rows:

@@ -53,7 +53,7 @@ def action_of(
 
 
 class ActionGroup(NamedTuple):
-    """The steps with one purpose. `note` replaces the steps for now if there are none.
+    """The steps with one purpose. `note` replaces the steps for now if there are none, or names prevention that is done.
 
     `first_number` continues the numbering of the groups before it. A group that continues the repairs has no
     `title`.
@@ -93,7 +93,7 @@ def _without_repeated_conditions(steps: Sequence[AdvisedAction]) -> list[Advised
 
 
 def group_actions(
-    actions: Iterable[AdvisedAction], if_nothing_now: str = "", *, first_number: int = 1
+    actions: Iterable[AdvisedAction], if_nothing_now: str = "", *, first_number: int = 1, done: str = ""
 ) -> list[ActionGroup]:
     """Return the groups that have content, in order. A `first_number` above 1 continues the steps of the repairs."""
     by_purpose = group_by_key((action.purpose, action) for action in actions)
@@ -103,7 +103,7 @@ def group_actions(
         members = by_purpose.get(purpose, ())
         steps = _without_repeated_conditions([action for action in members if not action.is_caution])
         cautions = [action for action in members if action.is_caution]
-        note = if_nothing_now if purpose is Purpose.NOW and not steps else ""
+        note = {Purpose.NOW: "" if steps else if_nothing_now, Purpose.PREVENT: done}.get(purpose, "")
         if members or note:
             title = "" if purpose is Purpose.NOW and first_number > 1 else usual_title
             groups.append(ActionGroup(purpose, title, note, steps, cautions, number))

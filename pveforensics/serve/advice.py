@@ -37,7 +37,7 @@ def explain_error(error: PveForensicsError, order: ChildOrder) -> UploadFault:
     reason = as_sentence(str(error))
     if isinstance(error, DifferentClustersError):
         return UploadFault(reason, "two_clusters")
-    if isinstance(error, UsageError) and reason.startswith(("--since ", "--until ", "--at ")):
+    if isinstance(error, UsageError) and reason.startswith(("--since ", "--until ", "--at ", "--note ")):
         return UploadFault(describe_window_error(error), "options")
     for option, label in _OPTION_LABELS.items():
         if isinstance(error, UsageError) and reason.startswith(option):

@@ -131,6 +131,7 @@ def _make_options(chosen: CaseOptions) -> Options:
         since=chosen.logs_since,
         until=chosen.logs_until,
         at=chosen.at,
+        notes=chosen.note_list,
         accept=ACCEPT_FILE if chosen.accept else None,
         accept_text=chosen.accept,
     )

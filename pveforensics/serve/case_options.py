@@ -5,6 +5,7 @@ from http import HTTPStatus
 
 from msgspec.structs import replace
 
+from pveforensics.clocks.dating.typed_notes import check_notes
 from pveforensics.clocks.dating.window import check_incident_time, check_window
 from pveforensics.errors import UsageError
 from pveforensics.model import Options
@@ -25,7 +26,9 @@ LABELS = {
     "logs_until": "end time",
     "at": "incident time",
     "accept": "accept file",
+    "notes": "list of notes",
 }
+_LONGEST_WITH_LINES = {"accept": LONGEST_ACCEPT_FILE, "notes": 8_000}
 
 
 def read_options(fields: Mapping[str, object], current: CaseOptions = CaseOptions()) -> CaseOptions:
@@ -41,15 +44,16 @@ def read_options(fields: Mapping[str, object], current: CaseOptions = CaseOption
     try:
         check_window(Options(since=options.logs_since, until=options.logs_until))
         check_incident_time(options.at)
+        check_notes(options.note_list)
     except UsageError as error:
         raise _invalid(describe_window_error(error)) from None
     return options
 
 
 def describe_window_error(error: UsageError) -> str:
-    """Return an error about `--since`, `--until` or `--at` in the terms of the form."""
+    """Return an error about `--since`, `--until`, `--at` or `--note` in the terms of the form."""
     reason = str(error).replace("--since", "the start time").replace("--until", "the end time")
-    reason = reason.replace("--at", "the incident time")
+    reason = reason.replace("--at", "the incident time").replace("--note", "the note")
     return as_sentence(capitalize(reason))
 
 
@@ -68,7 +72,7 @@ def split_zones(text: str | None) -> tuple[str | None, dict[str, str]]:
 
 def longest_value(name: str) -> int:
     """Return how many characters an option may have."""
-    return LONGEST_ACCEPT_FILE if name == "accept" else LONGEST_VALUE
+    return _LONGEST_WITH_LINES.get(name, LONGEST_VALUE)
 
 
 def too_long(name: str) -> RefusedRequestError:
@@ -85,7 +89,7 @@ def _read_text(value: object, name: str) -> str | None:
         raise _invalid(f"The {label} is not valid. Send it as text.")
     one_line = " ".join(str(value).removeprefix("\ufeff").split())
     # The lines and the indentation of YAML matter. Browsers send line ends as CRLF.
-    text = str(value).replace("\r\n", "\n").rstrip() if name == "accept" else one_line
+    text = str(value).replace("\r\n", "\n").rstrip() if name in _LONGEST_WITH_LINES else one_line
     if len(text) > longest_value(name):
         raise too_long(name)
     if not one_line.isprintable():

@@ -66,6 +66,12 @@ class CaseOptions(Struct, frozen=True, kw_only=True):
     logs_until: str | None = None
     accept: str | None = None
     at: str | None = None
+    notes: str | None = None
+
+    @property
+    def note_list(self) -> tuple[str, ...]:
+        """The values of `--note`, of which `notes` has one in each line."""
+        return tuple(filter(str.strip, (self.notes or "").splitlines()))
 
 
 class OutsideLink(Struct, frozen=True):

@@ -132,7 +132,9 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     stated = _stated_above_status(index, opening, summary, incidents)
     brief = write_brief_status(news, news_status or status, leading, stated, case.impact)
     brief = f"{brief} {describe_ongoing_accepted(case)}".strip()
-    steps = choose_prevention(arrange_steps(case, leading, lead.status if lead else opening.status, lead), lead)
+    steps = choose_prevention(
+        arrange_steps(case, leading, lead.status if lead else opening.status, lead), lead, case.prevention_done
+    )
     return replace(
         case,
         summary=replace(summary, facts=(*summary.facts, *describe_accepted(case)), news_status=news_status),

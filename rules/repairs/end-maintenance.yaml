@@ -17,7 +17,7 @@ steps:
     command: ha-manager crm-command node-maintenance disable {node}
     acts: [reconnect nodes]
   - role: verify
-    text: Verify the mode, and then repeat the migration of {guests} if it is still needed.
+    text: "Verify the mode[[, and then repeat the migration of {guests} if it is still needed]]."
     on: "{node}"
     command: ha-manager status
     expect: the LRM of {node} is `active` or `idle` within 30 seconds.

@@ -17,6 +17,7 @@ CHOSEN = {
     "logs_since": "-2h",
     "logs_until": "2026-03-14 03:00",
     "at": "02:15",
+    "notes": "02:20 Replaced the cable\n\nTicket 7",
     "accept": "- rule: one-corosync-link\n  reason: Known",
 }
 UPLOADS = {
@@ -49,6 +50,7 @@ def test_an_invalid_option_is_refused_and_nothing_is_stored(client, data):
         ({"ticket_number": "7" * 501}, "The ticket number is longer than 500 characters."),
         ({"ticket_number": "7" * 5000}, "The ticket number is longer than 500 characters."),
         ({"guest": "a\x1bb"}, "The guest contains a control character."),
+        ({"notes": "Ticket 7\n25:61 Done"}, "The note begins with an invalid time."),
         ({"at": "soon"}, "The incident time soon: expected a time such as"),
         ({"logs_since": "soon"}, "The start time soon: expected a time such as"),
         (

@@ -59,7 +59,7 @@ def _link_by_resources(drafts: Sequence[RepairDraft]) -> None:
 
 
 def _restored_by(draft: RepairDraft) -> Iterator[str]:
-    if draft.stage is RepairStage.REDUNDANCY:
+    if draft.stage.can_wait:
         return
     yield from (name for need in draft.needs for name in draft.restored_by(need))
     if draft.is_shared:

@@ -2,13 +2,14 @@
 
 import math
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 
 from msgspec import Struct
 
 from pveforensics.advice.placeholders import Fact, RepairFacts
 from pveforensics.advice.plan.checker import UnsavedData
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.same_steps import ANY_NODE
 from pveforensics.findings.sentences import UNKNOWN_NODE
@@ -78,6 +79,11 @@ class StateContext:
         without_pmxcfs = (node for failure in failures if failure.id in self.index.ongoing for node in failure.nodes)
         nodes = {*self.nodes_in(NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED), *without_pmxcfs}
         return {node for node in nodes if not self.is_off(node)}
+
+    @cached_property
+    def placement_verdicts(self) -> Mapping[str, Sequence[str]]:
+        """Whether each HA guest would start, for each node that HA may choose."""
+        return group_by_key((placement.guest, placement.verdict) for placement in self.case.history.placement)
 
     def nodes_in(self, *states: NodeState) -> list[str]:
         """Return the nodes that are in one of these states at the end of the logs."""

@@ -66,24 +66,29 @@ def check_incident_time(text: str | None) -> None:
 
 
 def parse_incident_time(
-    text: str, last: Instant | None, clock: WallClock | None = None, first: Instant | None = None
+    text: str,
+    last: Instant | None,
+    clock: WallClock | None = None,
+    first: Instant | None = None,
+    *,
+    option: str = "--at",
 ) -> Instant:
     """Return the time of `--at` for logs from `first` to `last`. Raises UsageError if it cannot be dated.
 
     Without a `clock`, the bundle has not been read yet, and the time is an estimate.
     """
     if last is None:
-        moment = parse_incident_time(text, _LATEST_END, clock)
-        if moment != parse_incident_time(text, _EARLIEST_END, clock):
-            raise UsageError(f"--at {text}: expected a complete date, because the input has no dated log line")
+        moment = parse_incident_time(text, _LATEST_END, clock, option=option)
+        if moment != parse_incident_time(text, _EARLIEST_END, clock, option=option):
+            raise UsageError(f"{option} {text}: expected a complete date, because the input has no dated log line")
         return moment
     zone = (load_zone(clock.zone) or dt.UTC) if clock else None
     if seconds_back(text) is None:
         # People round. If the logs end at 10:07, then 10:15 does not mean the day before.
         last = min(last.plus(_ROUGH_TIME_S), _end_of_day(last, zone))
-    parsed = _parse_option("--at", text, first, last, zone)
+    parsed = _parse_option(option, text, first, last, zone)
     if parsed is None or not 0 <= parsed.us <= _LATEST_END.us + 10 * DAY:
-        raise UsageError(f"--at {text}: expected a time such as {_FORMS}")
+        raise UsageError(f"{option} {text}: expected a time such as {_FORMS}")
     return parsed
 
 

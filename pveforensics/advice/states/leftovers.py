@@ -1,0 +1,218 @@
+"""Finds what was switched off or overridden during a failure, and still is at the end of the logs."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from pveforensics.advice.placeholders import RepairFacts
+from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.span_index import SpanIndex
+from pveforensics.history.actions.cluster import MAINTENANCE_MODE
+from pveforensics.history.trackers.cluster.disarmed_ha import still_disarmed
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import Finding, GuestState, NodeState, Status
+from pveforensics.model.actions import Action, Verb
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.setup.backup_scopes import scope_of_options
+from pveforensics.setup.dependencies.listings import listing_of, sections_of
+from pveforensics.setup.options import is_set
+from pveforensics.setup.versions.collected_versions import current_versions
+from pveforensics.setup.versions.settings import CLUSTER_FIREWALL, STORAGE_CFG, UNSET, FileId
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Instant
+
+_AFTER_RECOVERY_US = 5 * MINUTE
+"""A failure is dated by its last error, which precedes the switch that silenced it."""
+_CEPH_FLAG = LazyPattern(r"\b(no(?:out|rebalance|backfill|recover|down|scrub|deep-scrub))\b(?=[\w,-]* flag\(s\) set)")
+_FORCED_VOTES = "leftover-votes"
+_UNITS_WITH_OWN_REPAIR = ("corosync", "pve-cluster", "pve-guests", "networking", "watchdog-mux")
+"""Starting these reconnects a node or starts guests."""
+
+
+class _Override(NamedTuple):
+    """Something that is off now and was switched `at` a time. Only an incident about one of its `names` accounts for it."""
+
+    procedure: str
+    subject: str
+    at: Instant | None
+    facts: RepairFacts
+    names: Sequence[str] = ()
+    findings: Sequence[Finding] = ()
+    """The risks that report the same state."""
+
+
+def find_leftovers(context: StateContext, needs: Sequence[Need]) -> Iterator[Need]:
+    """Yield the way back from each override, unless its failure persists or one of the `needs` is about the same thing."""
+    failures = [incident for incident in context.incidents if incident.has_failed and incident.view.start]
+    periods = SpanIndex(failures, _period_of_repair)
+    in_repair = {name for need in needs for name in (need.subject, *need.guests, *need.settles, *need.nodes)}
+    for override in (override for finder in _FINDERS for override in finder(context)) if failures else ():
+        concurrent = periods.touching(override.at.us, override.at.us) if override.at else ()
+        related = [incident for incident in concurrent if _concerns(incident, override.names)]
+        is_still_needed = any(incident.status is Status.ONGOING for incident in related)
+        is_premature = is_still_needed or not in_repair.isdisjoint((override.subject, *override.names))
+        # The way back from forced votes changes nothing, and they last only while nodes are missing.
+        if override.at and related and (override.procedure == _FORCED_VOTES or not is_premature):
+            head = min(related, key=lambda incident: incident.rank).view.head
+            facts = {**override.facts, "at": override.at.utc_words()}
+            guests = [override.subject] if override.subject in context.configuration.guests else []
+            yield Need(override.procedure, override.subject, facts, (head, *override.findings), guests)
+
+
+def _period_of_repair(incident: AssessedIncident) -> tuple[int, int]:
+    start_us = incident.view.start.us if incident.view.start else incident.start_us
+    if incident.status is Status.ONGOING and not incident.long_standing:
+        return start_us, FOREVER_US
+    return start_us, max(start_us, incident.end.us if incident.end else 0) + _AFTER_RECOVERY_US
+
+
+def _concerns(incident: AssessedIncident, names: Sequence[str]) -> bool:
+    """Return whether an incident involves one of the names. An override of the whole cluster has none."""
+    if not names:
+        return incident.is_outage or incident.view.head.class_ != "task_failure"
+    involved = {row.guest for row in incident.impact}
+    for problem in incident.view.problems:
+        involved.update(problem.guests, problem.nodes, problem.storages, problem.jobs)
+    return not involved.isdisjoint(names)
+
+
+def _last_actions(context: StateContext, kind: ResourceKind, *verbs: Verb) -> Iterable[tuple[str, Action]]:
+    """Return the name of each resource of a kind, with the last of these actions on it."""
+    actions = (action for action in context.case.history.actions if action.verb in verbs and not action.is_automatic)
+    last = {action.resource: action for action in actions if action.has_succeeded is not False}
+    return [(resource.name, action) for resource, action in last.items() if resource and resource.kind is kind]
+
+
+def _last_edit(context: StateContext, path: str) -> Instant | None:
+    """Return when a file of the cluster was last saved, or else when a change of it was last requested."""
+    current = current_versions(context.view).get(FileId(path))
+    if current and current.since:
+        return current.since
+    return max(
+        (change.at for change in context.case.history.changes if change.at and change.name == path), default=None
+    )
+
+
+def _forced_votes(context: StateContext) -> Iterator[_Override]:
+    risks = context.open_findings("expected-votes-override")
+    for _, action in _last_actions(context, ResourceKind.FUNCTION, Verb.FORCE) if risks else ():
+        facts = {"node": action.node, "votes": str(context.case.history.cluster.expected_votes or "")}
+        yield _Override(_FORCED_VOTES, "quorum", action.at, facts, findings=risks)
+
+
+def _guests_outside_ha(context: StateContext) -> Iterator[_Override]:
+    configuration = context.configuration
+    if configuration.resources is None:
+        return
+    states = {resource.sid: resource.state for resource in configuration.resources}
+    running = {guest.guest for guest in context.case.at_end.guests if guest.state is GuestState.RUNNING}
+    actions = (action for action in context.case.history.actions if action.verb in (Verb.REMOVE, Verb.DISABLE))
+    for guest, action in {action.guest: action for action in actions if not action.part}.items():
+        state = states.get(guest, "removed")
+        if guest in configuration.guests and state in ("removed", "ignored", "disabled"):
+            facts = {**context.guest_facts(guest), "state": state, "is_running": guest in running}
+            facts["is_replicated"] = bool(configuration.jobs_of(configuration.guests[guest].vmid))
+            yield _Override("leftover-ha-guest", guest, action.at, facts, [guest])
+
+
+def _ha_modes(context: StateContext) -> Iterator[_Override]:
+    if disarmed := still_disarmed(context.view):
+        risks = context.open_findings("ha-left-disarmed")
+        yield _Override("leftover-disarmed-ha", "HA", disarmed.start, {"is_disarmed": True}, findings=risks)
+    for node, action in _last_actions(context, ResourceKind.NODE, Verb.ENABLE, Verb.DISABLE):
+        risks = [risk for risk in context.open_findings("node-left-in-maintenance") if node in risk.nodes]
+        if risks and action.verb is Verb.ENABLE and action.part == MAINTENANCE_MODE:
+            yield _Override("leftover-maintenance", node, action.at, {"node": node}, [node], risks)
+
+
+def _moved_guests(context: StateContext) -> Iterator[_Override]:
+    """Yield the guests that somebody moved. With local disks, the way back could overwrite what the old node has."""
+    configuration = context.configuration
+    online = context.nodes_in(NodeState.ONLINE)
+    for guest, action in _last_actions(context, ResourceKind.GUEST, Verb.MIGRATE, Verb.MOVE):
+        earlier = [down for down in context.index.outages_of(guest) if down.down_from and down.down_from <= action.at]
+        was_down = earlier and earlier[-1].down_to and action.at <= earlier[-1].down_to
+        home = earlier[-1].node_before if was_down else ""
+        if guest not in configuration.guests or home not in online or home == context.node_of(guest):
+            continue
+        storages = map(configuration.storage, configuration.guests[guest].storages)
+        if all(storage and storage.shared for storage in storages):
+            yield _Override("leftover-node", guest, action.at, {**context.guest_facts(guest), "home": home}, [guest])
+
+
+def _disabled_replication(context: StateContext) -> Iterator[_Override]:
+    """Yield the disabled jobs that ran until the last edit. A failover also rewrites the file, so its time proves little."""
+    configuration = context.configuration
+    edited = _last_edit(context, "/etc/pve/replication.cfg")
+    risks = {job: [risk] for risk in context.open_findings("replication-switched-off") for job in risk.jobs}
+    for job in configuration.jobs or ():
+        guest = configuration.guest_of(job.vmid)
+        if not job.disabled or job.removing or guest is None or edited is None:
+            continue
+        # A job is reversed at its first run after the guest has moved to its target.
+        target = job.source if guest.node == job.target else job.target
+        syncs = (
+            sync for sync in configuration.syncs_of(job.vmid) if {sync.source, sync.target} == {guest.node, target}
+        )
+        was_in_use = any(sync.last and edited.us - sync.last.us <= DAY for sync in syncs)
+        facts = {"job": job.id, "vmid": job.vmid, "guest": guest.sid, "source": guest.node, "target": target}
+        names = [job.id, guest.sid, target] if was_in_use else [job.id]
+        yield _Override("leftover-replication", job.id, edited, facts, names, risks.get(job.id, ()))
+
+
+def _disabled_settings(context: StateContext) -> Iterator[_Override]:
+    edited = _last_edit(context, STORAGE_CFG)
+    for name, storage in (context.configuration.storages or {}).items():
+        if storage.disabled:
+            yield _Override("leftover-storage", name, edited, {"storage": name}, [name])
+    edited = _last_edit(context, "/etc/pve/jobs.cfg")
+    for name, job in sections_of(context.view, "jobs_cfg").rows.items():
+        if job["_type"] == "vzdump" and job["enabled"] == "0":
+            scope = scope_of_options(job.values)
+            guests = context.configuration.guests.values()
+            included = (guest.sid for guest in guests if scope.selects(context.view, guest.vmid, guest.node))
+            yield _Override("leftover-backup-job", name, edited, {"job": name}, [scope.storage, *included])
+    firewall = current_versions(context.view).get(FileId(CLUSTER_FIREWALL))
+    if firewall and firewall.settings.get(("firewall:cluster", "enable"), UNSET).text == "0":
+        yield _Override("leftover-firewall", "firewall", _last_edit(context, CLUSTER_FIREWALL), {})
+
+
+def _disabled_autostarts(context: StateContext) -> Iterator[_Override]:
+    for change in context.case.history.changes:
+        guest = context.configuration.guests.get(change.guest)
+        was_switched_off = change.key == "onboot" and change.is_time_exact and not change.reverted_at
+        if guest and was_switched_off and not is_set(guest.options, "onboot") and guest.sid not in context.ha_resources:
+            yield _Override("leftover-autostart", guest.sid, change.at, context.guest_facts(guest.sid), [guest.sid])
+
+
+def _stopped_services(context: StateContext) -> Iterator[_Override]:
+    for unit, action in _last_actions(context, ResourceKind.SERVICE, Verb.STOP, Verb.DISABLE):
+        state = listing_of(context.view, action.node, "unit_properties", "unit").rows.get(f"{unit}.service")
+        if state and state["active"] == "inactive" and unit not in _UNITS_WITH_OWN_REPAIR:
+            facts = {"unit": unit, "node": action.node, "startup": state["startup"]}
+            yield _Override("leftover-service", f"{unit} on {action.node}", action.at, facts, [action.node])
+
+
+def _ceph_flags(context: StateContext) -> Iterator[_Override]:
+    set_since: dict[str, Instant] = {}
+    messages = context.view.events_of_all("storage.ceph_health", "storage.ceph_healthy")
+    for at, event in sorted(messages, key=lambda dated: dated[0].us):
+        # A line without a code sums up all health checks.
+        if event.fields.get("code", "") in ("", "OSDMAP_FLAGS"):
+            flags = _CEPH_FLAG.findall(event.fields.get("what", ""))
+            set_since = {flag: set_since.get(flag, at) for flag in flags}
+    for flag, at in set_since.items():
+        yield _Override("leftover-ceph-flag", flag, at, {"flag": flag})
+
+
+_FINDERS = (
+    _forced_votes,
+    _stopped_services,
+    _disabled_settings,
+    _ceph_flags,
+    _disabled_replication,
+    _ha_modes,
+    _moved_guests,
+    _guests_outside_ha,
+    _disabled_autostarts,
+)
+"""They are in the order of the way back, in which HA comes after what it relies on."""

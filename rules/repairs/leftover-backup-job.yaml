@@ -1,0 +1,21 @@
+id: leftover-backup-job
+stage: leftovers
+goal: Enable backup job {job} again. It is disabled, and jobs.cfg was last changed at {at}.
+steps:
+  - role: change
+    text: Enable the job, unless it is meant to stay disabled. Its runs prune older backups, so first protect any that you may need.
+    on: "{any_node}"
+    command: pvesh set /cluster/backup/{job} --enabled 1
+  - role: verify
+    text: Verify the job.
+    on: "{any_node}"
+    command: pvesh get /cluster/backup/{job}
+    expect: "`enabled` is 1."
+examples:
+  - name: disabled while one of its guests was down
+    base: repaired-start
+    files:
+      alpha/etc/pve/jobs.cfg: "vzdump: nightly\n\tschedule 02:30\n\tall 1\n\tenabled 0\n\tstorage nas\n"
+      alpha/var/log/pveproxy/access.log: |
+        192.0.2.40 - root@pam [14/03/2026:02:12:00 +0000] "PUT /api2/extjs/cluster/backup/nightly HTTP/1.1" 200 25
+    expect: {commands: [pvesh set /cluster/backup/nightly --enabled 1]}

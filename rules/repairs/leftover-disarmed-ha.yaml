@@ -1,0 +1,23 @@
+id: leftover-disarmed-ha
+stage: leftovers
+goal: Arm HA again. It has been disarmed since {at}.
+steps:
+  - role: check
+    text: Check the cluster network, because armed HA resets a node that loses quorum.
+    on: "{any_node}"
+    command: corosync-cfgtool -n
+    expect: every other node is listed, and each link shows `connected`.
+    otherwise: Leave HA disarmed until the network is stable.
+  - include: arm-ha
+  - role: verify
+    text: Verify the HA status.
+    on: "{any_node}"
+    command: ha-manager status
+    expect: fencing is `armed`.
+examples:
+  - name: disarmed during an outage
+    base: repaired-start
+    files:
+      alpha/var/log/daemon.log: |
+        Mar 14 02:12:00 alpha pve-ha-crm[1950]: HA stack fully disarmed, releasing CRM watchdog
+    expect: {commands: [corosync-cfgtool -n, ha-manager crm-command arm-ha]}

@@ -1,0 +1,56 @@
+id: leftover-ha-guest
+stage: leftovers
+goal: Let HA manage {label} again. It was taken out at {at}.
+goal_many: Let HA manage {subjects} again.
+table: {Guest: guest, Node: node}
+steps:
+  - role: check
+    when: is_replicated
+    text: Check that replication works, because HA may move {every_guest} to a replica.
+    on: "{node}"
+    command: pvesr status --guest {vmid}
+    expect: each job is enabled, its state is `OK`, and `LastSync` is recent.
+    otherwise: Stop until it is.
+  - role: change
+    when: [state=removed, is_running]
+    text: Add {every_guest} to HA. Then restore any HA rule or group that applied before.
+    on: "{node}"
+    command: ha-manager add {guest} --state started
+  - role: change
+    when: [state=ignored|disabled, is_running]
+    text: Return {every_guest} to HA.
+    on: "{node}"
+    command: ha-manager set {guest} --state started
+  - role: change
+    unless: is_running
+    text: Enable HA for {every_guest} under Datacenter > HA. HA enforces the requested state at once, so choose `started` only for a guest that should run.
+    acts: ["ha-manager set {guest} --state started"]
+  - role: verify
+    text: Verify the HA status.
+    on: "{node}"
+    command: ha-manager status | grep -w {guest}
+    expect: the guest is listed in its requested state.
+examples:
+  - name: removed during its outage
+    base: repaired-start
+    files:
+      alpha/etc/pve/ha/resources.cfg: "vm: 101\n\tstate started\n"
+      alpha/var/log/daemon.log: |
+        Mar 14 02:12:00 alpha pve-ha-crm[1950]: removing stale service 'vm:100' (no config)
+    expect: {commands: [ha-manager add vm:100 --state started]}
+  - name: added again
+    base: repaired-start
+    files:
+      alpha/etc/pve/ha/resources.cfg: "vm: 100\n\tstate started\n"
+      alpha/var/log/daemon.log: |
+        Mar 14 02:12:00 alpha pve-ha-crm[1950]: removing stale service 'vm:100' (no config)
+    expect: {repair: false}
+  - name: removed long after the outage, and another guest during it
+    base: repaired-start
+    files:
+      alpha/etc/pve/ha/resources.cfg: "vm: 101\n\tstate started\n"
+      alpha/etc/pve/nodes/alpha/qemu-server/102.conf: "name: test\nmemory: 512\n"
+      alpha/var/log/daemon.log: |
+        Mar 14 02:12:00 alpha pve-ha-crm[1950]: removing stale service 'vm:102' (no config)
+        Mar 14 02:50:00 alpha pve-ha-crm[1950]: removing stale service 'vm:100' (no config)
+    expect: {repair: false}

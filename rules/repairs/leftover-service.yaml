@@ -1,0 +1,52 @@
+id: leftover-service
+stage: leftovers
+goal: Start {unit} on {node} again. It was stopped at {at}.
+goal_many: Start {subjects} again.
+steps:
+  - include: check-firewall-rules
+    when: unit=pve-firewall|proxmox-firewall
+  - role: check
+    when: unit=pve-ha-lrm|pve-ha-crm
+    text: Check the cluster network, because HA resets a node that loses quorum.
+    on: "{node}"
+    command: corosync-cfgtool -n
+    expect: every other node is listed, and each link shows `connected`.
+    otherwise: Leave HA stopped until the network is stable.
+  - role: check
+    when: [unit=pvescheduler, may_be_overwritten]
+    text: Check that no replica holds data of its own, because the scheduler runs replication.
+    on: every node
+    command: zfs list -o name,written | grep -e -disk-
+    expect: the last column is 0 for each disk of a guest on another node.
+    otherwise: Stop until you have saved the data of that replica.
+  - role: change
+    when: startup=masked
+    text: Unmask {every_unit}.
+    on: "{node}"
+    command: systemctl unmask {unit}
+  - role: change
+    when: startup=masked|disabled
+    text: Let {every_unit} start at boot.
+    on: "{node}"
+    command: systemctl enable {unit}
+  - role: change
+    text: Start {every_unit}.
+    on: "{node}"
+    command: systemctl start {unit}
+  - role: verify
+    text: Verify the start.
+    on: "{node}"
+    command: systemctl is-active {unit}
+    expect: "`active`."
+examples:
+  - name: the firewall was stopped and disabled during an outage
+    base: repaired-start
+    files:
+      alpha/var/log/daemon.log: |
+        Mar 14 02:12:00 alpha systemd[1]: Stopped pve-firewall.service - Proxmox VE firewall.
+      alpha/commands/unit-properties.txt: |
+        ### [alpha] query unit_properties ###
+        # began 2026-03-14T03:00:00+0000, limit 15 s
+        unit=pve-firewall.service	load=loaded	active=inactive	sub=dead	startup=disabled
+        # ended 2026-03-14T03:00:00+0000, ok, exit 0
+    expect: {commands: [systemctl enable pve-firewall, systemctl start pve-firewall]}

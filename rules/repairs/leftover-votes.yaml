@@ -1,0 +1,41 @@
+id: leftover-votes
+stage: leftovers
+goal: Return to the normal number of expected votes, which was lowered on {node} at {at}.
+cautions:
+  - Do not raise the expected votes manually while nodes are missing, because {node} could lose quorum.
+steps:
+  - role: verify
+    text: Verify the votes once the missing nodes have rejoined or were removed. Corosync raises the value when they join.
+    on: "{node}"
+    command: pvecm status
+    expect: "`Expected votes` counts all nodes[[, which is {votes} with the present configuration]]."
+examples:
+  - name: the only remaining node was made quorate
+    base: three-nodes
+    lines:
+      alpha: |
+        Mar 14 02:10:00 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:10:00 alpha corosync[1532]:   [QUORUM] Members[1]: 1
+        Mar 14 02:15:00 alpha sudo[2100]:      ada : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/bin/pvecm expected 1
+        Mar 14 02:15:01 alpha pmxcfs[1411]: [status] notice: node has quorum
+    files:
+      alpha/pvecm-status.txt: |
+        Cluster information
+        -------------------
+        Name:             demo
+        Config Version:   3
+
+        Quorum information
+        ------------------
+        Date:             Sat Mar 14 02:20:00 2026
+        Quorum provider:  corosync_votequorum
+        Nodes:            1
+        Node ID:          0x00000001
+        Quorate:          Yes
+
+        Votequorum information
+        ----------------------
+        Expected votes:   1
+        Total votes:      1
+        Quorum:           1
+    expect: {commands: [pvecm status], never: [pvecm expected]}
