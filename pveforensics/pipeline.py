@@ -45,6 +45,12 @@ from pveforensics.history.trackers.node.metric_samples import load_snapshots
 from pveforensics.incidents.assess import Assessment, assess_case, findings_of_outages
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.downtime_rows import add_downtimes
+from pveforensics.incidents.earlier_failures import (
+    EarlierCollection,
+    add_cited_sources,
+    add_earlier_changes,
+    add_earlier_failures,
+)
 from pveforensics.incidents.guest_outages import add_guest_outages, restore_outages
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.requirements import add_requirements
@@ -59,6 +65,8 @@ from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors
 from pveforensics.rulepack.shadowing import add_shadowed_events
 from pveforensics.rulepack.signatures import Signature
+from pveforensics.setup.versions.baselines import time_of_collection
+from pveforensics.sources.earlier_collections import split_collections
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import NodeNames
@@ -87,12 +95,14 @@ class _DatedInput(NamedTuple):
     timeline: Timeline
     alarms: Sequence[Event] = ()
     cut_paths: frozenset[str] = frozenset()
+    earlier: Sequence[_DatedInput] = ()
 
     def with_placeholders(self, marker: Marker) -> _DatedInput:
         """Return the input with placeholders for the names that are ordinary words."""
         sources = self.sources._replace(not_read=marker.value(self.sources.not_read))
         names, timeline, alarms = marker.value((self.names, self.timeline, self.alarms))
-        return _DatedInput(sources, names, timeline, alarms, marker.value(self.cut_paths, key="path"))
+        earlier = [collection.with_placeholders(marker) for collection in self.earlier]
+        return _DatedInput(sources, names, timeline, alarms, marker.value(self.cut_paths, key="path"), earlier)
 
 
 def analyze(
@@ -144,11 +154,17 @@ def _read_bundles(
         )
     if redactor:
         redactor.learn_sources(sources)
+    sources = split_collections(sources)
+    if options.baseline is None and not sources.earlier:
+        return sources
+    from pveforensics.compare import baselines  # noqa: PLC0415 - Few runs have a baseline.
+
+    sources = baselines.add_baselines_of_collections(sources)
     if options.baseline is None:
         return sources
-    from pveforensics.compare.baselines import add_baseline  # noqa: PLC0415 - Few runs have a baseline.
-
-    sources, earlier = add_baseline(sources, options.baseline, limits)
+    read = partial(read_sources, signatures=pack.signatures, workers=options.jobs)
+    with using_errors(pack.added_errors):
+        sources, earlier = baselines.add_baseline(sources, options.baseline, limits, read)
     if redactor and earlier:
         redactor.learn_sources(earlier)
     return sources
@@ -201,7 +217,8 @@ def _run_stages(
     """Return the finished case from the dated events. Each stage works on the results of the earlier ones."""
     alarms = date_alarming_lines(sources.logs, names, dated, options)
     cut_paths = frozenset(log.path for log in sources.logs if log.is_cut)
-    given = _DatedInput(sources, names, dated.common, alarms, cut_paths)
+    earlier = [_date_earlier(collection, options) for collection in sources.earlier]
+    given = _DatedInput(sources, names, dated.common, alarms, cut_paths, earlier)
     case = _draw_conclusions(given, pack, options, entries)
     case = replace(case, annotations=make_annotations(case, options.notes))
     case.history.dependencies.release_sources()
@@ -209,6 +226,33 @@ def _run_stages(
     if redactor:
         redactor.learn_sentences(partial(_conclude_with_placeholders, given, pack, case.options, entries))
     return _add_excerpts(case, sources, names, dated, pack)
+
+
+def _date_earlier(sources: Sources, options: Options) -> _DatedInput:
+    """Date an earlier collection as a whole, because a relative window counts from the end of the newest logs."""
+    names = name_nodes(sources.logs, sources.documents)
+    dated = date_events(sources, names, replace(options, since=None, until=None))
+    return _DatedInput(sources, names, dated.common)
+
+
+def _diagnose_earlier(given: _DatedInput, pack: RulePack, options: Options) -> Iterator[EarlierCollection]:
+    """Yield what was wrong at each earlier collection within the window, the newest first."""
+    since, until = given.timeline.window
+    for earlier in reversed(given.earlier):
+        reconstruction = reconstruct_with_state(earlier.timeline, earlier.names)
+        collected = time_of_collection(reconstruction.view)
+        if collected is not None and (since or collected) <= collected <= (until or collected):
+            case = _find_failures(earlier, reconstruction, pack, options)
+            yield EarlierCollection(case, earlier.timeline.snapshots, collected)
+        reconstruction.view.forget()
+
+
+def _find_failures(given: _DatedInput, reconstruction: Reconstruction, pack: RulePack, options: Options) -> Case:
+    """Return the case with its incidents, and with what is still wrong at its end."""
+    case = _find_incidents(_with_load_tables(given, reconstruction.view, pack), reconstruction.history, pack, options)
+    case = add_guest_outages(case)
+    case = add_state_at_end(case)
+    return add_requirements(case)
 
 
 def _conclude_with_placeholders(
@@ -225,10 +269,7 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     """Run the stages after dating, which write the sentences of the case."""
     reconstruction = reconstruct_with_state(given.timeline, given.names)
     history = reconstruction.history
-    case = _find_incidents(_with_load_tables(given, reconstruction.view, pack), history, pack, options)
-    case = add_guest_outages(case)
-    case = add_state_at_end(case)
-    case = add_requirements(case)
+    case = _find_failures(given, reconstruction, pack, options)
     case = _date_incident_time(case)
     if entries:
         case = accept_findings(case, entries, findings_of_outages(case))
@@ -281,15 +322,18 @@ def _with_load_tables(given: _DatedInput, view: TimelineIndex, pack: RulePack) -
 
 def _find_incidents(given: _DatedInput, history: History, pack: RulePack, options: Options) -> Case:
     """Return the case with its findings and incidents, but without advice and summary."""
-    sources, names, timeline, alarms, cut_paths = given
+    sources, names, timeline, alarms, cut_paths, _ = given
     facts = facts_of(names, timeline, history, pack.signatures)
     verdicts = report_unknown_names(apply_rules(pack.rules, pack.questions, facts, pack.benign), pack)
     verdicts = replace(verdicts, findings=add_fence_timing(SharedIds(pack).mark_findings(verdicts.findings), facts))
     alarms = drop_lines_of_successful_tasks(alarms, timeline.snapshots)
     line_count = sum(log.lines for log in sources.logs)
     verdicts = account_for_errors(alarms, line_count, verdicts, facts, pack, cut_paths)
-    history = with_findings(history, verdicts.findings)
-    incidents = order_incidents(verdicts.findings, history, pack.consequences)
+    earlier = list(_diagnose_earlier(given, pack, options))
+    verdicts, known = add_earlier_failures(verdicts, facts, earlier)
+    history = with_findings(add_earlier_changes(history, earlier), verdicts.findings)
+    incidents = order_incidents(verdicts.findings, history, pack.consequences, known)
+    timeline = replace(timeline, sources=add_cited_sources(timeline.sources, earlier, verdicts, history))
     return compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)
 
 

@@ -137,7 +137,8 @@ def analyze(
             _write_events(files, timeline, case.events, redaction)
     if not quiet:
         is_stdout_taken = STDOUT in paths
-        reports.print_summary(content, report, redaction, is_stdout_taken=is_stdout_taken, verbose=verbose)
+        later = collecting.command_after_repair(collection, bundles, case, is_redacted=is_redacted)
+        reports.print_summary(content, report, redaction, later, is_stdout_taken=is_stdout_taken, verbose=verbose)
         collecting.announce_archive(collection, is_stdout_taken=is_stdout_taken)
         accepting.print_wrapped(accept_notice)
         notices.warn_about_missing_year(case.nodes)

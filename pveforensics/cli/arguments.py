@@ -217,7 +217,11 @@ Accept = Annotated[
 ]
 Baseline = Annotated[
     str | None,
-    typer.Option("--baseline", metavar="BUNDLE", help="Compare the configuration with that of an earlier bundle."),
+    typer.Option(
+        "--baseline",
+        metavar="BUNDLE",
+        help="Use an earlier bundle for old settings, and for the faults that have since been repaired.",
+    ),
 ]
 RuleFolders = Annotated[
     list[str] | None,

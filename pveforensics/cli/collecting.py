@@ -21,7 +21,7 @@ from pveforensics.report.output_files import STDOUT
 
 if TYPE_CHECKING:
     from pveforensics.inventory.collection import CollectionMessage, CollectionResult
-    from pveforensics.model import Options
+    from pveforensics.model import Case, Options
 
 _DAY_S = 86_400
 _DEFAULT_SPAN_S = 14 * _DAY_S
@@ -158,6 +158,25 @@ def run_collection(plan: PlannedCollection, options: "Options", *, quiet: bool) 
     progress.print_line(f"Saved {plan.archive}.")
     for warning in _redacted_warnings(result) if plan.is_redacted else _warnings(result, plan.archive):
         notices.warn(warning)
+
+
+def command_after_repair(
+    plan: PlannedCollection | None, bundles: Sequence[str], case: "Case", *, is_redacted: bool
+) -> str:
+    """Return the command that makes the post-mortem of an ongoing outage, if the bundle can serve as its baseline."""
+    lead = next((row for row in case.summary.incidents if row.incident == case.summary.incident), None)
+    is_ongoing = lead is not None and (lead.status, lead.category) == ("ongoing", "outage")
+    nodes = [source.node for source in case.sources if source.kind == "collect_manifest"]
+    if not is_ongoing or not nodes:
+        return ""
+    host = plan.host if plan else f"root@{nodes[0]}"
+    archive = bundles[0] if len(bundles) == 1 and bundles[0] != STDOUT else "THIS_BUNDLE"
+    if is_redacted:
+        host, archive = host and "root@NODE", "THIS_BUNDLE"
+    source = ["--ssh", host] if host else ["--local"]
+    return shlex.join(
+        ["pveforensics", "analyze", *source, "--baseline", archive, *(["--redact"] if is_redacted else [])]
+    )
 
 
 def announce_archive(plan: PlannedCollection | None, *, is_stdout_taken: bool) -> None:

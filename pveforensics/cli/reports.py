@@ -50,7 +50,13 @@ def reject_json_name(output: str | None) -> None:
 
 
 def print_summary(
-    content: "ReportContent", report: str, redaction: Redaction, *, is_stdout_taken: bool, verbose: bool
+    content: "ReportContent",
+    report: str,
+    redaction: Redaction,
+    after_repair: str = "",
+    *,
+    is_stdout_taken: bool,
+    verbose: bool,
 ) -> None:
     """Print the terminal summary and the file names. If an output went to standard output, only name the map."""
     if is_stdout_taken:
@@ -58,6 +64,7 @@ def print_summary(
         return
     import shutil
 
+    from pveforensics.report.safe_text import show_whole_name
     from pveforensics.report.terminal import terminal_answer, terminal_summary
 
     width = shutil.get_terminal_size().columns
@@ -67,6 +74,8 @@ def print_summary(
     else:
         summary = terminal_summary(content, width, colour=outputs.wants_colour(), wraps_logs=is_terminal)
     outputs.print_text(redaction.checked(summary))
+    if after_repair:
+        outputs.print_text(f"After the repair, run: {show_whole_name(after_repair)}")
     print_file_names(report, redaction)
 
 

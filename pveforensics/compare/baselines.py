@@ -1,10 +1,12 @@
 """Reads a bundle only for its configuration and state, which `--baseline`, `compare` and the nightly check use."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from pveforensics.bundle.inputs import open_bundles
+from msgspec.structs import replace
+
+from pveforensics.bundle.inputs import Bundle, open_bundles
 from pveforensics.bundle.limits import Limits
 from pveforensics.clocks.dating import date_stamps
 from pveforensics.compare.identity import ClusterIdentity, NodeIdentity, same_cluster
@@ -19,6 +21,7 @@ from pveforensics.sources.documents import baseline, read_page_with
 from pveforensics.sources.documents.page import make_page
 from pveforensics.sources.identity import UNKNOWN, name_nodes
 from pveforensics.sources.read import Sources, read_sources
+from pveforensics.sources.readings import Document
 from pveforensics.timebase import SECOND
 
 _PATH_IN_REPORT = "baseline"
@@ -46,27 +49,54 @@ def _configuration_of(sources: Sources) -> BundleConfiguration:
     return BundleConfiguration(sources, view, collected.us // SECOND if collected else 0)
 
 
-def add_baseline(sources: Sources, path: str, limits: Limits) -> tuple[Sources, Sources | None]:
-    """Return the sources with the baseline from an earlier bundle, and the sources of that bundle if it was used.
+def add_baseline(
+    sources: Sources, path: str, limits: Limits, read: Callable[[Bundle], Sources]
+) -> tuple[Sources, Sources | None]:
+    """Return the sources with an earlier bundle and its baseline, and the sources of that bundle if it was used.
 
-    Damage is listed, and does not stop the analysis. Raises UsageError for a later bundle or another cluster.
+    Its logs serve only to judge its state, such as whether a stopped guest had failed to start. Damage is listed, and
+    does not stop the analysis. Raises UsageError for a later bundle or another cluster.
     """
     if not Path(path).exists():
         raise UsageError(f"The baseline {path} does not exist. Give the path of an earlier bundle.")
     try:
-        earlier = read_configuration(path, limits)
+        with open_bundles([path], limits) as bundle:
+            earlier = _configuration_of(read(bundle))
     except InputError:
         return _with_problems(sources, ["the bundle of --baseline is damaged or has no configuration"]), None
     _require_predecessor(path, earlier, _configuration_of(sources))
     problems = [f"{entry.path}: {entry.reason}" for entry in earlier.sources.not_read if entry.damage]
-    files = files_to_store(earlier.view)
-    stored = [document for document in earlier.sources.documents if document.kind == baseline.KIND]
-    if files:
-        text = baseline.write_baseline(files, earlier.collected_s, earlier.collected_s)
-        stored = [read_page_with(baseline.READER, make_page(_PATH_IN_REPORT, text))]
+    stored = _baseline_of(earlier, _PATH_IN_REPORT)
+    if stored:
+        sources = sources._replace(earlier=(_below(_PATH_IN_REPORT, earlier.sources), *sources.earlier))
+    stored = stored or [document for document in earlier.sources.documents if document.kind == baseline.KIND]
     if not stored:
         problems.append("the bundle of --baseline has no configuration")
     return _with_problems(sources._replace(documents=(*sources.documents, *stored)), problems), earlier.sources
+
+
+def add_baselines_of_collections(sources: Sources) -> Sources:
+    """Return the sources with a baseline for each of their earlier collections, so that changes get old values."""
+    stored = []
+    for number, earlier in enumerate(sources.earlier, start=1):
+        stored += _baseline_of(_configuration_of(earlier), f"{_PATH_IN_REPORT}-{number}")
+    return sources._replace(documents=(*sources.documents, *stored))
+
+
+def _baseline_of(earlier: BundleConfiguration, path: str) -> list[Document]:
+    """Return the baseline of a bundle as a document, or nothing if the bundle has no configuration."""
+    files = files_to_store(earlier.view)
+    if not files:
+        return []
+    text = baseline.write_baseline(files, earlier.collected_s, earlier.collected_s)
+    return [read_page_with(baseline.READER, make_page(path, text))]
+
+
+def _below(directory: str, sources: Sources) -> Sources:
+    """Return the sources with paths that tell their lines from those of the same files in the newer bundle."""
+    logs = tuple(replace(log, path=f"{directory}/{log.path}") for log in sources.logs)
+    documents = tuple(replace(document, path=f"{directory}/{document.path}") for document in sources.documents)
+    return sources._replace(logs=logs, documents=documents)
 
 
 def _with_problems(sources: Sources, problems: Sequence[str]) -> Sources:

@@ -72,7 +72,7 @@ class ChangeIndex:
         """
         if not self._by_key:
             return []
-        needs = [(need, finding) for finding in findings for need in self._needs.get(finding.id, ())]
+        needs = [(need, finding) for finding in findings for need in self._needs_of(finding)]
         first_us = min((fault.start.us for fault in faults if fault.start), default=self._end_us)
         found = [
             candidate
@@ -87,12 +87,18 @@ class ChangeIndex:
         found.sort(key=lambda candidate: (candidate.role is ChangeRole.CANDIDATE, -candidate.at.us))
         return [equal[0] for equal in group_by_key((candidate.change, candidate) for candidate in found).values()]
 
+    def _needs_of(self, finding: Finding) -> Sequence[RequirementRow]:
+        return finding.earlier.requirements if finding.earlier else self._needs.get(finding.id, ())
+
     def _touching(self, footing: Footing, fault: Finding, failed_us: int) -> list[CandidateChange]:
         """Return the newest change that explains a failure, or else all that may have caused it."""
         # An unmet need describes the time of collection, so an edit that has been replaced is not behind it.
-        until_us = FOREVER_US if footing.need else failed_us
+        collected_us = fault.earlier.at.us if fault.earlier else FOREVER_US
+        until_us = collected_us if footing.need else failed_us
         candidates = []
         for at, change in self._made_before((*footing.things, *footing.parts, _ANY_NETWORK_EDIT), until_us):
+            if at.us > collected_us:
+                continue  # What differs from the earlier bundle is the repair.
             is_replaced = change.reverted_at is not None and change.reverted_at.us <= until_us
             if is_replaced or (change.is_pending and footing.has_wear) or not footing.is_touched_by(change):
                 continue

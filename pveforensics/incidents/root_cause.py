@@ -93,7 +93,7 @@ def decide_cause(index: CaseIndex, view: IncidentView) -> RootCause:
 
 def _find_required_cause(index: CaseIndex, view: IncidentView) -> Finding | None:
     """Return the only first cause of the main failure if it is a resource that the configuration shows to be needed."""
-    if not index.requirement_users:
+    if not index.requirement_users and not any(finding.earlier for finding in view.findings):
         return None
     firsts = [
         cause
@@ -103,7 +103,8 @@ def _find_required_cause(index: CaseIndex, view: IncidentView) -> Finding | None
     if len({cause.headline.reason for cause in firsts}) != 1 or not firsts[0].headline.reason:
         return None
     cause = firsts[0]
-    is_needed = any((cause.id, guest) in index.requirement_users for guest in view.head.guests)
+    former_users = {need.user for need in cause.earlier.requirements} if cause.earlier else set()
+    is_needed = any(guest in former_users or (cause.id, guest) in index.requirement_users for guest in view.head.guests)
     return cause if is_needed or cause.rule == REQUIREMENT_RULE else None
 
 
@@ -362,7 +363,11 @@ def find_risks(index: CaseIndex, view: IncidentView) -> list[Finding]:
     own = [finding for finding in filter(is_risk, view.findings) if finding.criticality is not Criticality.INFO]
     rules = _rules_of_missing_redundancy(view)
     related = [finding for finding in index.findings_of_rules(rules) if finding not in own]
-    risks = [risk for risk in (*own, *related) if risk.id != view.head.id and risk.rule != REQUIREMENT_RULE]
+    risks = [
+        risk
+        for risk in (*own, *related)
+        if risk.id != view.head.id and risk.rule != REQUIREMENT_RULE and not risk.earlier
+    ]
     # The placement risk of a guest can be part of an incident in which it played no role.
     causes = {link.cause for link in view.incident.links}
     return sorted(risks, key=lambda risk: risk.class_ == "ha_replication_mismatch" and risk.id not in causes)

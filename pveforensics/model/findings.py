@@ -19,6 +19,7 @@ from pveforensics.model.evidence import (
     Event,
     Evidence,
 )
+from pveforensics.model.incidents import RequirementRow
 from pveforensics.model.matches import RuleMatch
 from pveforensics.model.outages import Observation
 from pveforensics.timebase import Instant
@@ -157,6 +158,13 @@ class Acceptance(Struct, frozen=True):
     expires: str | None = None
 
 
+class EarlierSighting(Struct, frozen=True):
+    """When an earlier bundle showed a state that the newest one lacks, and the requirements that were then unmet."""
+
+    at: Instant
+    requirements: tuple[RequirementRow, ...] = ()
+
+
 NODE_ENDING_CLASSES = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost"})
 """The classes of findings in which a node went down unexpectedly."""
 
@@ -215,6 +223,7 @@ class Finding(Struct, frozen=True, dict=True):
     reading: bool = False
     """True for a mere measurement, such as a high load. It can explain a failure, but is none by itself."""
     traits: RuleTraits = RuleTraits()
+    earlier: EarlierSighting | None = None
     facts: tuple[RuleMatch, ...] = ()
     """What the rule matched, in order of time. A redacted finding and one from a stored report have none."""
     observations: tuple[Observation, ...] = ()

@@ -86,6 +86,8 @@ class Sources(NamedTuple):
     not_read: tuple[NotRead, ...]
     unread: tuple[str, ...]
     signatures: SignatureIndex | None = None
+    earlier: tuple[Sources, ...] = ()
+    """Earlier collections of the same cluster, the oldest first. Each is diagnosed by itself."""
 
 
 class _DeferredFile(NamedTuple):

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from pveforensics.findings.time_order import time_order
 from pveforensics.history.outages import outages_of
@@ -16,18 +17,29 @@ from pveforensics.model import Criticality, Finding, History, Incident, Link
 from pveforensics.rulepack.clauses import CausalPath
 
 
-def order_incidents(findings: Sequence[Finding], history: History, paths: Sequence[CausalPath]) -> tuple[Incident, ...]:
+class KnownLinks(NamedTuple):
+    """The links and the related pairs of findings that an earlier bundle has established."""
+
+    links: Sequence[Link] = ()
+    related: Sequence[tuple[str, str]] = ()
+
+
+def order_incidents(
+    findings: Sequence[Finding], history: History, paths: Sequence[CausalPath], known: KnownLinks = KnownLinks()
+) -> tuple[Incident, ...]:
     """Return the incidents in order of time.
 
     An incident is a group of related findings, or a single finding above `info`. Other `info` findings are attached to
     an incident in which they played a part.
     """
     by_id = {finding.id: finding for finding in sorted(findings, key=time_order)}
-    incidents = sorted(_make_incidents(tuple(by_id.values()), paths, history), key=_start_order)
+    incidents = sorted(_make_incidents(tuple(by_id.values()), paths, history, known), key=_start_order)
     return count_recurrences(incidents, by_id, {member.name for member in history.cluster.members})
 
 
-def _make_incidents(findings: tuple[Finding, ...], paths: Sequence[CausalPath], history: History) -> list[Incident]:
+def _make_incidents(
+    findings: tuple[Finding, ...], paths: Sequence[CausalPath], history: History, known: KnownLinks
+) -> list[Incident]:
     """Return the incidents of findings that are in order of time, without their guests and backups."""
     periods = CausePeriods(history.intervals, outages_of(history))
     related = related_pairs(findings, paths, history, periods)
@@ -37,6 +49,9 @@ def _make_incidents(findings: tuple[Finding, ...], paths: Sequence[CausalPath], 
     related += requirements.find_related()
     resumed = ResumedProblems(findings, history.node_periods)
     links = resumed.without_later_causes(links)
+    settled = {frozenset((link.cause, link.effect)) for link in known.links}
+    links = [*(link for link in links if frozenset((link.cause, link.effect)) not in settled), *known.links]
+    related += known.related
     links_to: dict[str, list[Link]] = defaultdict(list)
     for link in links:
         links_to[link.effect].append(link)

@@ -47,7 +47,7 @@ class Storyteller:
 
     def fill(self, index: CaseIndex, incident: AssessedIncident, group: _Group) -> list[FilledSentence]:
         """Return the sentences of the first story that can tell a group of equal findings, if there is one."""
-        if self._view is None:
+        if self._view is None or group[0].earlier:
             return []
         context = StoryContext(index, incident, group, self._view)
         for story in self._by_rule.get(context.finding.rule, ()):
