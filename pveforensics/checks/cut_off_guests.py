@@ -5,6 +5,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.bridges import bridges_of_guest, bridges_without_uplink
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
@@ -14,6 +15,7 @@ from pveforensics.model.dependencies import DefectKind, RequirementPurpose, Reso
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import network_of
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.guest_networks import has_live_port, network_devices
 from pveforensics.setup.dependencies.listings import listing_of
@@ -65,14 +67,23 @@ class GuestsBehindPorts:
     def fields_of(self, fault: Interval, interface: str) -> dict[str, str]:
         """Return the `guests` that lost every uplink, and the names of those that lost it only `partly`."""
         # A fault that lasts affects the guests according to the collected configuration.
-        dead = set(networks_above(self._view, fault.node, interface, fault.start if fault.end else None))
+        view = self._view
+        at = fault.start if fault.end else None
+        dead = (
+            bridges_without_uplink(view, fault.node, interface, at)
+            if at
+            else set(networks_above(view, fault.node, interface))
+        )
         if not dead:
             return {}
         network = network_of(self._view, fault.node)
         internal = {name for name in network.bridges if network.option(name, "bridge-ports") == "none"}
-        attached = (guest for guest in self._guests_by_node.get(fault.node, ()) if guest.bridges & dead)
+        dated = (setup_of(view).guest(guest.sid, at).value for guest in self._guests_by_node.get(fault.node, ()))
+        attached = ((guest, bridges_of_guest(view, fault.node, guest, at)) for guest in dated if guest)
         by_loss = group_by_key(
-            (guest.bridges <= dead | internal, guest) for guest in attached if self._ran_during(guest, fault)
+            (bridges <= dead | internal, guest)
+            for guest, bridges in attached
+            if bridges & dead and self._ran_during(guest, fault)
         )
         return {
             "guests": " ".join(guest.sid for guest in by_loss[True]),

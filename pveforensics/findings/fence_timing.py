@@ -3,12 +3,13 @@
 import math
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
+from functools import cache, partial
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
-from pveforensics.model import Facts, Finding, Interval, Measure
+from pveforensics.model import Cluster, Facts, Finding, Interval, Measure
 from pveforensics.timebase import SECOND, Instant, parse_moment
 
 # A client expires 60 s after its last update (pve-ha-manager:src/watchdog-mux.c `CLIENT_WATCHDOG_TIMEOUT`).
@@ -36,17 +37,18 @@ Sign = tuple[Instant, str]
 class TokenTimeout:
     """The shortest and longest possible token timeout of the cluster in seconds, and the source of these values."""
 
-    def __init__(self, facts: Facts) -> None:
+    def __init__(self, facts: Facts, earlier: Cluster | None = None) -> None:
         """Take the timeout from the log (`token timed out (3650ms)`), the configuration or the two known defaults."""
+        cluster = earlier or facts.history.cluster
         candidates_ms = _logged_timeouts_ms(facts, "token_ms")
         if candidates_ms:
             self.source = "the corosync log"
         else:
-            candidates_ms, self.source = _configured_tokens_ms(facts)
+            candidates_ms, self.source = _configured_tokens_ms(facts, cluster)
         self.low = min(candidates_ms) / 1000
         self.high = max(candidates_ms) / 1000
         # After a network failure, the new membership takes the token timeout plus the consensus timeout.
-        shortest, longest = _consensus_range(facts, (self.low, self.high))
+        shortest, longest = _consensus_range(facts, cluster, (self.low, self.high))
         self.new_ring: Range = (self.low + shortest, self.high + longest)
 
 
@@ -56,12 +58,11 @@ def _logged_timeouts_ms(facts: Facts, field: str) -> list[int]:
     return sorted(int(value) for value in values if value.isascii() and value.isdigit() and len(value) <= _MOST_DIGITS)
 
 
-def _configured_tokens_ms(facts: Facts) -> tuple[list[int], str]:
+def _configured_tokens_ms(facts: Facts, cluster: Cluster) -> tuple[list[int], str]:
     """Return the token timeouts that the configuration or the defaults allow, and the name of that source.
 
     Corosync adds the token coefficient once for each node beyond the first two.
     """
-    cluster = facts.history.cluster
     coefficient_ms = _COEFFICIENT_MS if cluster.token_coefficient_ms is None else cluster.token_coefficient_ms
     node_count = len(cluster.members) or len(facts.nodes)
     added_ms = max(0, node_count - 2) * coefficient_ms
@@ -70,12 +71,12 @@ def _configured_tokens_ms(facts: Facts) -> tuple[list[int], str]:
     return [default_ms + added_ms for default_ms in _DEFAULT_MS], "the corosync defaults"
 
 
-def _consensus_range(facts: Facts, token: Range) -> Range:
+def _consensus_range(facts: Facts, cluster: Cluster, token: Range) -> Range:
     """Return the consensus timeout in seconds: as corosync logged it, else as configured, else by the token."""
     logged = _logged_timeouts_ms(facts, "consensus_ms")
     if logged:
         return logged[0] / 1000, logged[-1] / 1000
-    if configured := facts.history.cluster.consensus_ms:
+    if configured := cluster.consensus_ms:
         return configured / 1000, configured / 1000
     shortest, longest = token
     return shortest * _CONSENSUS, longest * _CONSENSUS
@@ -85,9 +86,9 @@ def add_fence_timing(findings: Sequence[Finding], facts: Facts) -> tuple[Finding
     """Return the findings, with the fencing timing check added to those of the class `fencing`."""
     if not any(finding.class_ == "fencing" for finding in findings):
         return tuple(findings)
-    timer = _FenceTimer(facts)
+    timer_of = cache(partial(_FenceTimer, facts))
     return tuple(
-        replace(finding, stopwatch=tuple(timer.measure_steps(finding)))
+        replace(finding, stopwatch=tuple(timer_of(facts.history.cluster_at(finding.start)).measure_steps(finding)))
         if finding.class_ == "fencing" and finding.nodes
         else finding
         for finding in findings
@@ -105,8 +106,8 @@ def is_on_time(measured_s: float | None, expected_s: Range) -> bool:
 class _FenceTimer:
     """Measures the steps of a fence. Events are sorted by time, because a case can have hundreds of fences."""
 
-    def __init__(self, facts: Facts) -> None:
-        self._token = TokenTimeout(facts)
+    def __init__(self, facts: Facts, cluster: Cluster) -> None:
+        self._token = TokenTimeout(facts, cluster)
         self._events = sorted(((event.at, event) for event in facts.events if event.at is not None), key=_microseconds)
         by_state = group_by_key(((state.subject, state.state), state) for state in facts.history.intervals)
         self._intervals = {

@@ -396,6 +396,12 @@ class History(Struct, frozen=True):
     guest_backups: tuple[GuestBackup, ...] = ()
     settings_since: Mapping[str, Instant] = {}
     """When the collected corosync.conf and datacenter.cfg took effect, by file name."""
+    earlier_clusters: tuple[tuple[Instant, Cluster], ...] = ()
+    """The configurations before `cluster`, each with the time until which it held, the oldest first."""
+
+    def cluster_at(self, at: Instant | None) -> Cluster:
+        """Return the cluster at a time. Its votes are None if a later edit has made them unknown."""
+        return next((cluster for until, cluster in self.earlier_clusters if at and at.us < until.us), self.cluster)
 
     @property
     def backup_servers(self) -> frozenset[str]:

@@ -50,6 +50,7 @@ from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.guest_labels import find_guest_labels
 from pveforensics.setup.dated import setup_of
+from pveforensics.setup.earlier.votes import earlier_clusters
 from pveforensics.timebase import Instant
 
 ABOUT = {
@@ -162,6 +163,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         backups=backups,
         guest_backups=guest_backups,
         scope=attempt(notes, history.scope, find_scope, view, configuration),
+        earlier_clusters=tuple(earlier_clusters(view)),
         settings_since=setup_of(view).settings_since(),
         limits=limits,
     )

@@ -22,7 +22,7 @@ _BEFORE_COLLECTION_US = 30 * SECOND
 @remembered
 def find_logins(view: TimelineIndex) -> tuple[Login, ...]:
     """Return the logins of all nodes by their start. The nodes also log in to each other, which does not count."""
-    peers = {address for member in view.cluster.members for address in member.addresses}
+    peers = {address for member in view.members for address in member.addresses}
     peers.update(row["ip"] for dump in view.dumps("members") for row in dump.rows if row.get("ip"))
     logins = (login for node in view.nodes for login in _logins_of_node(view, node) if login.address not in peers)
     return tuple(sorted(logins, key=lambda login: login.start.us))

@@ -14,6 +14,8 @@ from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.findings.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.resources import are_unrelated, share_a_server
 from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.history.trackers.guest.guest_changes import DOWN
+from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
@@ -95,7 +97,7 @@ def without_disproved(links: Iterable[Link], findings: Sequence[Finding], histor
     of_guests = (state for state in states if state.state == "down" and state.subject.startswith("guest:"))
     downtimes = _Downtimes(list(of_guests))
     ties = index_intervals(filter(_is_tie, states))
-    outvoted = index_intervals(state for state in states if _is_outvoted(state, len(history.cluster.members)))
+    outvoted = index_intervals(state for state in states if _is_outvoted(state, history))
 
     def is_disproved(cause: Finding, effect: Finding) -> bool:
         return (
@@ -103,6 +105,7 @@ def without_disproved(links: Iterable[Link], findings: Sequence[Finding], histor
             or _was_synced_since(cause, effect, downtimes)
             or (cause.rule == "even-number-of-votes" and not _overlapping(ties, effect, _REJOIN_S))
             or (cause.rule == "one-node-decides" and not _overlapping(outvoted, effect, _REJOIN_S))
+            or _predicts_other_failure(cause, effect, downtimes)
             or _was_edited_since(cause, effect, history.settings_since)
         )
 
@@ -115,9 +118,20 @@ def _is_tie(state: Interval) -> bool:
     return state.state == "inquorate" and votes.isdecimal() and str(2 * int(votes)) == expected
 
 
-def _is_outvoted(state: Interval, node_count: int) -> bool:
+def _is_outvoted(state: Interval, history: History) -> bool:
     """Return whether most of the nodes were together and still lacked quorum. Only then do unequal votes matter."""
-    return state.state == "inquorate" and 2 * len(state.fields.get("members", "").split()) > node_count
+    if state.state != "inquorate":
+        return False
+    return 2 * len(state.fields.get("members", "").split()) > len(history.cluster_at(state.start).members)
+
+
+def _predicts_other_failure(risk: Finding, failure: Finding, downtimes: _Downtimes) -> bool:
+    """Return whether a risk of today's failover is linked to a downtime that is over, and in which HA had no part."""
+    if risk.class_ != "ha_replication_mismatch" or not is_risk(risk) or failure.class_ == "ha_failure":
+        return False
+    downs = [down for guest in failure.guests for down in downtimes.of_guest(guest, failure)]
+    is_over = failure.recovered_by is not None or (bool(downs) and all(down.end for down in downs))
+    return is_over and not any(down.fields["state"] in DOWN for down in downs)
 
 
 def _was_edited_since(risk: Finding, failure: Finding, settings_since: Mapping[str, Instant]) -> bool:

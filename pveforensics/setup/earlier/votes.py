@@ -1,6 +1,6 @@
 """The members and votes that corosync.conf had at a time."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -17,6 +17,8 @@ from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _LAG_US = 2 * SECOND
 """Corosync can act on a new configuration this long before pmxcfs logs that it has written it."""
+_REQUEST_US = 5 * SECOND
+"""The request to add or remove a node is logged at most this long before the file is written."""
 _ADDED = "change.node_added"
 
 
@@ -133,15 +135,33 @@ def _undo(view: TimelineIndex, changes: Sequence[Event]) -> tuple[Member, ...]:
 
 def earlier_members(view: TimelineIndex, at: Instant) -> tuple[Member, ...]:
     """Return the members before the collected file: those that were in a ring by then, unless they were added later."""
-    members = _undo(view, _node_changes_since(view, at))
-    seen = _names_in_earlier_rings(view)
-    return tuple(member for member in members if member.name in seen) or members
+    members = {member.name: member for member in _undo(view, _node_changes_since(view, at))}
+    last_seen = _last_rings_before_edit(view)
+    configured = {member.name for member in view.members}
+    # A node that has since been removed without a log line was a member at least until its last ring.
+    removed = (Member(name) for name, until in last_seen.items() if until >= at and name not in {*members, *configured})
+    seen = [member for name, member in members.items() if name in last_seen]
+    return (*(seen or members.values()), *removed)
 
 
 @remembered
-def _names_in_earlier_rings(view: TimelineIndex) -> frozenset[str]:
+def _last_rings_before_edit(view: TimelineIndex) -> Mapping[str, Instant]:
+    """Return until when each node was in a ring before the collected file took effect."""
     since = collected_since(view)
-    rings = (ring for node in view.nodes for ring in ring_memberships(view, node) if ring.members)
-    return frozenset(
-        name for ring in rings if since and ring.at.us < since.us for name in (*ring.members, *ring.departed)
-    )
+    if since is None:
+        return {}
+    rings = (ring for node in view.nodes for ring in ring_memberships(view, node) if ring.members and ring.at < since)
+    last_seen: dict[str, Instant] = {}
+    for ring in sorted(rings, key=lambda ring: ring.at.us):
+        last_seen |= dict.fromkeys(ring.departed, ring.at) | dict.fromkeys(ring.members, since)
+    return last_seen
+
+
+def earlier_clusters(view: TimelineIndex) -> Iterator[tuple[Instant, Cluster]]:
+    """Yield each configuration before the collected one, with the time until which it held."""
+    since = collected_since(view)
+    if since is None:
+        return
+    for until in sorted({since, *(at for at in _first_writes(view).values() if at < since)}):
+        before = Instant(until.us - _REQUEST_US)
+        yield until, votes_at(view, before).value or Cluster(members=earlier_members(view, before))

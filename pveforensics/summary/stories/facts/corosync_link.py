@@ -3,6 +3,7 @@
 from pveforensics.incidents.certainty import claimed_causes
 from pveforensics.outlook.cluster_state.network import links_of_member
 from pveforensics.outlook.cluster_state.settings import corosync_settings
+from pveforensics.setup.dated import setup_of
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.summary.stories.statements import lines_of
 
@@ -38,7 +39,7 @@ def _find_only_link(context: StoryContext) -> StoryFact | None:
 def _find_interface(context: StoryContext) -> StoryFact | None:
     view, nodes = context.view, context.finding.nodes
     settings = view.remember(corosync_settings, lambda: corosync_settings(view))
-    members = (member for member in view.cluster.members if member.name in nodes)
+    members = (member for member in setup_of(view).members(context.finding.start) if member.name in nodes)
     links = [link for member in members for link in links_of_member(view, settings, member).values()]
     names = {link.interface for link in links}
     if len(links) != len(nodes) or len(names) != 1:

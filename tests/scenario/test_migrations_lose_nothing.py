@@ -1,0 +1,64 @@
+"""A migration takes the current data along, whichever logs are missing."""
+
+import random
+
+import pytest
+from changing_cluster import FAULT, PEERS, ChangingCluster
+
+VMID = 100
+
+
+def replicated_guest():
+    cluster = ChangingCluster()
+    cluster.add_guest(VMID, "gamma", "tank")
+    cluster.task("gamma", 150, "qmstart", VMID)
+    cluster.replicate(VMID, "gamma", 170)
+    cluster.write("replication.cfg", "local: 100-0\n\ttarget alpha\n\nlocal: 100-1\n\ttarget beta\n")
+    return cluster
+
+
+def migrate(cluster, source, target, at, *, is_live):
+    if not is_live:
+        cluster.task(source, at - 60, "qmshutdown", VMID)
+    cluster.task(source, at, "qmigrate", VMID)
+    cluster.task(target, at - 1 if is_live else at + 30, "qmstart", VMID)
+    cluster.move_file(VMID, target, at + 4)
+
+
+def losses_of(case):
+    return [
+        state
+        for state in case.history.intervals
+        if state.state in ("restored", "left_over") or "data_age_s" in state.fields
+    ]
+
+
+@pytest.mark.parametrize("seed", range(30))
+def test_no_data_loss_appears(seed):
+    """Gamma loses power and returns, and the guest migrates before and after that. One log ends early or is missing."""
+    chance = random.Random(seed)
+    cluster = replicated_guest()
+    cluster.lose((PEERS,), FAULT, quorate=PEERS)
+    cluster.rejoin("gamma", FAULT + 240, dirty=True)
+    node = "gamma"
+    ends_of_logs = [0]
+    for at in sorted(chance.sample((400, 700, 1500, 1800, 2100, 2400), chance.randint(1, 3))):
+        target = chance.choice([other for other in cluster.names if other != node])
+        migrate(cluster, node, target, at, is_live=chance.random() < 0.4)
+        ends_of_logs.append(at - 20)
+        node = target
+    shortened = chance.choice(("gamma", *cluster.names))
+    end = chance.choice(ends_of_logs)
+    cluster.lines[shortened] = [line for line in cluster.lines[shortened] if line[0] < end]
+
+    assert losses_of(cluster.analyze(() if end else (shortened,), rules=False)) == []
+
+
+def test_a_start_elsewhere_while_the_node_is_down_is_no_migration():
+    cluster = replicated_guest()
+    cluster.lose((PEERS,), FAULT, quorate=PEERS)
+    cluster.move_file(VMID, "alpha", FAULT + 100)
+    cluster.task("alpha", FAULT + 120, "qmstart", VMID)
+    cluster.rejoin("gamma", FAULT + 240, dirty=True)
+
+    assert {state.state for state in losses_of(cluster.analyze(rules=False))} == {"down", "restored"}
