@@ -11,10 +11,11 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval, Snapshot, join_names
 from pveforensics.model.dependencies import DefectKind, ResourceKind, UnmetRequirement
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.collected.interfaces import GUEST_PORT, NodeNetwork, network_of
+from pveforensics.setup.collected.interfaces import NodeNetwork, network_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.network_users import is_spare_bridge
 from pveforensics.setup.dependencies.node_defects import locate_option
+from pveforensics.setup.parts import GUEST_PORT
 from pveforensics.timebase import FOREVER_US, SECOND
 
 _STATE = "without_port"

@@ -408,7 +408,9 @@ def _has_snapshot(copy: CopyAtNode, dataset: str) -> bool:
     if copy.snapshots or copy.listing.lists_snapshots:
         return bool(copy.snapshots)
     row = copy.listing.datasets.get(dataset, {})
-    return 2 * _bytes_of(row.get("written", "")) < _bytes_of(row.get("refer") or row.get("used", ""))
+    # `used` includes the reserved space, which can be many times the data.
+    least_data = _bytes_of(row.get("refer", "")) / 2 or _bytes_of(row.get("used", "")) / 100
+    return _bytes_of(row.get("written", "")) < least_data
 
 
 def _bytes_of(size: str) -> float:

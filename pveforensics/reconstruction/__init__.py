@@ -3,7 +3,7 @@
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.checks import unknown_keys
+from pveforensics.checks import flagged_rows, unknown_keys
 from pveforensics.history import machines, versions
 from pveforensics.history.guests import lock_holders
 from pveforensics.history.node_periods import record_node_periods
@@ -75,7 +75,7 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
     view = _view_with_boots(timeline, naming, notes)
     view = replace(view, outdated_nodes=attempt(notes, view.outdated_nodes, find_outdated_nodes, view))
     found: list[Interval] = [*timeline.clock_states]
-    for tracker in TRACKERS:
+    for tracker in (*TRACKERS, flagged_rows.track):
         found += attempt(notes, (), tracker, view)
     found += attempt(notes, (), lock_holders.track, view, found)
     notes += attempt(notes, (), unknown_keys.unknown_key_notes, view)

@@ -16,6 +16,9 @@ _BRIDGE = LazyPattern(r"(?:^|,)bridge=(?P<bridge>[\w.-]+)")
 ALWAYS_SHARED = frozenset({"nfs", "cifs", "rbd", "cephfs", "iscsi", "iscsidirect", "zfs", "drbd", "pbs", "glusterfs"})
 """The storage types that are always shared between nodes (pve-storage:src/PVE/Storage/*Plugin.pm)."""
 
+GUEST_PORT = LazyPattern(r"(?a)(?:tap|veth|fwpr|fwln|fwbr)(?P<vmid>\d+)[ipo]\d+")
+"""Matches the interfaces that Proxmox VE creates for a guest and its firewall."""
+
 SERVER_OPTIONS = ("server", "portal", "monhost")
 """The options of a storage that name its servers."""
 

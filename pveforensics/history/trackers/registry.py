@@ -1,7 +1,6 @@
 """The list of the trackers, in the order in which they run."""
 
 from pveforensics.history.guests import detached_ports
-from pveforensics.history.trackers import flagged_rows
 from pveforensics.history.trackers.cluster import (
     announced_stops,
     crm,
@@ -103,7 +102,6 @@ TRACKERS = tuple(
         listed_members,
         removed_nodes,
         uncollected_nodes,
-        flagged_rows,
         announced_stops,
         detached_ports,
     )

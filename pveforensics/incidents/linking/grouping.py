@@ -9,6 +9,7 @@ from itertools import pairwise, product
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.resources import are_unrelated
 from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.linking.attempts import pair_attempts
 from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK
@@ -79,6 +80,8 @@ def _choose_partners(finding: Finding, neighbors: Sequence[Finding]) -> Sequence
     """Return the neighbors, which come nearest first, that form one incident with a finding."""
     if finding.start is not None:
         return [other for other in neighbors if _began_together(finding, other)]
+    if is_risk(finding):  # It describes the collected configuration, which a failure that has ended may not have had.
+        neighbors = [other for other in neighbors if other.end is None]
     dated = [other for other in neighbors if other.start is not None]
     return (dated or neighbors)[:1]
 

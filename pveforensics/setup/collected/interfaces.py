@@ -8,18 +8,16 @@ from functools import cached_property
 from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.setup.parts import GUEST_PORT
 
 IpAddress = ipaddress.IPv4Address | ipaddress.IPv6Address
 Subnet = ipaddress.IPv4Network | ipaddress.IPv6Network
 
-GUEST_PORT = LazyPattern(r"(?a)(?:tap|veth|fwpr|fwln|fwbr)(?P<vmid>\d+)[ipo]\d+")
-"""Matches the interfaces that Proxmox VE creates for a guest and its firewall."""
 
 _KIND_BY_OPTION = {
     "bridge-ports": ResourceKind.BRIDGE,

@@ -2,9 +2,10 @@
 
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.storage_outputs import mount_table
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import DefectKind
-from pveforensics.setup.dependencies.mounts import known_mounts, mount_table
+from pveforensics.setup.dependencies.mounts import known_mounts
 from pveforensics.setup.dependencies.node_defects import NodeDefect
 from pveforensics.setup.dependencies.units import ListedUnit, listed_units
 

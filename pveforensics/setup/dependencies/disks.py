@@ -7,6 +7,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import line_of_field, whole_number
+from pveforensics.index.storage_outputs import thin_pool_fault
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.model.dependencies import (
@@ -37,7 +38,6 @@ _DEFECT_BY_THIN_FAULT = {
 }
 _SIZE = LazyPattern(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
 _MIB_PER_UNIT = {"": 0, "m": 1, "g": 1024, "t": 1024**2}
-_HEALTH = slice(8, 9)  # This is the position of the health in the attributes that `lvs` prints.
 
 
 def disk_resource(view: TimelineIndex, node: str, device: str) -> Resource:
@@ -146,16 +146,6 @@ def describe_thin_pool(view: TimelineIndex, resource: Resource) -> ResourceState
         defect = row.defect(_DEFECT_BY_THIN_FAULT[fault], actual=fault)
     need = Requirement(resource, (group,), RequirementPurpose.RUN)
     return ResourceState((need,), defect, is_seen=row is not None, is_complete=True)
-
-
-def thin_pool_fault(row: Mapping[str, str]) -> str:
-    """Return `full`, `metadata`, `readonly` or `damaged` for the row of a thin pool in `lvs`, or the empty text."""
-    data_percent, metadata_percent, *_ = (*row.get("rest", "").split(), "", "")
-    if metadata_percent.startswith("100"):
-        return "metadata"
-    if data_percent.startswith("100"):
-        return "full"
-    return {"D": "full", "M": "readonly", "F": "damaged"}.get(row["attr"][_HEALTH], "")
 
 
 def name_thin_pool(view: TimelineIndex, node: str, fault: Mapping[str, str]) -> str:

@@ -7,8 +7,8 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.storage_outputs import mount_point_of, mount_table
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Snapshot
 from pveforensics.model.dependencies import (
     Defect,
     DefectKind,
@@ -28,24 +28,10 @@ _READ_ONLY = LazyPattern(r"[ ,](?:emergency_)?ro[, ]")
 
 
 @remembered
-def mount_table(view: TimelineIndex, node: str) -> Snapshot | None:
-    """Return the node's complete mount table. Neither fstab nor a pasted excerpt shows what is mounted."""
-    for dump in reversed(view.snapshots_of(node, "mounts")):
-        is_from_kernel = any(line.path.endswith("proc/self/mounts") for line in dump.evidence)
-        if is_from_kernel and "is_cut" not in dump.fields:
-            return dump
-    return None
-
-
-def _mount_point(row: Mapping[str, str]) -> str:
-    return row["mount"].replace("\\040", " ").rstrip("/") or "/"
-
-
-@remembered
 def _mounted(view: TimelineIndex, node: str) -> Mapping[str, ListedRow]:
     """Return the rows of the kernel's mount table by mount point."""
     table = mount_table(view, node)
-    return {_mount_point(row): ListedRow(row, table) for row in table.rows} if table else {}
+    return {mount_point_of(row): ListedRow(row, table) for row in table.rows} if table else {}
 
 
 @remembered
@@ -54,7 +40,7 @@ def known_mounts(view: TimelineIndex, node: str) -> Mapping[str, ListedRow]:
     # The rows of `df` and of the kernel come last, because an entry of fstab may name its device by a UUID.
     tables = (*view.snapshots_of(node, "mounts"), *view.snapshots_of(node, "df"))
     rows = (ListedRow(row, table) for table in tables for row in table.rows if "noauto" not in row.get("text", ""))
-    by_mount_point = {_mount_point(row.values): row for row in sorted(rows, key=lambda row: "=" not in row["device"])}
+    by_mount_point = {mount_point_of(row.values): row for row in sorted(rows, key=lambda row: "=" not in row["device"])}
     return {**by_mount_point, **_mounted(view, node)}
 
 
@@ -66,12 +52,6 @@ def mount_above(view: TimelineIndex, node: str, path: str) -> Resource | None:
         directory = directory.rpartition("/")[0]
     directory = directory or "/"
     return Resource(ResourceKind.MOUNT, directory, node) if directory in mounts else None
-
-
-def is_unmounted(view: TimelineIndex, node: str, path: str) -> bool:
-    """Return whether a node lacks a mount point that another node has. Any other path may be a symbolic link."""
-    is_absent = mount_table(view, node) is not None and path not in _mounted(view, node)
-    return is_absent and any(path in _mounted(view, other) for other in view.nodes)
 
 
 def describe_mount(view: TimelineIndex, resource: Resource) -> ResourceState:

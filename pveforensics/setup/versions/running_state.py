@@ -9,7 +9,8 @@ from pveforensics.index.listed_guests import listed_as_running
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.model.changes import SECTION_KEY, ValueSource
-from pveforensics.setup.collected.interfaces import GUEST_PORT, network_of
+from pveforensics.setup.collected.interfaces import network_of
+from pveforensics.setup.parts import GUEST_PORT
 from pveforensics.setup.versions.differences import FileVersion
 from pveforensics.setup.versions.settings import FileId, SettingKey, Settings, SettingValue
 

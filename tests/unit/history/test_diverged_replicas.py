@@ -218,3 +218,16 @@ def test_a_later_run_that_finds_no_common_snapshot_is_a_fault_of_its_own():
     found = case({"alpha/var/log/syslog": log})
     ongoing = [finding for finding in found.findings if finding.id in found.at_end.ongoing]
     assert [(finding.rule, finding.start.iso()[11:19]) for finding in ongoing] == [("no-common-snapshot", "01:05:05")]
+
+
+@pytest.mark.parametrize(
+    ("columns", "sizes", "snapshots"),
+    [
+        ("refer,written", "73728\t16384", snap(f"{DISK}9", EPOCH, "1111111111111111111")),
+        ("refer,written", "3210253\t3152909", None),
+        ("used,written", "8715763712\t2715763712", None),
+    ],
+)
+def test_a_replica_without_snapshots_shows_no_writes_of_its_own(columns, sizes, snapshots):
+    listing = f"root@beta:~# zfs list -Hp -o name,{columns}\n{DISK}\t{sizes}\n{DISK}9\t8715763712\t0\n"
+    assert rules(tree(vm(scsi0=ZFS), jobs=job(), beta__zfs=listing, beta__snapshots=snapshots)) == set()

@@ -34,10 +34,10 @@ from pveforensics.history.trackers.storage.storage_signs import (
 )
 from pveforensics.index.by_node import for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.storage_outputs import is_unmounted, mount_table
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.setup.collected.build import configuration_of_view
-from pveforensics.setup.dependencies.mounts import is_unmounted, mount_table
 from pveforensics.setup.parts import Storage
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
