@@ -26,7 +26,7 @@ from pveforensics.setup.earlier.guests import (
 from pveforensics.setup.earlier.ha import constraints_at, later_addition, resource_at
 from pveforensics.setup.earlier.replication import ReplicaSearch, is_unsynced_since, jobs_at
 from pveforensics.setup.earlier.requirements import network_written_at, requirements_at
-from pveforensics.setup.earlier.storages import storages_at
+from pveforensics.setup.earlier.storages import changes_of_storages, storages_at
 from pveforensics.setup.earlier.votes import collected_since, earlier_members, votes_at
 from pveforensics.setup.parts import Disk, Guest, HaConstraints, HaResource, Replica, ReplicationJob, Storage
 from pveforensics.setup.versions.earlier_values import differences_at
@@ -58,6 +58,12 @@ class Setup:
     def last_nodes(self) -> dict[str, str]:
         """The node that has each guest in the end, from which its moves are traced back. It is empty after a removal."""
         return {sid: "" if guest.node == "unknown" else guest.node for sid, guest in known_guests(self._view).items()}
+
+    @property
+    def container_numbers(self) -> set[str]:
+        """The VMIDs that any copy of /etc/pve shows to be containers."""
+        guests = (dump.fields for dump in self._view.dumps("guest_config"))
+        return {guest.get("vmid", "") for guest in guests if guest.get("type") == "ct"}
 
     def id_of(self, vmid: str) -> str:
         """Return the ID of the configured VM or container with this number, or an empty string."""
@@ -136,6 +142,10 @@ class Setup:
     def storages(self, at: Instant | None) -> Dated[Mapping[str, Storage]]:
         """Return the storages by ID."""
         return storages_at(self._view, at)
+
+    def storages_since(self, at: Instant | None) -> Instant | None:
+        """Return the earliest time with the same storages, under which answers about many lines can be cached."""
+        return changes_of_storages(self._view).last_until(at.us) if at else None
 
     def storages_on(self, node: str, at: Instant | None) -> list[Storage]:
         """Return the storages that were enabled for a node, or are assumed to have been."""

@@ -13,6 +13,7 @@ from pveforensics.index.evidence import whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.setup.options import without_port
 from pveforensics.setup.parts import GUEST_PORT
 
 IpAddress = ipaddress.IPv4Address | ipaddress.IPv6Address
@@ -44,13 +45,6 @@ def parse_ip(host: str) -> IpAddress | None:
         return ipaddress.ip_address(without_port(host))
     except ValueError:
         return None
-
-
-def without_port(host: str) -> str:
-    """Return the name or address in a value such as `nas:3260` or `[fd00::1]:3260`."""
-    if host.startswith("["):
-        return host[1:].partition("]")[0]
-    return host.partition(":")[0] if host.count(":") == 1 else host
 
 
 def parse_subnets(addresses: Iterable[str]) -> list[Subnet]:

@@ -18,10 +18,10 @@ from pveforensics.model.dependencies import (
     ResourceKind,
     ResourceState,
 )
-from pveforensics.setup.collected.interfaces import without_port
 from pveforensics.setup.dependencies.disks import disk_resource
 from pveforensics.setup.dependencies.listings import ListedRow, listing_of
 from pveforensics.setup.dependencies.mount_failures import with_logged_reason
+from pveforensics.setup.options import without_port
 
 _SHARE = LazyPattern(r"//(?P<smb>[^/]+)/|(?P<nfs>[^/,]+):/")
 _READ_ONLY = LazyPattern(r"[ ,](?:emergency_)?ro[, ]")

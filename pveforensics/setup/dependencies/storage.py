@@ -21,10 +21,10 @@ from pveforensics.model.dependencies import (
 )
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.collected.interfaces import without_port
 from pveforensics.setup.dependencies.disks import lack_of_space
 from pveforensics.setup.dependencies.listings import listing_of, missing, option_line, sections_of
 from pveforensics.setup.dependencies.mounts import known_mounts, mount_above, state_of_path
+from pveforensics.setup.options import without_port
 from pveforensics.setup.parts import SERVER_OPTIONS, Storage, split_words
 
 _OWNED_VOLUME = LazyPattern(r"(?:vm|base|subvol|basevol)-(?P<vmid>\d+)-[^/@]*$")

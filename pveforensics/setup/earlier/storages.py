@@ -6,12 +6,13 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.index.by_node import remembered
+from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.changes import SECTION_KEY
 from pveforensics.setup.basis import Basis, Dated, date_by_file
 from pveforensics.setup.collected.build import configuration_of_view, parse_storage
 from pveforensics.setup.parts import Storage
-from pveforensics.setup.versions.earlier_values import differences_at
+from pveforensics.setup.versions.earlier_values import dated_versions, differences_at
 from pveforensics.setup.versions.settings import STORAGE_CFG, FileId
 from pveforensics.setup.versions.write_times import written_at
 from pveforensics.timebase import Instant
@@ -55,3 +56,12 @@ def _with_earlier_section(
     row = {key: value for key, value in values.items() if value} | {"_id": name, "_type": values[SECTION_KEY]}
     line = next((line for dated in earlier.values() for line in dated.evidence), storage.evidence)
     return {**storages, name: parse_storage(row, line)}
+
+
+@remembered
+def changes_of_storages(view: TimelineIndex) -> TimeSequence[Instant]:
+    """Return the times from which `storages_at` may give another answer."""
+    versions = dated_versions(view).get(FileId(STORAGE_CFG), ())
+    ends = (Instant(version.until.us + 1) for version in versions if version.until)
+    times = (Instant(0), storages_at(view, Instant(0)).rewritten, *(version.since for version in versions), *ends)
+    return TimeSequence(sorted(filter(None, times)), lambda at: at)

@@ -223,7 +223,7 @@ def test_a_later_run_that_finds_no_common_snapshot_is_a_fault_of_its_own():
 @pytest.mark.parametrize(
     ("columns", "sizes", "snapshots"),
     [
-        ("refer,written", "73728\t16384", snap(f"{DISK}9", EPOCH, "1111111111111111111")),
+        ("refer,written", "73728\t16384", f"{DISK}9@daily\t1111111111111111111\t{EPOCH}\n" * 2),
         ("refer,written", "3210253\t3152909", None),
         ("used,written", "8715763712\t2715763712", None),
     ],

@@ -16,6 +16,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
+from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import CONSOLE_TASKS, MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
@@ -128,7 +129,7 @@ def _is_task_of_containers(task: str) -> bool:
 @remembered
 def container_numbers(view: TimelineIndex) -> frozenset[str]:
     """Return the IDs that configurations, tasks or HA show to be containers. Many messages give only the number."""
-    numbers = {dump.fields.get("vmid", "") for dump in view.dumps("guest_config") if dump.fields.get("type") == "ct"}
+    numbers = setup_of(view).container_numbers
     for node in view.nodes:
         for event in view.events_of(node, "task.start", "task.end", "ha_service_started", "crm_service_state_changed"):
             sid = event.fields.get("sid", "")

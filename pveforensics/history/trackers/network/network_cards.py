@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, open_span
+from pveforensics.history.guests.bridges import bridges_without_uplink
 from pveforensics.history.trackers.episodes import (
     Episode,
     NodeEpisodes,
@@ -26,7 +27,7 @@ from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Boot, BootManner, ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.resources import read_table
-from pveforensics.setup.dependencies.network_users import is_spare_interface
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 HANGS: dict[str, str] = read_table(__file__, "network_signs.toml")["hangs"]
@@ -227,6 +228,14 @@ def _unbound_intervals(view: TimelineIndex, node: str, names: Mapping[str, str])
 # --- links that are lost ---------------------------------------------------------------------------
 
 
+def _was_spare(view: TimelineIndex, node: str, event: Event) -> bool:
+    """Return whether nothing used a NIC. One that has failed is often taken out of its bridge afterward."""
+    nic = _interface_of(event)
+    spare = setup_of(view).is_spare(node, nic, event.at)
+    was_uplink = spare.value and spare.rewritten and event.at and bridges_without_uplink(view, node, nic, event.at)
+    return bool(spare.value) and not was_uplink
+
+
 def explain_lost_link(view: TimelineIndex, node: str, event: Event) -> str:
     """Return why a lost link is harmless, or the empty text if it is not.
 
@@ -236,7 +245,7 @@ def explain_lost_link(view: TimelineIndex, node: str, event: Event) -> str:
     uptime, at = uptime_us(event), event.at
     if uptime is not None and uptime <= CARDS_START_US:
         return "startup"
-    if is_spare_interface(view, node, _interface_of(event)):
+    if _was_spare(view, node, event):
         return "unused"
     if at is None:
         return ""

@@ -7,39 +7,39 @@ from pveforensics.history.trackers.storage.storage_signs import WINDOWS_SHARE, S
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.setup.collected.build import configuration_of_view
-from pveforensics.setup.collected.interfaces import without_port
-from pveforensics.setup.dependencies.build import dependencies_of_view
+from pveforensics.setup.dated import setup_of
+from pveforensics.setup.options import without_port
 from pveforensics.setup.parts import Storage
+from pveforensics.timebase import Instant
 
 _TARGETS = ("iscsi", "iscsidirect")
 
 
-def storages_of_sign(view: TimelineIndex, node: str, sign: StorageSign) -> Sequence[str]:
+def storages_of_sign(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> Sequence[str]:
     """Return the IDs of the node's storages that a sign is about, as far as the configuration shows them."""
     if sign.by == "id":
         return [sign.name]
-    return _find_storages(view, node, sign.by, sign.name, sign.kind)
+    return _find_storages(view, node, sign.by, sign.name, sign.kind, at)
 
 
 @remembered
-def _find_storages(view: TimelineIndex, node: str, by: str, name: str, kind: str) -> list[str]:
+def _find_storages(view: TimelineIndex, node: str, by: str, name: str, kind: str, at: Instant | None) -> list[str]:
     """Return the storages on a part. Without a usable name, as for an iSCSI session, a single storage must fit."""
-    storages = configuration_of_view(view).storages_on(node)
+    storages = setup_of(view).storages_on(node, at)
     if by == "thin" and not storages:
         return _listed_storage_on_pool(view, node, name)
     is_device_number = by == "thin" and re.fullmatch(r"\d+:\d+", name)
     if name == WINDOWS_SHARE or is_device_number:
         return _only_storage_of_type(storages, kind)
     if kind == "multipath":
-        return _storages_on_multipath(view, node, name, storages)
+        return _storages_on_multipath(view, node, name, storages, at)
     if by == "volume":
         # A RAID volume that has a name is usually named after the volume group on it.
         by, name = "vg", _name_of_raid_volume(view, node, name)
     if by == "session":
         return _with_disks_of_target(storages, _only_storage_of_type(storages, *_TARGETS))
     return _with_disks_of_target(
-        storages, [storage.id for storage in storages if _lies_on(view, node, storage, by, name)]
+        storages, [storage.id for storage in storages if _lies_on(view, node, storage, by, name, at)]
     )
 
 
@@ -54,12 +54,12 @@ def _listed_storage_on_pool(view: TimelineIndex, node: str, pool: str) -> list[s
     return list(ids) if len(ids) == 1 else []
 
 
-def _lies_on(view: TimelineIndex, node: str, storage: Storage, by: str, name: str) -> bool:
+def _lies_on(view: TimelineIndex, node: str, storage: Storage, by: str, name: str, at: Instant | None) -> bool:
     """Return whether a storage has the server, ZFS pool, volume group or thin pool of this name."""
     if by == "server":
-        parts = dependencies_of_view(view).needs_of(Resource(ResourceKind.STORAGE, storage.id, node))
+        parts = setup_of(view).needs_of(Resource(ResourceKind.STORAGE, storage.id, node), at).or_else(())
         hosts = (part.name for part in parts if part.kind in (ResourceKind.SERVER, ResourceKind.ROUTE))
-        return not storage.base and without_port(name) in hosts
+        return not storage.base and without_port(name) in (*hosts, *map(without_port, storage.servers))
     pool = storage.options.get("pool", "")
     group = storage.options.get("vgname")
     names = {
@@ -76,9 +76,11 @@ def _only_storage_of_type(storages: Sequence[Storage], *types: str) -> list[str]
     return ids if len(ids) == 1 else []
 
 
-def _storages_on_multipath(view: TimelineIndex, node: str, name: str, storages: Sequence[Storage]) -> list[str]:
+def _storages_on_multipath(
+    view: TimelineIndex, node: str, name: str, storages: Sequence[Storage], at: Instant | None
+) -> list[str]:
     """Return the storages on a multipath device. Without `pvs`, the only shared LVM storage is on the only device."""
-    users = dependencies_of_view(view).users_of(Resource(ResourceKind.DISK, f"mapper/{name}", node))
+    users = setup_of(view).users_of(Resource(ResourceKind.DISK, f"mapper/{name}", node), at).or_else(())
     if ids := [user.name for user in users if user.kind is ResourceKind.STORAGE]:
         return ids
     shared = [storage.id for storage in storages if storage.type == "lvm" and storage.shared]

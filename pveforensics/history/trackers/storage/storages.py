@@ -32,12 +32,13 @@ from pveforensics.history.trackers.storage.storage_signs import (
     read_storage_reports,
     read_storage_sign,
 )
+from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.by_node import for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.storage_outputs import is_unmounted, mount_table
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, join_names
-from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
@@ -95,7 +96,7 @@ def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     found = [_add_what_waited(view, node, _add_mount_error(trouble)) for trouble in troubles]
     for sign, lines in read_storage_reports(view, node):
         found = list(map(partial(_confirm_degraded_pool, sign, lines), found))
-        fields = {**_describe_trouble(view, node, sign), "count": "1", "closed_by": ""}
+        fields = {**_describe_trouble(view, node, sign, newest_time(view)), "count": "1", "closed_by": ""}
         found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))
     found = _confirm_startup_outages(found, found)
     dated = {(each.subject, each.state) for each in found if _replaces_undated_sign(each)}
@@ -125,10 +126,10 @@ def _unmounted_storages(view: TimelineIndex, node: str) -> Iterator[Interval]:
     table = mount_table(view, node)
     if table is None:
         return
-    for storage in configuration_of_view(view).storages_on(node):
+    for storage in setup_of(view).storages_on(node, table.saved):
         if is_unmounted(view, node, storage.required_mount_point):
             sign = StorageSign(name=storage.id, by="id", kind=storage.type, state="offline", source="dump")
-            fields = {**_describe_trouble(view, node, sign), "count": "1", "closed_by": ""}
+            fields = {**_describe_trouble(view, node, sign, newest_time(view)), "count": "1", "closed_by": ""}
             yield Interval(f"storage:{storage.id}@{node}", "offline", None, None, fields, table.evidence)
 
 
@@ -138,7 +139,7 @@ def _end_outages_when_mounted(view: TimelineIndex, node: str, episodes: NodeEpis
     if table is None or table.saved is None:
         return
     mounted = {row["mount"] for row in table.rows if row["type"] != "autofs"}
-    for storage in configuration_of_view(view).storages_on(node):
+    for storage in setup_of(view).storages_on(node, table.saved):
         episode = episodes.going_on.get(key := (f"storage:{storage.id}@{node}", "offline", "dated"))
         if episode is None or episode.last is None or episode.last.us >= table.saved.us:
             continue
@@ -170,7 +171,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         if sign is None or not sign.name or is_stopping(view, node, at):
             continue
         sign = _with_smb_server(view, node, sign, at)
-        fields = dict(describe(sign))
+        fields = dict(describe(sign, setup_of(view).storages_since(at)))
         subject = f"storage:{fields['storage']}@{node}"
         if sign.state == "full" and at is not None:
             _end_outage_when_reported_full(episodes, subject)
@@ -286,15 +287,15 @@ def _resolve_multipath_sessions(view: TimelineIndex, node: str, troubles: list[I
     return found
 
 
-def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign) -> dict[str, str]:
+def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> dict[str, str]:
     """Return the fields of a storage problem, from the message that shows it (sign) and from storage.cfg.
 
     `sign.by` states what the message names, such as a server, a pool or a volume group (`vg`). If exactly one
     configured storage matches, its ID is used. If several do, `also` lists them. The last four fields are defaults for
     later steps to fill in.
     """
-    storages = configuration_of_view(view).storages or {}
-    ids = storages_of_sign(view, node, sign)
+    storages = setup_of(view).storages(at).or_else({})
+    ids = storages_of_sign(view, node, sign, at)
     known = [storages[name] for name in ids if name in storages]
     # A fault in a layer below the storage, such as a path or a RAID volume, keeps the kind of that layer.
     is_below_storage = sign.kind == "multipath" or sign.by in ("session", "volume")
