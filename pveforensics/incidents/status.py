@@ -36,11 +36,9 @@ def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Sta
     at_end = index.case.at_end
     if at_end.ongoing:
         return Status.ONGOING
-    has_bad_node = any(
-        node.state in (NodeState.DOWN, NodeState.NO_QUORUM) or node.is_unreachable for node in at_end.nodes
-    )
+    has_bad_node = any(node.state in (NodeState.DOWN, NodeState.NO_QUORUM) for node in at_end.nodes)
     has_bad_guest = any(guest.state in (GuestState.DOWN, GuestState.HUNG) for guest in at_end.guests)
-    if has_bad_node or has_bad_guest or _is_reset_node_missing(index):
+    if has_bad_node or has_bad_guest or find_missing_nodes(index) or _is_reset_node_missing(index):
         return Status.UNKNOWN
     if leading is not Status.ONGOING and rests_on_partial_export(index):
         return Status.UNKNOWN
@@ -49,6 +47,17 @@ def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Sta
     if not any(map(is_failure, index.case.counted_findings)):
         return Status.NO_FAILURE
     return Status.UNKNOWN if Status.UNKNOWN in of_incidents else Status.RECOVERED
+
+
+def find_missing_nodes(index: CaseIndex) -> list[str]:
+    """Return the nodes that could not be collected, except those that had left the cluster in a planned stop."""
+    missing = []
+    for node in index.case.at_end.nodes:
+        departures = index.intervals(f"node:{node.name}", "unreachable")[-1:]
+        has_left = any(left.end is None and left.fields.get("manner") == "clean" for left in departures)
+        if node.is_unreachable and not has_left:
+            missing.append(node.name)
+    return missing
 
 
 def is_anything_checked(index: CaseIndex) -> bool:

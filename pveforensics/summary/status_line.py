@@ -14,7 +14,7 @@ from pveforensics.incidents.guests_at_end import find_lasting_disk_loss, find_st
 from pveforensics.incidents.impact_level import interrupts_backups
 from pveforensics.incidents.incident_view import failure_key, is_mirror, is_same_job, weigh_finding
 from pveforensics.incidents.repeats import find_recurrence
-from pveforensics.incidents.status import rests_on_partial_export
+from pveforensics.incidents.status import find_missing_nodes, rests_on_partial_export
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     AtEnd,
@@ -202,7 +202,7 @@ def _describe_doubt(
         return ["The export is incomplete, so the actual state may differ."]
     if status is not Status.UNKNOWN or not leading:
         return []
-    if any(node.is_unreachable for node in index.case.at_end.nodes):
+    if find_missing_nodes(index):
         return []  # The sentence about that node is the reason.
     losses = (finding for finding in leading if finding.impact.effect == "data_lost")
     if guests := {guest for loss in losses if not index.has_recovered(loss) for guest in loss.guests}:

@@ -16,7 +16,7 @@ from pveforensics.incidents.network_restarts import find_network_restart
 from pveforensics.incidents.notable import is_same_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.status import is_anything_checked
+from pveforensics.incidents.status import find_missing_nodes, is_anything_checked
 from pveforensics.model import (
     Case,
     Course,
@@ -126,7 +126,7 @@ def _overlaps(first: Instant, last: Instant, since: Instant | None, until: Insta
 
 def _unreachable_nodes(index: CaseIndex) -> Opening | None:
     """Return a headline about the nodes that could not be collected, which no all-clear would cover."""
-    names = [node.name for node in index.case.at_end.nodes if node.is_unreachable]
+    names = find_missing_nodes(index)
     if not names:
         return None
     clause = Phrase(f"{start_with_nodes(list_nodes(names))} could not be collected", strong=True)
@@ -141,7 +141,7 @@ def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
     if restart is None:
         return None
     clause = f"The network was stopped or restarted on {restart.node}"
-    effect = f", with {count_words(len(restart.guests), 'guest')} running. This can detach guests from their bridges."
+    effect = f", with {count_words(len(restart.guests), 'guest')} running. This can detach guests, so check their connectivity."
     row = StoryRow(restart.at, "", "", f"{clause}.", (restart.node,), evidence=restart.evidence)
     headline = (Phrase(clause, strong=True), *times.at("at", restart.at), Phrase(effect))
     return Opening(headline, Status.UNKNOWN, timeline=(row,))

@@ -222,3 +222,24 @@ def test_a_working_member_that_ssh_does_not_reach_is_neither_a_failure_nor_an_al
     case = analyze(cluster_without_gamma("ssh: connect to host gamma port 22: No route to host", ""))
     assert case.summary.status is Status.UNKNOWN
     assert case.summary.headline.startswith("gamma could not be collected")
+
+
+def test_a_node_that_was_powered_off_on_request_is_not_missed():
+    files = cluster_without_gamma("ssh: connect to host gamma port 22: No route to host", "")
+    leave = log(
+        "06:00:00 corosync[800]:   [CFG   ] Node 3 was shut down by sysadmin",
+        "06:00:01 corosync[800]:   [TOTEM ] A new membership (1.20) was formed. Members left: 3",
+        "06:00:01 corosync[800]:   [QUORUM] Members[2]: 1 2",
+    )
+    case = analyze({path: text for path, text in files.items() if "/commands/" not in path} | leave)
+    assert case.summary.status is Status.NO_FAILURE
+    assert "planned" in case.summary.headline
+
+
+def test_a_restart_of_the_network_below_a_running_guest_is_no_all_clear():
+    task = "UPID:alpha:00000D00:000070CA:69B4EB50:qmstart:100:root@pam:"
+    start = (f"05:00:00 qm[9]: <root@pam> starting task {task}", f"05:00:02 qm[9]: <root@pam> end task {task} OK")
+    restart = "06:20:00 systemd[1]: Finished networking.service - Network initialization."
+    summary = analyze(log(*start, restart) | WORKING).summary
+    assert summary.status is Status.UNKNOWN
+    assert summary.headline.startswith("The network was stopped or restarted on alpha at 06:20")
