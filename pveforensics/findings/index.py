@@ -15,6 +15,7 @@ from msgspec.structs import replace
 from pveforensics.findings.older_fields import OlderFields
 from pveforensics.findings.pve_versions import name_ha_restriction
 from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot
+from pveforensics.rulepack.vocabulary import KINDS_WITH_PROGRAM
 from pveforensics.timebase import DAY, SECOND, Instant, merge_spans
 
 FEWEST_LINES = 60
@@ -48,9 +49,8 @@ class FactMatch(Struct, frozen=True, gc=False):
     @classmethod
     def of_event(cls, event: Event) -> FactMatch:
         """Return an event as a match. A repeated message extends from its first line to its last."""
-        return cls(
-            event.node, event.at, event.last or event.at, event.fields, event.evidence, event.kind, count=event.count
-        )
+        fields = {"program": event.program, **event.fields} if event.kind in KINDS_WITH_PROGRAM else event.fields
+        return cls(event.node, event.at, event.last or event.at, fields, event.evidence, event.kind, count=event.count)
 
     @classmethod
     def of_interval(cls, interval: Interval, older: Mapping[str, str] = NO_FIELDS) -> FactMatch:

@@ -20,6 +20,7 @@ from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Login, V
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.rulepack.alarms import TROUBLE
+from pveforensics.setup.service_table import unit_of_process
 from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant, Meaning
 
 Occurrence = Action | Login | ErrorMessage
@@ -94,12 +95,10 @@ class LeadFinder:
         """Return the unknown errors of services in a boot just before the logs end that the previous boot lacks."""
         end_us = self._index.end.us if self._index.end else 0
         recent = self._messages.first_logged(end_us - NEAR_US, end_us)
-        unknown = (
-            message
-            for message in recent
-            if not message.signature and not message.program.startswith(("kernel", *_OBSERVERS))
-        )
-        return _first_of_each_program(message for message in unknown if self._count_startups(message) > 1)[:_MOST_LEADS]
+        of_services = (message for message in recent if unit_of_process(message.program) and not message.signature)
+        of_system = (message for message in of_services if not message.program.startswith(_OBSERVERS))
+        new = (message for message in of_system if self._count_startups(message) > 1)
+        return _first_of_each_program(new)[:_MOST_LEADS]
 
     def _find_onset(self, incident: AssessedIncident) -> _Onset | None:
         fault = incident.cause.finding

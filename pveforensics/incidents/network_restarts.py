@@ -1,10 +1,13 @@
 """Finds a restart of the network below running guests. It recreates the bridges without their ports, and logs no error."""
 
+from operator import itemgetter
 from typing import NamedTuple
 
+from pveforensics.findings.error_standing import STARTUP_US
 from pveforensics.incidents.background_errors import NEAR_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Evidence
+from pveforensics.model.actions import NETWORKING
 from pveforensics.timebase import HOUR, Instant, parse_moment
 
 
@@ -23,12 +26,14 @@ def find_network_restart(index: CaseIndex) -> NetworkRestart | None:
     until = Instant(parse_moment(requested).us + NEAR_US) if requested else index.end
     if until is None:
         return None
-    for change in reversed(index.case.history.changes):
-        # A reload keeps the ports. It is a task with an actor, or a command.
-        is_restart = (change.subject, change.kind, change.actor) == ("service:networking", "task", None)
-        if is_restart and change.at and 0 <= until.us - change.at.us <= HOUR:
-            guests = _guests_running_through(index, change.node, change.at, until)
-            return NetworkRestart(change.at, change.node, guests, change.evidence) if guests else None
+    # A reload keeps the ports, and does not start the unit again.
+    starts = (event for node in index.nodes for event in index.events(node, "service.started"))
+    dated = ((start.at, start) for start in starts if start.at and start.fields.get("unit") == NETWORKING)
+    recent = [(at, start) for at, start in dated if 0 <= until.us - at.us <= HOUR]
+    for at, start in sorted(recent, key=itemgetter(0), reverse=True):
+        is_boot = index.returns_of(start.node).any_between(at.us - STARTUP_US, at.us)
+        if not is_boot and (guests := _guests_running_through(index, start.node, at, until)):
+            return NetworkRestart(at, start.node, guests, start.evidence[:1])
     return None
 
 

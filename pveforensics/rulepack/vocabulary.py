@@ -9,6 +9,9 @@ from msgspec import Struct
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack.older_fields import older_fields
 
+KINDS_WITH_PROGRAM = frozenset({"service.daemon_error", "service.proxy_error", "corosync_fatal_exit", "pmxcfs_stopped"})
+"""The errors of daemons whose text does not name them. Rules read the name as the field `program`."""
+
 HASTES = ("overwritten", "off", "doubtful", "unprotected", "again", "cause")
 """The reasons why a step is urgent, the most urgent first.
 

@@ -140,7 +140,7 @@ def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
     restart = find_network_restart(index)
     if restart is None:
         return None
-    clause = f"The network was stopped or restarted on {restart.node}"
+    clause = f"The network was restarted on {restart.node}"
     effect = f", with {count_words(len(restart.guests), 'guest')} running. This can detach guests, so check their connectivity."
     row = StoryRow(restart.at, "", "", f"{clause}.", (restart.node,), evidence=restart.evidence)
     headline = (Phrase(clause, strong=True), *times.at("at", restart.at), Phrase(effect))

@@ -242,4 +242,9 @@ def test_a_restart_of_the_network_below_a_running_guest_is_no_all_clear():
     restart = "06:20:00 systemd[1]: Finished networking.service - Network initialization."
     summary = analyze(log(*start, restart) | WORKING).summary
     assert summary.status is Status.UNKNOWN
-    assert summary.headline.startswith("The network was stopped or restarted on alpha at 06:20")
+    assert summary.headline.startswith("The network was restarted on alpha at 06:20")
+
+
+def test_the_error_of_a_daemon_names_it_and_what_it_provides():
+    case = analyze(log("06:20:00 pvescheduler[9]: ERROR: the queue is jammed"))
+    assert case.summary.headline.startswith("pvescheduler (backup and replication jobs) on alpha")

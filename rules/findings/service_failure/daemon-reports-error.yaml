@@ -1,19 +1,33 @@
 id: daemon-reports-error
 class: service_failure
-title: "A Proxmox VE service[[ on {node}]] reported an error: {error.quote}"
-summary: "A Proxmox VE service[[ on {node}]] reported an error[[ at {error.start}]]: “{error.quote}”."
+title: "{error.fields.program}[[ on {node}]] reported an error: {error.quote}"
+summary: "{error.fields.program}[[ on {node}]] reported an error[[ at {error.start}]]: “{error.quote}”."
 check: "Internal errors of running Proxmox VE daemons"
 course: event
 headline:
-  subject: "A Proxmox VE service[[ on {node}]]"
+  subject: "{error.fields.program}[[ on {node}]]"
   says: "reported an error"
   detail: "{error.quote}"
+phrases:
+  error.fields.program:
+    pveproxy: "pveproxy (web interface and API)"
+    pvedaemon: "pvedaemon (logins and API tasks)"
+    pvestatd: "pvestatd (status updates)"
+    pvescheduler: "pvescheduler (backup and replication jobs)"
+    spiceproxy: "spiceproxy (SPICE consoles)"
+    pve-firewall: "pve-firewall (firewall updates)"
+    pve-guests: "pve-guests (start of guests at boot)"
+    pve-ha-crm: "pve-ha-crm (HA manager)"
+    pve-ha-lrm: "pve-ha-lrm (start and stop of HA guests)"
+    pmxcfs: "pmxcfs (/etc/pve)"
+    corosync: "corosync (cluster membership)"
+    "": "A service that the line does not name"
 error: {lines: error}
 criticality: low
 severity_reason: "no service failure was detected at that time"
 confidence: 0.85
 per: node
-merge: 1h
+merge: {within: 1h, by: [program]}
 find:
   - as: error
     any:
