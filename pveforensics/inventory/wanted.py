@@ -20,10 +20,10 @@ ANY_NODE = "NODE"
 """The placeholder in a command for a node whose host name is unknown."""
 
 _SCRIPT_PARTS = ("node", "processes", "space", "cluster", "metrics", "queries", "main")
+_SHARED_QUERY_PARTS = ("common", "paths")
+"""The other parts are compiled singly, so they can use only the functions of these and their own."""
 _QUERY_PARTS = (
-    "common",
     "backups",
-    "paths",
     "traces",
     "runs",
     "containers",
@@ -93,8 +93,10 @@ def _ssh_host(node: str) -> str:
 def collect_program() -> str:
     """Return the shell code that runs on each node, with the version, the queries and the secret patterns filled in."""
     program = "\n".join(_shell_source(f"collect_parts/{name}.sh") for name in _SCRIPT_PARTS)
-    queries = "\n".join(_shell_source(f"collect_parts/queries/{name}.pl") for name in _QUERY_PARTS)
-    return program.replace("@QUERIES@", queries).replace("@SECRET_FORMS@", "\n".join(forms_for_grep()))
+    for placeholder, parts in (("@SHARED_QUERIES@", _SHARED_QUERY_PARTS), ("@QUERIES@", _QUERY_PARTS)):
+        queries = "\n".join(_shell_source(f"collect_parts/queries/{name}.pl") for name in parts)
+        program = program.replace(placeholder, queries)
+    return program.replace("@SECRET_FORMS@", "\n".join(forms_for_grep()))
 
 
 def collect_script() -> bytes:

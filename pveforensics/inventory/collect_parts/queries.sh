@@ -3,8 +3,14 @@
 # Proxmox VE is written in Perl, so every node has it. Only the cluster log needs one of its modules, so the rest survives a broken upgrade.
 write_queries() {
     cat >"$work/queries.pl" <<'END_OF_QUERIES'
-@QUERIES@
+@SHARED_QUERIES@
+# Compiling all parts would take longer than most queries run, so only the part with this query is compiled.
+for my $part (grep { /^sub query_\Q$query_name\E /m } split /^(?=# --- )/m, join '', <DATA>) {
+    eval "$part; 1" or die $@;
+}
 run_query();
+__DATA__
+@QUERIES@
 END_OF_QUERIES
 }
 

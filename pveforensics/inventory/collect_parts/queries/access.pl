@@ -1,7 +1,5 @@
 # --- logins, certificates and SSH ---
 
-my $ACCESS_LOG_BYTES = 2 << 20;
-
 # pam_faillock stores 64 bytes for each failed login. The lowest bit of the status marks the valid records.
 sub failed_logins_of_root {
     my @modules = grep { /^\s*auth\b.*pam_faillock/ } map { lines_of("etc/pam.d/$_") } names_in('etc/pam.d') or return;
@@ -82,19 +80,6 @@ sub network_of {
     require Socket;
     my $packed = Socket::inet_pton(Socket::AF_INET6(), $address) // return '';
     return Socket::inet_ntop(Socket::AF_INET6(), pack('a8 x8', $packed)) . '/64';
-}
-
-# Call a function with the address and the time of each recent request of a logged-in user.
-sub for_each_web_request {
-    my ($function) = @_;
-    for my $path ('var/log/pveproxy/access.log.1', 'var/log/pveproxy/access.log') {
-        open(my $log, '<', $path) or next;
-        readline $log if seek($log, -$ACCESS_LOG_BYTES, 2);
-        while (my $line = <$log>) {
-            my ($address, $day, $month, $year, $time) = $line =~ m{^(\S+) \S+ \S+@\S+ \[(\d+)/(\w+)/(\d+):([\d:]+ [+-]\d+)\]} or next;
-            $function->($address, $month =~ /\d/ ? "$year-$month-$day $time" : "$day $month $year $time");
-        }
-    }
 }
 
 # Only the networks are printed. Addresses stay on the node without --access-logs.

@@ -6,6 +6,8 @@ use warnings;
 my ($query_name, $copies, $since) = @ARGV;
 $since //= 0;
 
+my $ACCESS_LOG_BYTES = 2 << 20;
+
 # Print one row as NAME=VALUE pairs that tabs separate. Empty values are left out.
 sub row {
     my @cells;
@@ -83,6 +85,19 @@ sub guests {
         }
     }
     return @guests;
+}
+
+# Call a function with the address and the time of each recent request of a logged-in user.
+sub for_each_web_request {
+    my ($function) = @_;
+    for my $path ('var/log/pveproxy/access.log.1', 'var/log/pveproxy/access.log') {
+        open(my $log, '<', $path) or next;
+        readline $log if seek($log, -$ACCESS_LOG_BYTES, 2);
+        while (my $line = <$log>) {
+            my ($address, $day, $month, $year, $time) = $line =~ m{^(\S+) \S+ \S+@\S+ \[(\d+)/(\w+)/(\d+):([\d:]+ [+-]\d+)\]} or next;
+            $function->($address, $month =~ /\d/ ? "$year-$month-$day $time" : "$day $month $year $time");
+        }
+    }
 }
 
 sub run_query {

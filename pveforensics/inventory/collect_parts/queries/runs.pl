@@ -1,3 +1,5 @@
+# --- when the guests ran ---
+
 # Return the rows of a guest's RRD file as [END, SECONDS, STATUS], newest first, in the finest resolution up to three hours.
 # The layout is that of rrdtool on a 64-bit system. The first two columns are maxcpu and cpu, which a stopped guest lacks.
 sub recorded_states {
