@@ -556,6 +556,7 @@ class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
     label: str = ""
     bound: str = "exact"
+    repeat: bool = False
 
 
 class Annotation(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -656,6 +657,24 @@ class IncidentCause(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     finding: str = ""
 
 
+class ResponseStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    at: Time = None
+    node: str = ""
+    actor: str | None = None
+    text: str = ""
+    result: str = "unknown"
+    basis: str = "logged"
+    evidence: list[str] = []
+    automatic: bool = False
+
+
+class ResponseMilestones(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    first_sign: Time = None
+    notified: Time = None
+    first_action: Time = None
+    restored: Time = None
+
+
 class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     incident: str
     title: str = ""
@@ -679,6 +698,10 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     category: str = "warning"
     rank: int = 0  # It is 0 in the report of an earlier release.
     long_standing: bool = False
+    response: list[ResponseStep] = []
+    milestones: ResponseMilestones = ResponseMilestones()
+    detection: str = ""
+    resolution: str = ""
 
 
 class OtherProblem(msgspec.Struct, frozen=True, kw_only=True):

@@ -12,7 +12,7 @@ from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.identity import ClusterIdentity
 from pveforensics.model import POSSIBLE, BootManner, Criticality, FindingKind, Outcome
-from pveforensics.timebase import HOUR, Instant, merge_spans, parse_moment
+from pveforensics.timebase import HOUR, SECOND, Instant, merge_spans, parse_moment
 
 _SURROGATE = re.compile(r"[\ud800-\udfff]")
 _Row = TypeVar("_Row", bound=msgspec.Struct)
@@ -82,6 +82,8 @@ class FindingRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     leads_report: bool = False
     incident_rank: int = UNRANKED
     main: MainFailure | None = None
+    first_action_s: float | None = None
+    recovery_s: float | None = None
 
     @property
     def main_rule(self) -> str:
@@ -238,6 +240,7 @@ def _finding_rows(document: schema.Document) -> Iterator[FindingRow]:
         facts = incident_facts.get(finding.id, _IncidentFacts(head_id=finding.id))
         is_head = finding.id == facts.head_id
         names_root = (is_head or finding.id in ongoing) and finding.id != facts.root_id
+        milestones = facts.milestones if is_head else schema.ResponseMilestones()
         yield FindingRow(
             finding_id=finding.id,
             rule=finding.rule,
@@ -264,7 +267,14 @@ def _finding_rows(document: schema.Document) -> Iterator[FindingRow]:
             leads_report=finding.id in leading,
             incident_rank=facts.rank,
             main=None if finding.id == facts.main_id else facts.main,
+            first_action_s=_seconds_between(milestones.first_sign, milestones.first_action),
+            recovery_s=_seconds_between(milestones.first_sign, milestones.restored),
         )
+
+
+def _seconds_between(start: str | None, end: str | None) -> float | None:
+    start_us, end_us = _microseconds(start), _microseconds(end)
+    return None if start_us is None or end_us is None else (end_us - start_us) / SECOND
 
 
 class _IncidentFacts(msgspec.Struct, frozen=True, gc=False):
@@ -277,6 +287,7 @@ class _IncidentFacts(msgspec.Struct, frozen=True, gc=False):
     recovered: bool = False
     rank: int = UNRANKED
     main_id: str = ""
+    milestones: schema.ResponseMilestones = schema.ResponseMilestones()
     main: MainFailure | None = None
 
 
@@ -292,6 +303,7 @@ def _incident_facts_by_finding(document: schema.Document) -> Iterator[tuple[str,
                 root_id=summary.cause.finding,
                 rank=summary.rank,
                 main_id=summary.head,
+                milestones=summary.milestones,
                 main=_main_failure(summary, findings),
                 severity=summary.severity,
                 recovered=summary.status == "recovered",

@@ -51,6 +51,8 @@ _FINDINGS = {
     "occurrence_id": _TEXT,
     "cause": _TEXT,
     "title": _TEXT,
+    "first_action_s": pa.float32(),
+    "recovery_s": pa.float32(),
 }
 _NODES = {
     **_KEYS,

@@ -18,6 +18,8 @@ from pveforensics.incidents.outages import is_outage, length_of_failure, outages
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
+from pveforensics.incidents.response import find_response
+from pveforensics.incidents.revealing_edits import confirm_changes, find_revealing_edit
 from pveforensics.incidents.roles import assign_roles
 from pveforensics.incidents.root_cause import decide_cause, find_later_fault, find_node_loss, find_risks
 from pveforensics.incidents.status import status_of_incident
@@ -64,6 +66,12 @@ def assess_incident(
     node_loss = find_node_loss(view)
     failed_at = min(filter(None, map(failure_time, node_loss or _dating_failures(view))), default=None)
     ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
+    outages = outages_of_incident(index, view)
+    response = find_response(index, view, outages, impact, status)
+    revealing_edit = find_revealing_edit(index, cause.finding, response)
+    candidates = index.changes.candidates_for(
+        _first_faults(view, cause.finding), view.findings, index.outages_in(view.incident.id)
+    )
     return AssessedIncident(
         view=view,
         category=_categorize(index, view, impact, status),
@@ -71,7 +79,7 @@ def assess_incident(
         cause=cause,
         roles=assign_roles(view, cause.finding, risks),
         guests=tuple(index.outages_in(view.incident.id)),
-        outages=outages_of_incident(index, view),
+        outages=outages,
         impact=impact,
         rating=rate_impact(index, view.findings, impact, status),
         at=failed_at or view.start or view.end,
@@ -90,9 +98,9 @@ def assess_incident(
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),
         similar_tasks=find_similar_tasks(index, view, cause.finding),
-        changes=index.changes.candidates_for(
-            _first_faults(view, cause.finding), view.findings, index.outages_in(view.incident.id)
-        ),
+        changes=confirm_changes(candidates, cause.finding, revealing_edit),
+        response=response,
+        revealing_edit=revealing_edit,
         recurrence=find_recurrence(index, view.findings),
     )
 

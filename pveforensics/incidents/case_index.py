@@ -15,6 +15,7 @@ from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.history.last_period import CURRENT_US
 from pveforensics.history.outages import outages_of
+from pveforensics.incidents.action_reach import ActionIndex
 from pveforensics.incidents.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
 from pveforensics.incidents.disk_losses import DiskLoss, find_disk_losses
@@ -265,6 +266,11 @@ class CaseIndex:
             for line in event.evidence
             if (location := (line.path, line.line)) in cited
         )
+
+    @cached_property
+    def actions(self) -> ActionIndex:
+        """The actions of the case by what they concern."""
+        return ActionIndex(self.case.history)
 
     @cached_property
     def changes(self) -> ChangeIndex:

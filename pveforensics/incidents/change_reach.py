@@ -73,7 +73,7 @@ class Footing(Struct, frozen=True):
     def is_explained_by(self, change: Change) -> bool:
         """Return whether a change brought in the value that is wrong, or took away the one that is needed."""
         if change.kind != "config":
-            return self.need is not None and change.kind == "package" and change.subject == _thing(self.need.needs)
+            return self.need is not None and change.kind == "package" and change.subject == name_thing(self.need.needs)
         # Without the old value, a name in the new one may have been there, and working, all along.
         if not change.key or (self.has_wear and not change.old_source):
             return False
@@ -83,7 +83,7 @@ class Footing(Struct, frozen=True):
         """Return whether a change removed what is missing, or set the very option that makes it unusable."""
         if self.need is None:
             return change.key == SECTION_KEY and not change.new and change.name in self.terms
-        if thing_of(change) == _thing(self.need.needs):
+        if thing_of(change) == name_thing(self.need.needs):
             is_removal = change.key in (SECTION_KEY, "name") and self.need.defect == DefectKind.MISSING
             deciding_keys = next((keys for kind, keys in _KEYS_OF_DEFECTS.items() if kind == self.need.defect), ())
             if is_removal or change.key in deciding_keys:
@@ -127,10 +127,10 @@ def thing_of(change: Change) -> str:
     unit_file = _UNIT_FILE.fullmatch(change.subject)
     if unit_file:
         return f"service:{unit_file['unit']}"
-    return change.guest or _thing(change.subject)
+    return change.guest or name_thing(change.subject)
 
 
-def _thing(subject: str) -> str:
+def name_thing(subject: str) -> str:
     """Return a subject without its node. A file of interfaces does not say which of them is a bridge or a NIC."""
     kind, _, name = subject.rsplit("@", 1)[0].removeprefix("guest:").partition(":")
     if kind in _INTERFACE_KINDS:
@@ -157,8 +157,8 @@ def footing_of_need(need: RequirementRow, finding: Finding) -> Footing:
     below = [subject for subject in subjects if subject == need.needs or subject.startswith("function:")]
     nodes = {subject.rpartition("@")[2] for subject in subjects if "@" in subject} | set(finding.nodes)
     # A service on the way down works as far as its own files and packages go.
-    things = frozenset(_thing(subject) for subject in subjects if not subject.startswith("service:"))
-    return Footing(things | _with_files([need.needs]), _parts_of(below), frozenset(nodes), terms, need)
+    things = frozenset(name_thing(subject) for subject in subjects if not subject.startswith("service:"))
+    return Footing(things | _with_files([need.needs]), parts_of(below), frozenset(nodes), terms, need)
 
 
 def footing_of_fault(fault: Finding, history: History) -> Footing:
@@ -169,7 +169,7 @@ def footing_of_fault(fault: Finding, history: History) -> Footing:
     below = [str(resource) for subject in own for resource in _needs_of(subject, history)]
     # The files of a storage say nothing about a guest that failed alone.
     direct = own if any(subject.startswith("guest:") for subject in own) else [*own, *below]
-    parts = _parts_of(direct, fault.class_ if not own or fault.class_ == "ha_failure" else "")
+    parts = parts_of(direct, fault.class_ if not own or fault.class_ == "ha_failure" else "")
     things = _with_files([*own, *below])
     if PARTS["firewall"] in parts:
         things |= {f"firewall:{node}" for node in fault.nodes}
@@ -227,14 +227,15 @@ def _needs_of(subject: str, history: History) -> list[Resource]:
 
 def _with_files(subjects: Iterable[str]) -> frozenset[str]:
     """Return the things, with the files and packages of the services among them."""
-    things = set(map(_thing, subjects))
+    things = set(map(name_thing, subjects))
     for service in filter(None, [SERVICES.get(thing.removeprefix("service:")) for thing in things]):
         things.update(f"file:{path}" for path in service.files)
         things.update(f"package:{package}" for package in service.packages)
     return frozenset(things)
 
 
-def _parts_of(subjects: Iterable[str], class_: str = "") -> tuple[ConfiguredPart, ...]:
+def parts_of(subjects: Iterable[str], class_: str = "") -> tuple[ConfiguredPart, ...]:
+    """Return the parts behind some things or behind a class of findings, with the parts that they need."""
     things = {subject.rsplit("@", 1)[0].removeprefix("guest:") for subject in subjects}
     return tuple(dict.fromkeys(_matching_parts(things | {thing.partition(":")[0] for thing in things}, class_)))
 

@@ -16,6 +16,8 @@ from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.incidents.lost_uplinks import LostUplink
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutageLength, time_of_restoration
+from pveforensics.incidents.response import IncidentResponse
+from pveforensics.incidents.revealing_edits import RevealingEdit
 from pveforensics.incidents.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
@@ -106,6 +108,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The unmet requirements that keep its guests from starting, also those of another incident."""
     outages: Sequence[Outage] = ()
     """What failed in it, each with its last success before and its first one after, in order of time."""
+    response: IncidentResponse | None = None
+    revealing_edit: RevealingEdit | None = None
     lost_uplinks: Sequence[LostUplink] = ()
     long_standing: LongStandingTrouble | None = None
     priority: Priority = Priority()

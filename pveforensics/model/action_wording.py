@@ -30,11 +30,11 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     """Return a sentence without its period, such as `ops@pve tried to start VM 100 and VM 101`."""
     first = actions[0]
     thing, is_plural = _name_object(actions)
-    ending = f" {first.detail}" if first.detail else ""
-    if names_node:
-        ending += _name_nodes(actions)
+    detail = f" {first.detail}" if first.detail else ""
+    nodes = _name_nodes(actions) if names_node else ""
+    ending = nodes + detail if first.verb in (Verb.START, Verb.FORCE) else detail + nodes
     has_failed = first.has_succeeded is False
-    participle = _IRREGULAR_PARTICIPLES.get(first.verb) or f"{first.verb.removesuffix('e')}ed"
+    participle = _participle(first.verb)
     if first.actor and first.actor != START_AT_BOOT and not first.login:
         actor = first.actor.capitalize() if first.actor == SCHEDULER else first.actor
         past = "ran" if first.verb is Verb.RUN else participle
@@ -46,6 +46,20 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     is_name = not first.part and _begins_with_name(first.resource)
     subject = thing if is_name else thing[:1].upper() + thing[1:]
     return f"{subject} {'were' if is_plural else 'was'} {participle}{ending}"
+
+
+def describe_edit(action: Action) -> str:
+    """Return a clause without the actor and the node, such as `the cores option of VM 100 was set to 8`."""
+    return f"{name_object(action)} was {_participle(action.verb)} {action.detail}".rstrip()
+
+
+def name_object(action: Action) -> str:
+    """Return the words for what an action concerns, such as `the configuration of CT 200`."""
+    return _name_object([action])[0]
+
+
+def _participle(verb: Verb) -> str:
+    return _IRREGULAR_PARTICIPLES.get(verb) or f"{verb.removesuffix('e')}ed"
 
 
 def describe_login(login: Login) -> str:

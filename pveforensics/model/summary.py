@@ -15,6 +15,7 @@ from pveforensics.model.incidents import (
     ImpactRow,
     Status,
 )
+from pveforensics.model.response import ResponseMilestones, ResponseStep
 from pveforensics.timebase import Instant
 
 
@@ -36,6 +37,8 @@ class StoryRow(Struct, frozen=True, gc=False):
     key: bool = True
     label: str = ""
     bound: str = "exact"
+    repeat: bool = False
+    """Whether an earlier row already counts this one."""
 
 
 class ExcerptLine(Struct, frozen=True):
@@ -237,6 +240,10 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     category: IncidentCategory = IncidentCategory.WARNING
     rank: int = 0
     long_standing: bool = False
+    response: tuple[ResponseStep, ...] = ()
+    milestones: ResponseMilestones = ResponseMilestones()
+    detection: str = ""
+    resolution: str = ""
 
 
 class OtherProblem(Struct, frozen=True):

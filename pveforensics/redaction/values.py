@@ -31,7 +31,7 @@ _FIXED = frozenset(
     | {"docs", "manual", "references", "timezone", "zone", "basis", "role", "topic", "haste", "format", "name_basis"}
     | {"at", "start", "end", "first", "last", "written", "about", "course", "ending", "verdict", "signature"}
     | {"state", "effect", "ended_by", "manner", "year_sources", "cause", "step", "bound", "anchors"}
-    | {"restarted_by"}
+    | {"restarted_by", "result", "first_sign", "notified", "first_action", "restored"}
     | {"fate", "quorum", "as_of", "component", "impact_level", "procedure", "stage", "quantity", "purpose", "defect"}
 )
 """Fields whose values come from the program. An ordinary word in them is never a name."""

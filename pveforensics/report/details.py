@@ -17,6 +17,7 @@ from pveforensics.report.content import ReportContent, describe_occurrences
 from pveforensics.report.impact_table import impact_sentence, start_of_finding
 from pveforensics.report.labels import BOOT_ENDS, CLASSES, PLACEMENTS, label_of
 from pveforensics.report.phrases import as_sentence, capitalize, size_in_decimal, time_us
+from pveforensics.report.response import is_credited
 from pveforensics.timebase import duration_words
 
 MOST_ROWS = 200
@@ -305,6 +306,7 @@ def postmortem_template(report: ReportContent) -> Fold:
     causes = [fact for fact in summary.facts if fact.topic == "root_cause"]
     guests = [impact_sentence(row) for row in report.lead_impact[:_MOST_GUESTS]]
     nodes = sort_names(node for each in report.look_up(summary.findings) for node in each.nodes if node != UNKNOWN_NODE)
+    repair = [step.text for step in lead.response if is_credited(step)]
     rows = [
         Row("Date:", as_sentence(report.clock.day_line)),
         Row("Summary:", summary.headline),
@@ -315,8 +317,10 @@ def postmortem_template(report: ReportContent) -> Fold:
         Row("Impact:", summary.impact, items=guests),
         *(Row("Root cause:", f"{each.answer} {each.detail}", near=report.near(each.findings)) for each in causes),
         _trigger(report),
+        Row("Detection:", lead.detection or "To be completed."),
+        Row("Resolution:", lead.resolution or ("" if repair else "To be completed."), items=repair),
         Row("Action items:", "" if report.urgent_work else "To be completed.", items=report.urgent_work),
-        Row("Detection and lessons learned:", "To be completed."),
+        Row("Lessons learned:", "To be completed."),
     ]
     return fold._replace(rows=rows)
 

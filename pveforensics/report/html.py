@@ -13,12 +13,14 @@ from pveforensics.incidents.root_cause import cause_name
 from pveforensics.report import details, labels
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
+from pveforensics.report.drawing.action_marks import style_of
 from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.impact_table import filled_columns
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.overview import MOST_DATES, describe_other_outage, when_words
 from pveforensics.report.page import Page
 from pveforensics.report.prose import Piece, plain_prose, split_prose
+from pveforensics.report.response import response_section
 from pveforensics.report.safe_text import show_hidden_characters
 from pveforensics.resources import templates_folder
 
@@ -106,7 +108,7 @@ def template_environment() -> Environment:
     environment.globals.update(
         when_words=when_words, most_dates=MOST_DATES, describe_other_outage=describe_other_outage
     )
-    environment.globals.update(filled_columns=filled_columns)
+    environment.globals.update(filled_columns=filled_columns, response_section=response_section, style_of_step=style_of)
     return environment
 
 

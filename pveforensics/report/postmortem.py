@@ -29,6 +29,7 @@ from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.postmortem_outline import Outline
 from pveforensics.report.repair_text import MarkupRepairs
 from pveforensics.report.repairs import DisplayedRepair
+from pveforensics.report.response import RESULTS, step_text
 from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.report.what_to_do import AdvisedAction
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
@@ -260,20 +261,40 @@ class _Postmortem:
             yield _bullets(items)
 
     def _detection(self) -> Iterator[str]:
-        if self.outline.failure:
+        failure = self.outline.failure
+        if failure:
             yield self._event("First sign", self.outline.first_sign)
-        yield _todo("How and when was the problem noticed, and by whom? Did monitoring raise an alert?")
+        if failure and failure.detection:
+            yield self._prose(failure.detection, time_us(failure.start))
+        else:
+            yield _todo("How and when was the problem noticed, and by whom? Did monitoring raise an alert?")
 
     def _resolution(self) -> Iterator[str]:
-        if self.outline.failure:
-            yield self._outcome(self.outline.failure)
+        failure = self.outline.failure
+        if failure:
+            yield "" if failure.status == "recovered" and failure.milestones.restored else self._outcome(failure)
+            yield self._response_table(failure.response)
+            yield self._prose(failure.resolution, time_us(failure.start))
         at_end, end = self.report.doc.at_end, self.report.end_of_logs
         when = "" if end is None else f", {self.clock.with_zone(end)}"
         yield _labeled(f"Status at end of logs{when}", self._prose(f"{at_end.statement} {at_end.detail}", end))
         if problems := self.report.doc.summary.other_problems:
             yield f"**{OTHER_PROBLEMS}:**"
             yield _bullets(self._prose(problem.text, self.report.near(problem.findings)) for problem in problems)
-        yield _todo("What was done to restore service, by whom, and when was the recovery confirmed?")
+        if not (failure and (failure.response or failure.resolution)):
+            yield _todo("What was done to restore service, by whom, and when was the recovery confirmed?")
+
+    def _response_table(self, steps: Sequence[schema.ResponseStep]) -> str:
+        rows = [
+            [
+                self._time_cell(step.at),
+                MARKDOWN.cell(step_text(step), self.clock, time_us(step.at)),
+                RESULTS.get(step.result, ""),
+                self.outline.references.get(step.evidence[0], "") if step.evidence else "",
+            ]
+            for step in steps
+        ]
+        return MARKDOWN.table((f"Time ({self.clock.label})", "Action", "Result", "Evidence"), rows) if rows else ""
 
     def _outcome(self, failure: schema.IncidentSummary) -> str:
         status = _OUTCOMES.get(failure.status, "")
@@ -300,9 +321,18 @@ class _Postmortem:
             yield from () if items else map(self._caution, group.cautions)
         yield from self._repairs("Other problems", self.outline.other_repairs)
         yield self._next_failure()
+        yield from self._alerting()
         if accepted := accepted_findings(report).rows:
             yield "### Accepted findings"
             yield _bullets(self._prose(f"{row.name} {row.text}", row.near) for row in accepted)
+
+    def _alerting(self) -> Iterator[str]:
+        """Yield an item for an outage of which nobody is shown to have been notified."""
+        failure = self.outline.failure
+        is_outage = failure is not None and failure.category == IncidentCategory.OUTAGE
+        if failure and is_outage and failure.detection and failure.milestones.notified is None:
+            yield "### Detect it sooner"
+            yield "- [ ] Check that monitoring raises an alert for this failure. The logs show no delivered notification."
 
     def _repairs(self, title: str, repairs: Sequence[DisplayedRepair]) -> Iterator[str]:
         """Yield one checkbox for each repair, because one person takes all of its steps."""

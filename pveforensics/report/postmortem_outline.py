@@ -31,9 +31,11 @@ class Outline:
         self.failure = report.lead if report.lead and _needs_explanation(report.lead) else None
         self.has_outage = any(incident.category == IncidentCategory.OUTAGE for incident in self.failures)
         self.other_outages = sorted(report.other_outages, key=lambda outage: _time_order(outage.start or outage.end))
-        rows = self._select_rows()
+        rows = [row for row in self._select_rows() if not row.repeat]
+        self._response = self.failure.response if self.failure else []
         self.timeline = sorted(rows, key=lambda row: _time_order(row.at))
         times = [row.at for row in rows] + [note.at for note in report.doc.annotations]
+        times += (step.at for step in self._response)
         self.needs_dates = any(map(report.clock.date_if_different, known_times(*times)))
         self.cards = self._cards_of(self.failure) if self.failure else self._cards_without_failure()
         self._finding_ids = {key for card in self.cards for key in card.ids}
@@ -69,6 +71,7 @@ class Outline:
         keys = [key for card in self.cards for key in card.lines]
         keys += [key for card in self.cards for equal in card.equals for key in self._report.proof_of(equal)[:1]]
         keys += [key for row in self.timeline for key in row.evidence[:1]]
+        keys += [key for step in self._response for key in step.evidence[:1]]
         lines = self._report.doc.evidence
         known = (key for key in dict.fromkeys(keys) if key in lines)
         return sorted(known, key=lambda key: (_time_order(lines[key].at), lines[key].path, lines[key].line))

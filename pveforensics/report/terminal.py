@@ -15,6 +15,7 @@ from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repair_text import PlainRepairs, whole_command
 from pveforensics.report.repairs import RepairSelection
+from pveforensics.report.response import FIRST_SCREEN_STEPS, response_section, step_text
 from pveforensics.report.safe_text import VERBATIM, as_one_line, shorten, wrap_lines
 from pveforensics.report.what_to_do import ActionGroup, AdvisedAction
 
@@ -24,6 +25,7 @@ _MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 5, 3
 _MOST_OUTAGES, _MOST_RULES = 5, 8
 _MOST_NAMED_GUESTS = 24
 _MOST_PROBLEMS = 5
+_FEWEST_STEPS = 4
 _LONGEST_LINE = 220
 BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
 
@@ -69,6 +71,7 @@ def terminal_summary(
         *screen.opening(has_status_label=True),
         _section(report.story_title.upper(), screen.story(has_background=True)),
         "\n".join(map(screen.wrap, report.notes)),
+        screen.response(FIRST_SCREEN_STEPS),
         _section("OTHER INCIDENTS", screen.other_incidents()),
         _section("WHAT TO DO", screen.actions()),
         _section("IMPACT", screen.impact()),
@@ -150,11 +153,38 @@ class _Screen:
             "\n".join(story),
             "\n".join(map(self.wrap, report.notes)),
             "\n".join(self.guest_groups(most_named=3)),
+            self.response(self._most_steps(extent)),
             "\n".join(self.other_incidents() if extent.has_other_incidents else later),
             _section("WHAT TO DO", self.urgent_actions(extent)),
             _section("UNRECOGNIZED ERRORS", self.unrecognized_errors()) if shows_errors else "",
             self._pointer(extent, shows_errors=shows_errors),
         )
+
+    def _most_steps(self, extent: _AnswerExtent) -> int:
+        """Return how many actions the short form lists. While something is to be repaired, that takes their space."""
+        if extent.has_follow_up:
+            return FIRST_SCREEN_STEPS
+        is_urgent = self.report.lead is not None and self.report.lead.status == Status.ONGOING
+        return 0 if is_urgent else _FEWEST_STEPS
+
+    def response(self, most: int) -> str:
+        """Return the section on what was done about the leading incident."""
+        section = response_section(self.report.lead, most) if most else None
+        if section is None:
+            return ""
+        if not section.steps:
+            return _section(section.title.upper(), [self.wrap(f"{section.closing} {section.opening}")])
+        steps = self._dated_lines([(step.at, step_text(step)) for step in section.steps])
+        lines = (self.wrap(section.opening), *steps, self.wrap(section.closing))
+        return _section(section.title.upper(), filter(None, lines))
+
+    def _dated_lines(self, rows: Sequence[tuple[str | None, str]]) -> Iterator[str]:
+        """Yield each text after its time, with the times in a column."""
+        clock = self.report.clock.for_list(time_us(at) for at, _ in rows)
+        times = [plain_prose(timestamp(at), clock) for at, _ in rows]
+        column = max(map(len, times), default=0)
+        for time, (at, text) in zip(times, rows, strict=True):
+            yield self.wrap(text, f"{time:<{column}}  ", time_us(at))
 
     def _pointer(self, extent: _AnswerExtent, *, shows_errors: bool) -> str:
         """Return the sentence that names what the short form leaves out."""
@@ -294,12 +324,7 @@ class _Screen:
     def timeline(self) -> Iterator[str]:
         rows = [row for row in self.report.timelines[self.report.lead_id] if row.key]
         rows = with_notes(rows, self.report.doc.annotations)
-        clock = self.report.clock.for_list(time_us(row.at) for row in rows)
-        times = [plain_prose(timestamp(row.at), clock) for row in rows]
-        column = max(map(len, times), default=0)
-        for time, row in zip(times, rows, strict=True):
-            mark = " (inferred)" if row.basis == "inferred" else ""
-            yield self.wrap(f"{row.text}{mark}", f"{time:<{column}}  ", time_us(row.at))
+        return self._dated_lines([(row.at, step_text(row)) for row in rows])
 
     def evidence(self) -> Iterator[str]:
         for line in self.report.key_evidence()[:_MOST_LINES]:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import accumulate, groupby
 from typing import NamedTuple
 
+from pveforensics.model import Status
 from pveforensics.model.wording import count_words
 from pveforensics.report.annotations import describe_note, with_notes
 from pveforensics.report.clock import timestamp
@@ -15,6 +16,7 @@ from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.repair_text import MarkupRepairs
 from pveforensics.report.repairs import RepairSelection, select_repairs
+from pveforensics.report.response import FIRST_SCREEN_STEPS, response_section, step_text
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.what_to_do import ActionGroup, AdvisedAction
 
@@ -34,6 +36,7 @@ class _Extent(NamedTuple):
     has_next_failure: bool = True
     outages: int = 4
     problems: int = 5
+    response_steps: int = FIRST_SCREEN_STEPS
     has_story: bool = True
     has_other_steps: bool = True
 
@@ -43,7 +46,9 @@ _EXTENTS = (
     _Extent(guests=3, has_timeline=True, lines=4, errors=1),
     _Extent(guests=1, has_timeline=True, lines=2, errors=1),
     _Extent(guests=3, has_timeline=False, lines=3, errors=1, outages=2),
-    _Extent(guests=0, has_timeline=False, lines=1, errors=0, has_next_failure=False, outages=0, problems=2),
+    _Extent(
+        guests=0, has_timeline=False, lines=1, errors=0, has_next_failure=False, outages=0, problems=2, response_steps=4
+    ),
 )
 
 
@@ -105,6 +110,7 @@ class _Ticket:
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
             self._story() if extent.has_story else "",
             self._notes(extent),
+            self._response(extent),
             self._overview(extent.outages),
             *self._actions(repairs, extent),
             self._next_failure() if extent.has_next_failure else "",
@@ -183,6 +189,19 @@ class _Ticket:
         if action.expected:
             lines.append(self._prose(action.expected, action.near))
         return lines
+
+    def _response(self, extent: _Extent) -> str:
+        """Return what was done. If space is short during an outage, what remains to be done matters more."""
+        report = self.report
+        section = response_section(report.lead, extent.response_steps)
+        is_displaced = report.lead is not None and report.lead.status == Status.ONGOING and not extent.has_timeline
+        if section is None or is_displaced or not extent.has_story:
+            return ""
+        if not section.steps:
+            return self._section(section.title, [self._prose(f"{section.closing} {section.opening}")])
+        steps = [self._prose(f"{timestamp(step.at)} {step_text(step)}", time_us(step.at)) for step in section.steps]
+        lines = [self._prose(section.opening), "", *self._list(steps), "", self._prose(section.closing)]
+        return self._section(section.title, lines)
 
     def _next_failure(self) -> str:
         line = self.report.relevant_next_failure

@@ -13,7 +13,7 @@ from pveforensics.model import CONFIRMED, NODE_ENDING_CLASSES, CauseBasis, Findi
 from pveforensics.model.wording import repeats_error, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.headline import quote_error
-from pveforensics.summary.recent_changes import name_candidate_cause
+from pveforensics.summary.recent_changes import name_candidate_cause, name_revealed_cause
 
 _UNDETERMINED_REASON = "The underlying reason was not determined."
 _QUOTED_WORDS = 30
@@ -57,6 +57,9 @@ def word_cause(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     else:
         wording = _own_reason(incident)
     candidate = "" if incident.cause.finding.headline.because else name_candidate_cause(logs, incident)
+    if revealed := name_revealed_cause(logs, incident):
+        candidate = revealed
+        wording = wording._replace(detail=" ".join(wording.detail.replace(_UNDETERMINED_REASON, "").split()))
     missing_vote = describe_earlier_fault(incident.fence.lost_votes)
     mechanism = describe_mechanism(incident.fence.last_minutes, logs.nodes)
     return wording._replace(detail=" ".join(filter(None, (wording.detail, candidate, missing_vote, mechanism))))

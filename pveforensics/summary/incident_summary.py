@@ -22,6 +22,7 @@ from pveforensics.summary.headline_names import add_guest_names
 from pveforensics.summary.impact import describe_backup_coverage, describe_impact
 from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_web_outage, describe_without_guests
 from pveforensics.summary.long_standing import write_own_headline
+from pveforensics.summary.response import add_response
 from pveforensics.summary.times import TimePhrases
 
 _LABELS = {
@@ -44,7 +45,7 @@ def summarize_incident(
     view = incident.view
     title = describe(view.group, logs.count_nodes())
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
-    return IncidentSummary(
+    summary = IncidentSummary(
         incident=incident.id,
         title=_with_ongoing_failure(logs, incident, title),
         head=view.head.id,
@@ -67,6 +68,7 @@ def summarize_incident(
         rank=incident.rank,
         long_standing=incident.long_standing is not None,
     )
+    return add_response(summary, incident.response, incident.restored_at) if incident.response else summary
 
 
 def _chart_label(incident: AssessedIncident) -> str:

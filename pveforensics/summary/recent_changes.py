@@ -13,6 +13,7 @@ from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.relevant_changes import list_relevant_changes
 from pveforensics.model import Case, Change, KeyFact, Phrase, join_names
+from pveforensics.model.action_wording import name_object
 from pveforensics.model.change_wording import name_subject, word_edit
 from pveforensics.model.changes import SECTION_KEY, ChangeRole, ValueSource
 from pveforensics.model.wording import guest_label, list_nodes
@@ -94,7 +95,8 @@ def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterato
         yield f"This is why {guest_label(change.guest)} did not start at boot."
     elif _is_main_cause(incident, candidate):
         is_suspected = candidate.need is not None and candidate.need.basis == "suspected"
-        yield "This change is the likely cause." if is_suspected else "This change is the cause."
+        yield f"This change is the {'likely ' if is_suspected or _rests_on_order(incident) else ''}cause."
+        yield from _describe_correction(incident)
     elif candidate.role is ChangeRole.CAUSE:
         yield f"This change is the reason why {clause}."
     elif candidate.need:
@@ -111,6 +113,32 @@ def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterato
         yield f"The author is not logged. A login of {join_names(change.open_logins)} was open when the file was saved."
 
 
+def _rests_on_order(incident: AssessedIncident) -> bool:
+    """Return whether only the repair points to the first change, and no value of it is known."""
+    return incident.revealing_edit is not None and not incident.changes[0].change.key
+
+
+def _describe_correction(incident: AssessedIncident) -> Iterator[str]:
+    edit = incident.revealing_edit
+    if edit and edit.origin and edit.origin.at == incident.changes[0].at:
+        yield f"The failure ended after it was corrected at {edit.fix.at.utc_words()}."
+
+
+def name_revealed_cause(logs: LogContext, incident: AssessedIncident) -> str:
+    """Return a sentence on the cause that the repair points to, or an empty string."""
+    edit = incident.revealing_edit
+    if edit is None:
+        return ""
+    if any(candidate.role is ChangeRole.CAUSE for candidate in incident.changes):
+        return name_candidate_cause(logs, incident)
+    # The edit of a guest can also work around a cause that is known, such as a missing device.
+    if edit.fix.guest and incident.cause.finding.headline.because:
+        return ""
+    change = edit.fix.change
+    before = f" Its value had been {change.old}." if change and change.old else ""
+    return f"The likely cause was in {name_object(edit.fix)}, which was changed just before the recovery.{before}"
+
+
 def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
     """Return a sentence on the change that best accounts for the first fault, or an empty string."""
     touching = [
@@ -121,7 +149,9 @@ def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
     if not touching:
         return ""
     clause = _describe_change(logs, _group_equal([(candidate.at, candidate.change) for candidate in touching])[0])
-    return f"{'The' if touching[0].role is ChangeRole.CAUSE else 'A candidate'} cause is that {clause}."
+    if touching[0].role is not ChangeRole.CAUSE:
+        return f"A candidate cause is that {clause}."
+    return f"The {'likely ' if _rests_on_order(incident) else ''}cause is that {clause}."
 
 
 def headline_sentences(incident: AssessedIncident, times: TimePhrases) -> Iterator[Sentence]:

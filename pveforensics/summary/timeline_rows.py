@@ -36,6 +36,7 @@ _TOGETHER_US = 3 * SECOND
 _LINES_PER_ROW = 3
 _FEWEST_MERGED = 3
 _MOST_SINGLE_RESTARTS = 8
+_PROBLEM_ENDED = "The problem had ended"
 _APPROXIMATE = "The time is approximate."
 _LAST_RECORD = "This is the last record of the node before it went down."
 _LAST_SAVED = "This is the first time at which the new value is known to have been set."
@@ -70,6 +71,7 @@ class _Entry(Struct, frozen=True):
     is_last: bool = False
     clause: str = ""
     is_end: bool = False
+    is_repeat: bool = False
 
 
 def write_timeline(
@@ -86,7 +88,7 @@ def write_timeline(
     entries += _change_entries(changes)
     entries = list({(each.at, each.text): each for each in entries if each.evidence}.values())
     entries.sort(key=lambda each: (each.at.us, each.is_last))
-    entries = list(_merge_repeats(index, entries))
+    entries = list(_merge_repeats(index, _join_equal(entries)))
     labeled = _choose_labeled(entries)
     candidates = (position for position, entry in enumerate(entries) if entry.priority != _ROUTINE)
     by_priority = sorted(candidates, key=lambda position: (position not in labeled, entries[position].priority))
@@ -105,6 +107,7 @@ def write_timeline(
             key=position in key_positions,
             label=without_parentheses(each.clause or each.text) if position in labeled else "",
             bound=bound_of(each.at.meaning),
+            repeat=each.is_repeat,
         )
         for position, each in enumerate(entries)
     ]
@@ -139,17 +142,43 @@ def _was_logged_earlier(entry: _Entry, milestones: Iterable[Milestone]) -> bool:
     return bool(quorate) and quorate.issuperset(entry.nodes)
 
 
+def _join_equal(entries: Sequence[_Entry]) -> list[_Entry]:
+    """Return the entries with only the best of those that report the same event through different findings."""
+    joined: list[_Entry] = []
+    for _, equal in _group_simultaneous(((entry.at, entry) for entry in entries), _is_same_event):
+        best = min(equal, key=lambda entry: (entry.clause == _PROBLEM_ENDED, entry.priority))
+        joined.append(replace(best, priority=min(entry.priority for entry in equal)))
+    return sorted(joined, key=lambda entry: (entry.at.us, entry.is_last))
+
+
+def _is_same_event(one: _Entry, other: _Entry) -> bool:
+    """Return whether one line ends two failures, or whether several rules report one failed task of a guest."""
+    if one.is_end or other.is_end:
+        is_same_recovery = bool(one.nodes) and one.nodes == other.nodes and not (one.guests or other.guests)
+        says_nothing_new = _PROBLEM_ENDED in (one.clause, other.clause) or (
+            is_same_recovery and (one.clause or one.text) == (other.clause or other.text)
+        )
+        return one.is_end and other.is_end and says_nothing_new and not set(one.evidence).isdisjoint(other.evidence)
+    first, second = one.finding, other.finding
+    are_of_tasks = {first.class_, second.class_} <= {"task_failure", "ha_failure", "ha_replication_mismatch"}
+    is_same_function = bool(first.guests and first.needs_working) and first.needs_working == second.needs_working
+    return first.rule != second.rule and are_of_tasks and is_same_function
+
+
 def _merge_repeats(index: CaseIndex, entries: Sequence[_Entry]) -> Iterator[_Entry]:
     """Yield the entries. The first of a run of equal ones counts the others, which are then no key rows."""
     for _, run in groupby(entries, key=lambda entry: (entry.clause or entry.text, entry.nodes)):
         first, *repeats = run
-        if len(repeats) + 1 < _FEWEST_MERGED:
+        if len(repeats) + 1 < _FEWEST_MERGED or first.is_end:
             yield from (first, *repeats)
             continue
         last = f"{date_words(repeats[-1].at, index.clock)} at {time_words(repeats[-1].at, index.clock)}"
         text = f"{first.text}. This recurred {len(repeats)} times, most recently on {last}"
         yield replace(first, text=text, clause=first.clause or first.text)
-        yield from (entry if entry.priority == _ESSENTIAL else replace(entry, priority=_ROUTINE) for entry in repeats)
+        yield from (
+            entry if entry.priority == _ESSENTIAL else replace(entry, priority=_ROUTINE, is_repeat=True)
+            for entry in repeats
+        )
 
 
 def _choose_labeled(entries: Sequence[_Entry]) -> set[int]:
@@ -270,7 +299,7 @@ def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], prior
     shown = "the next success was logged" if at.meaning is Meaning.DETECTED else "the state was recorded"
     why = f"This is when {shown}. The problem may have ended earlier."
     nodes = tuple(nodes_of(group))
-    clause = recovery or "The problem had ended"
+    clause = recovery or _PROBLEM_ENDED
     # Without words for its recovery, the row of a minor failure would only repeat that failure.
     if not recovery and priority != _ESSENTIAL:
         priority = _ROUTINE

@@ -6,12 +6,14 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
+from pveforensics.report.drawing import action_marks
 from pveforensics.report.drawing.canvas import NARROW, WIDE, Canvas, text_width
 from pveforensics.report.drawing.event_labels import EventLabel, draw_labels
 from pveforensics.report.drawing.lanes import Bar, Lane, find_lanes, guest_spans
 from pveforensics.report.drawing.time_breaks import plan_axis
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.prose import plain_prose
+from pveforensics.report.response import response_section
 
 _LANE_HEIGHT = 25.0
 _BAR_HEIGHT = 19.0
@@ -41,17 +43,19 @@ def draw_incident(report: ReportContent, rows: Sequence[schema.StoryRow]) -> Cha
     events = _labeled_events(rows)
     if not events:
         return None
-    times = _times_to_show(report, [us for us, _ in events])
+    section = response_section(report.lead)
+    marks = action_marks.find_marks(report.lead.response if report.lead and section and section.steps else ())
+    times = _times_to_show(report, [*(us for us, _ in events), *(mark.us for mark in marks)])
     axis = plan_axis(times, report.end_of_logs or 0)
     lanes, left_out = find_lanes(report, axis.window, axis.to_scale_us)
-    if not any(lane.is_affected for lane in lanes):
+    if not marks and not any(lane.is_affected for lane in lanes):
         return None
     clock = report.clock.for_list(times)
     labels = [_event_label(us, row, clock) for us, row in events]
-    names = [lane.name for lane in lanes]
+    names = [lane.name for lane in lanes] + ([action_marks.LANE_NAME] if marks else [])
     wide, narrow = (Canvas(width, names, axis.window, clock, axis.breaks) for width in (WIDE, NARROW))
-    unnamed = _draw(wide, lanes, labels) | _draw(narrow, lanes, labels)
-    legend = {state: name for state, name in _LEGEND.items() if state in unnamed}
+    unnamed = _draw(wide, lanes, labels, marks) | _draw(narrow, lanes, labels, marks)
+    legend = {state: name for state, name in _LEGEND.items() if state in unnamed} | action_marks.legend_of(marks)
     return Chart(wide, narrow, legend | (_BREAK_LEGEND if axis.breaks else {}), left_out)
 
 
@@ -87,11 +91,15 @@ def _event_label(us: int, row: schema.StoryRow, clock: ReportClock) -> EventLabe
     return EventLabel(us, qualifier + clock.stamp(us), qualifier + clock.utc.stamp(us), text)
 
 
-def _draw(canvas: Canvas, lanes: Sequence[Lane], labels: Sequence[EventLabel]) -> set[str]:
+def _draw(
+    canvas: Canvas, lanes: Sequence[Lane], labels: Sequence[EventLabel], marks: Sequence[action_marks.ActionMark]
+) -> set[str]:
     """Draw the labels, the axis and the lanes. Return the states of the bars that had no space for their words."""
     lanes_height = _LANE_HEIGHT * len(lanes)
     top = draw_labels(canvas, labels, lanes_height)
-    canvas.axis(top, top + lanes_height)
+    canvas.axis(top, top + lanes_height + (action_marks.LANE_HEIGHT if marks else 0))
+    if marks:
+        action_marks.draw_marks(canvas, marks, top + lanes_height)
     unnamed = set()
     for row, lane in enumerate(lanes):
         y = top + _LANE_HEIGHT * (row + 0.5)

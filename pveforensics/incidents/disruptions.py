@@ -1,0 +1,123 @@
+"""The outages and guest downtimes of an incident in the one form against which actions are judged."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.model import Finding, ImpactRow
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.outages import Aspect, Outage, SeenIn
+from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
+
+_ASPECTS_OF_EFFECTS = {"down": Aspect.RUNNING, "hung": Aspect.UNPAUSED, "unreachable": Aspect.OTHER}
+_ASPECTS_OF_JOBS = (Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB, Aspect.MIGRATION, Aspect.REPLICATION, Aspect.TASK)
+
+
+class Disruption(Struct, frozen=True, eq=False):
+    """A period in which one resource did not work. Unless it is watched, `end` is only an upper bound."""
+
+    resource: Resource
+    aspect: Aspect
+    start_us: int
+    last_failure_us: int
+    """When it was last seen to fail, apart from a state that simply lasted until the end."""
+    end: Instant | None
+    is_watched: bool = False
+    """Whether its end was noticed when it happened, and not only at the next use."""
+    is_downtime: bool = False
+    """Whether it is a row of the downtime table."""
+    is_side_effect: bool = False
+    """Whether it is a job that failed because something else was out."""
+
+    @property
+    def is_of_job(self) -> bool:
+        """Whether a job or task failed, whose next run shows if it works."""
+        return self.aspect in _ASPECTS_OF_JOBS
+
+    @property
+    def guest(self) -> str:
+        """The guest that did not work, or an empty string."""
+        return self.resource.name if self.resource.kind is ResourceKind.GUEST else ""
+
+    @property
+    def end_us(self) -> int:
+        """The time of its end, or FOREVER_US."""
+        return self.end.us if self.end else FOREVER_US
+
+
+def find_disruptions(
+    failures: Sequence[Finding], first_sign: Instant, outages: Sequence[Outage], impact: Sequence[ImpactRow]
+) -> list[Disruption]:
+    """Return what was out in an incident. The downtime of a guest stands for its lock and its failed tasks."""
+    reporters = {seen.capability: failure for failure in failures for seen in failure.observations}
+    reported = (found for outage in outages for found in _of_outage(outage, reporters.get(outage.capability)))
+    by_resource = group_by_key((found.resource, found) for found in reported)
+    downtimes = []
+    for downtime in _downtimes(impact, first_sign):
+        start_us = min(part.start_us for part in (downtime, *by_resource.pop(downtime.resource, ())))
+        downtimes.append(replace(downtime, start_us=start_us, last_failure_us=start_us))
+    alike = group_by_key(
+        ((other.resource, other.aspect if other.is_of_job else None), other)
+        for own in by_resource.values()
+        for other in own
+    )
+    every = [*(joined for own in alike.values() for joined in _without_overlaps(own)), *downtimes]
+    if all(disruption.is_of_job for disruption in every):
+        return every or list(_of_unknown_function(failures[0], first_sign))
+    return [replace(disruption, is_side_effect=disruption.is_of_job) for disruption in every]
+
+
+def _downtimes(impact: Sequence[ImpactRow], first_sign: Instant) -> Iterator[Disruption]:
+    for row in impact:
+        if aspect := _ASPECTS_OF_EFFECTS.get(row.effect):
+            guest = Resource(ResourceKind.GUEST, row.guest)
+            start_us = (row.start or first_sign).us
+            end = None if row.ongoing else row.end
+            is_watched = end is not None and row.end_bound != "latest"
+            yield Disruption(guest, aspect, start_us, start_us, end, is_watched, is_downtime=True)
+
+
+def _of_outage(outage: Outage, reporter: Finding | None) -> Iterator[Disruption]:
+    """Yield an outage. If only one rule knows what failed in it, the finding of that rule names the resources."""
+    proof = outage.worked_again
+    end = proof.at if proof else None
+    if proof and proof.source is SeenIn.OUTPUT:
+        end = proof.at.meant_as(Meaning.OUTPUT)
+    end_us = end.us if end else FOREVER_US
+    signs_us = [failure.last_us if failure.last_us < end_us - SECOND else failure.at.us for failure in outage.failures]
+    is_tracked = any(seen.source is SeenIn.STATE for seen in (*outage.failures, proof) if seen)
+    is_watched = is_tracked and end is not None and not end.meaning.is_latest
+    aspect = outage.capability.aspect
+    for resource in _resources_of(reporter) if reporter and aspect is Aspect.OTHER else [outage.resource]:
+        yield Disruption(resource, aspect, outage.start_us, max(signs_us), end, is_watched)
+
+
+def _without_overlaps(disruptions: Sequence[Disruption]) -> Iterator[Disruption]:
+    """Yield the disruptions of one resource with those that overlap as one, such as a lost link and a lost quorum."""
+    current, *later = disruptions
+    for following in later:
+        if following.start_us > current.end_us:
+            yield current
+            current = following
+            continue
+        # An end that was noticed says more than the later time at which the state was collected.
+        last = max(current, following, key=lambda one: (one.is_watched, one.end_us))
+        signs_us = (one.last_failure_us for one in (current, following) if one.last_failure_us <= last.end_us)
+        current = replace(last, start_us=current.start_us, last_failure_us=max(signs_us, default=current.start_us))
+    yield current
+
+
+def _of_unknown_function(failure: Finding, first_sign: Instant) -> Iterator[Disruption]:
+    """Yield disruptions without an end for a failure that reports no outage, so that its attempts are listed."""
+    for resource in _resources_of(failure):
+        yield Disruption(resource, Aspect.OTHER, first_sign.us, (failure.end or first_sign).us, None)
+
+
+def _resources_of(failure: Finding) -> list[Resource]:
+    storages = [Resource(ResourceKind.STORAGE, name, node) for name in failure.storages for node in failure.nodes]
+    guests = [Resource(ResourceKind.GUEST, guest) for guest in failure.guests]
+    if failure.subject.startswith(ResourceKind.GUEST):
+        storages = []
+    return storages or guests or [Resource(ResourceKind.NODE, node) for node in failure.nodes]

@@ -1,0 +1,82 @@
+"""Reads the cause of a failure from its repair: what was edited just before the first success had been wrong."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.incidents.action_reach import ActionReach
+from pveforensics.incidents.candidate_changes import CandidateChange
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.response import IncidentResponse
+from pveforensics.model import Change, Finding
+from pveforensics.model.action_wording import describe_edit
+from pveforensics.model.actions import Action, Verb
+from pveforensics.model.changes import ChangeRole
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.timebase import DAY, MINUTE
+
+_EDITS = (Verb.CHANGE, Verb.SET, Verb.REMOVE)
+_SETTLING_US = 10 * MINUTE
+
+
+class RevealingEdit(NamedTuple):
+    """The edit that preceded the first success, and the earlier edit of the same thing if that is known."""
+
+    fix: Action
+    origin: Action | None = None
+
+
+def find_revealing_edit(index: CaseIndex, root: Finding, response: IncidentResponse | None) -> RevealingEdit | None:
+    """Return the edit that repaired the first fault of an incident. Of several, one must undo an earlier edit."""
+    if response is None or root.start is None:
+        return None
+    reach = ActionReach([root], index.case.history)
+    credited = (judged.action for judged in response.actions if judged.result.is_credited)
+    fixes = [
+        action for action in credited if _is_edit(action) and (_is_of_guest(root, action) or reach.touches(action))
+    ]
+    for fix in reversed(fixes):
+        if origin := _find_origin(index, fix, root.start.us):
+            return RevealingEdit(fix, origin)
+    return RevealingEdit(fixes[-1]) if len({(fix.resource, fix.part) for fix in fixes}) == 1 else None
+
+
+def _is_edit(action: Action) -> bool:
+    """Return whether an action changed a setting or a file, as opposed to a task or command that deleted data."""
+    is_removed_option = action.verb is Verb.REMOVE and action.has_succeeded is None and not action.command
+    return action.verb in (Verb.CHANGE, Verb.SET) or (is_removed_option and bool(action.part))
+
+
+def _is_of_guest(root: Finding, action: Action) -> bool:
+    """Return whether the guest itself failed. The guests of other faults are only their victims."""
+    is_own_failure = root.class_ == "task_failure" or root.subject.startswith(ResourceKind.GUEST)
+    return is_own_failure and action.guest in root.guests
+
+
+def _find_origin(index: CaseIndex, fix: Action, failed_us: int) -> Action | None:
+    """Return the last edit of the same thing before the failure, unless that thing has worked since."""
+    earlier = index.actions.on_resource(fix.resource, 0 if fix.guest else failed_us - DAY, failed_us)
+    for action in reversed(earlier):
+        has_worked = action.verb in (Verb.START, Verb.REBOOT) and action.has_succeeded
+        if has_worked and failed_us - action.at.us > _SETTLING_US:
+            return None
+        if action.verb in _EDITS and action.part == fix.part:
+            is_same_value = bool(fix.detail) and action.detail == fix.detail
+            return None if is_same_value else action
+    return None
+
+
+def confirm_changes(
+    candidates: Sequence[CandidateChange], root: Finding, edit: RevealingEdit | None
+) -> Sequence[CandidateChange]:
+    """Return the relevant changes of an incident. One that the repair undid is its cause, and clears the others."""
+    if edit is None or edit.origin is None or any(known.role is ChangeRole.CAUSE for known in candidates):
+        return candidates
+    origin = edit.origin
+    same = (known.change for known in candidates if known.change.key and known.at == origin.at)
+    what = describe_edit(origin)
+    recorded = Change(origin.at, origin.node, what, "config", origin.evidence, guest=origin.guest)
+    change = next(same, replace(recorded, actor=None if origin.login else origin.actor or None))
+    others = (known for known in candidates if known.role is ChangeRole.KEEPS_DOWN)
+    return [CandidateChange(origin.at, change, root, ChangeRole.CAUSE), *others]

@@ -1,0 +1,46 @@
+"""What the report says about the response to an incident."""
+
+from enum import StrEnum
+
+from msgspec import Struct
+
+from pveforensics.model.evidence import Evidence
+from pveforensics.timebase import Instant
+
+
+class ActionResult(StrEnum):
+    """What followed an action. It states an order of events, and no cause."""
+
+    UNKNOWN = "unknown"
+    ENDED = "ended"
+    """It was the last one before what had failed worked again."""
+    PREPARED = "prepared"
+    """It came between the last attempt without effect and the action that ended the outage."""
+    NO_EFFECT = "no_effect"
+
+    @property
+    def is_credited(self) -> bool:
+        """Whether the action is part of the repair."""
+        return self in (ActionResult.ENDED, ActionResult.PREPARED)
+
+
+class ResponseStep(Struct, frozen=True):
+    """One action, or several equal ones. `basis` is `inferred` if no line states the action or its actor."""
+
+    at: Instant | None
+    node: str
+    actor: str | None
+    text: str
+    result: ActionResult = ActionResult.UNKNOWN
+    basis: str = "logged"
+    evidence: tuple[Evidence, ...] = ()
+    automatic: bool = False
+
+
+class ResponseMilestones(Struct, frozen=True):
+    """The times by which a response is measured. `first_action` is that of a person."""
+
+    first_sign: Instant | None = None
+    notified: Instant | None = None
+    first_action: Instant | None = None
+    restored: Instant | None = None

@@ -1,0 +1,61 @@
+"""The section on the response to an incident, as all outputs show it."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.model import IncidentCategory, Status
+from pveforensics.model.response import ActionResult
+from pveforensics.model.wording import count_words
+
+FIRST_SCREEN_STEPS = 8
+RESULTS = {
+    ActionResult.ENDED.value: "Restored service",
+    ActionResult.PREPARED.value: "Part of the repair",
+    ActionResult.NO_EFFECT.value: "No effect",
+    ActionResult.UNKNOWN.value: "Effect unknown",
+}
+"""The names of the results, the most important first."""
+
+
+class ResponseSection(NamedTuple):
+    """The steps between a paragraph on the detection and one on the recovery."""
+
+    title: str
+    opening: str
+    steps: Sequence[schema.ResponseStep]
+    closing: str
+
+
+def response_section(incident: schema.IncidentSummary | None, most: int = FIRST_SCREEN_STEPS) -> ResponseSection | None:
+    """Return the section with at most `most` steps, or None if it would only say that nothing has been done yet."""
+    if incident is None or incident.long_standing or incident.category == IncidentCategory.PLANNED:
+        return None
+    has_repair = incident.status != Status.ONGOING and any(map(is_credited, incident.response))
+    is_repaired = has_repair or incident.status == Status.RECOVERED
+    has_manual_steps = any(not step.automatic for step in incident.response)
+    is_past_outage = is_repaired and incident.category == IncidentCategory.OUTAGE
+    if not has_manual_steps and not (is_past_outage and incident.resolution):
+        return None
+    # The story already tells what HA did, so its steps are listed only among those of people.
+    steps = incident.response if has_manual_steps else []
+    shown = sorted(steps, key=_importance)[:most]
+    closing = incident.resolution
+    if omitted := len(steps) - len(shown):
+        closing = f"{closing} The full report lists {count_words(omitted, 'more action')}.".lstrip()
+    title = "How it was repaired" if is_repaired else "Actions so far"
+    return ResponseSection(title, incident.detection, [step for step in steps if step in shown], closing)
+
+
+def is_credited(step: schema.ResponseStep) -> bool:
+    """Return whether a step is part of the repair."""
+    return step.result in (ActionResult.ENDED, ActionResult.PREPARED)
+
+
+def _importance(step: schema.ResponseStep) -> tuple[bool, bool, bool]:
+    return not is_credited(step), step.automatic, step.result not in (ActionResult.ENDED, ActionResult.NO_EFFECT)
+
+
+def step_text(step: schema.ResponseStep | schema.StoryRow) -> str:
+    """Return the sentences of a step or of a row of the timeline, with a mark if it is inferred."""
+    return f"{step.text} (inferred)" if step.basis == "inferred" else step.text

@@ -1,0 +1,235 @@
+"""Words the response to an incident: its steps, how it was detected, and how it ended."""
+
+from collections.abc import Hashable, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.common.marks import WITHHELD
+from pveforensics.incidents.action_reach import Bearing
+from pveforensics.incidents.disruptions import Disruption
+from pveforensics.incidents.response import IncidentResponse, JudgedAction, UnloggedRepair
+from pveforensics.model import IncidentSummary, join_names
+from pveforensics.model.action_wording import describe_actions, describe_login, name_resource
+from pveforensics.model.actions import HA, START_AT_BOOT, ActionTrace, Delivery, Notification, Verb
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.outages import Aspect
+from pveforensics.model.response import ActionResult, ResponseStep
+from pveforensics.model.wording import count_words, list_guests, list_nodes
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning, duration_words
+
+_MOST_SINGLE_STEPS = 12
+_MOST_STEPS = 30
+_LINES_PER_STEP = 3
+_TOGETHER_US = 15 * SECOND
+_DELIVERIES = {
+    Delivery.SENT: "{node} sent a notification at {at}.",
+    Delivery.FAILED: "{node} could not send a notification at {at}.",
+    Delivery.MAIL_SENT: "{node} sent a mail at {at}. Its subject is not logged.",
+    Delivery.MAIL_UNDELIVERED: "A mail from {node} was deferred or bounced at {at}, so the alert may have reached nobody.",
+    Delivery.NO_TARGET: "No notification could be sent, because no usable target was configured.",
+}
+_AUTOMATIC_ACTORS = {HA: "HA", START_AT_BOOT: "the “Start at boot” option"}
+_ASPECTS_OF_MEMBERS = (Aspect.QUORUM, Aspect.MEMBER, Aspect.ONLINE, Aspect.PRESENT)
+
+_Group = list[JudgedAction]
+
+
+def add_response(summary: IncidentSummary, response: IncidentResponse, restored: Instant | None) -> IncidentSummary:
+    """Return the summary of an incident with its response. The time of a collection is no time of recovery."""
+    if restored and restored.meaning is not Meaning.OUTPUT:
+        # A guest that may have been cut off has no downtime, but its repair shows when it was back.
+        repaired = (judged.disruption for judged in response.actions if judged.result is ActionResult.ENDED)
+        restored = max([restored, *(one.end for one in repaired if one.end and one.guest and one.is_watched)])
+        response = replace(response, milestones=replace(response.milestones, restored=restored))
+    return replace(
+        summary,
+        response=_write_steps(response),
+        milestones=response.milestones,
+        detection=_describe_detection(response),
+        resolution=_describe_resolution(response),
+    )
+
+
+def _write_steps(response: IncidentResponse) -> tuple[ResponseStep, ...]:
+    """Return the actions in order of time, with equal ones as one step."""
+    groups = _group_actions(response.actions, _TOGETHER_US)
+    if len(groups) > _MOST_SINGLE_STEPS:
+        groups = _group_actions(response.actions, MINUTE)
+    if len(groups) > _MOST_STEPS:
+        groups = _group_actions(response.actions, FOREVER_US)
+    ranked = sorted(groups, key=lambda group: (not group[0].result.is_credited, -group[0].bearing))
+    steps = list(map(_write_step, ranked[:_MOST_STEPS]))
+    if omitted := [judged.action for group in ranked[_MOST_STEPS:] for judged in group]:
+        first = min(omitted, key=lambda action: action.at.us)
+        text = f"From this time on, the list leaves out {count_words(len(omitted), 'other action')}."
+        steps.append(ResponseStep(first.at, "", None, text, evidence=first.evidence[:1]))
+    return tuple(sorted(steps, key=lambda step: step.at.us if step.at else 0))
+
+
+def _group_actions(actions: Sequence[JudgedAction], pause_us: int) -> list[_Group]:
+    """Group the actions that one sentence can describe. Only a person's step interrupts a series of automatic ones."""
+    groups: list[_Group] = []
+    open_groups: dict[Hashable, _Group] = {}
+    interrupted_us = 0
+    for judged in actions:
+        action = judged.action
+        key = _wording_key(judged)
+        group = open_groups.get(key)
+        last_us = group[-1].action.at.us if group else 0
+        is_series = action.is_automatic and last_us >= interrupted_us
+        if group and (is_series or action.at.us - last_us <= pause_us):
+            group.append(judged)
+        else:
+            open_groups[key] = [judged]
+            groups.append(open_groups[key])
+        if not action.is_automatic:
+            interrupted_us = action.at.us
+    return groups
+
+
+def _wording_key(judged: JudgedAction) -> Hashable:
+    action = judged.action
+    kind = action.resource.kind if action.resource else None
+    quoted = action.command if action.verb is Verb.RUN else ""
+    origin = action.login.address if action.login else None
+    has_failed = action.has_succeeded is False
+    return judged.result, action.actor, origin, action.verb, kind, action.part, action.detail, quoted, has_failed
+
+
+def _write_step(group: _Group) -> ResponseStep:
+    first = group[0].action
+    actions = [judged.action for judged in group]
+    sentence = describe_actions(actions)
+    commands = {action.command for action in actions}
+    if len(commands) == 1 and first.command and first.verb is not Verb.RUN and WITHHELD not in first.command:
+        sentence += f" with `{first.command}`"
+    if len(group) > 1 and len({(action.resource, action.node) for action in actions}) == 1:
+        sentence += f" ({len(group):,} times until {_time_after(first.at, actions[-1].at)})"
+    lines = (*first.evidence, *(line for action in actions[1:_LINES_PER_STEP] for line in action.evidence[:1]))
+    is_inferred = first.is_inferred or first.login is not None or first.trace is ActionTrace.FILE_TIME
+    return ResponseStep(
+        at=first.at,
+        node=first.node,
+        actor=first.actor or None,
+        text=f"{sentence}. {_what_followed(group)}".rstrip(),
+        result=group[0].result,
+        basis="inferred" if is_inferred else "logged",
+        evidence=tuple(dict.fromkeys(lines))[:_LINES_PER_STEP],
+        automatic=first.is_automatic,
+    )
+
+
+def _what_followed(group: _Group) -> str:
+    first = group[0]
+    if first.action.has_succeeded is False:
+        return "It failed." if len(group) == 1 else "All attempts failed."
+    if first.result is ActionResult.NO_EFFECT:
+        return "The failure persisted."
+    if first.result is ActionResult.UNKNOWN:
+        return "No effect on this failure is known." if first.bearing is Bearing.NEARBY else ""
+    end = max((judged.disruption.end for judged in group if judged.disruption.end), default=None)
+    if first.result is ActionResult.PREPARED or end is None:
+        return ""
+    disruptions = list({judged.disruption.resource: judged.disruption for judged in group}.values())
+    is_own = first.action.resource == first.disruption.resource
+    is_exact = len(disruptions) == 1 and (first.disruption.is_watched or end == first.action.end)
+    when = f"{'at' if is_exact else 'by'} {_time_after(first.action.at, end)}"
+    if first.disruption.is_of_job:
+        return "It succeeded." if is_own and first.action.has_succeeded else f"The next run had succeeded {when}."
+    if len(disruptions) > 1:
+        return f"{'Both' if len(disruptions) == 2 else 'All'} were {_state_of(first.disruption)} {when}."
+    if first.disruption.aspect is Aspect.OTHER and not first.disruption.guest:
+        return f"The failure had ended {when}."
+    subject = "It" if is_own and not first.action.part else _name_disrupted(first.disruption, starts_sentence=True)
+    return f"{subject} was {_state_of(first.disruption)} {when}."
+
+
+def _time_after(step: Instant, at: Instant) -> str:
+    """Return a time within a step. It needs no date if it is close to that of the step."""
+    return at.utc_words().partition(" ")[2] if at.us - step.us < HOUR else at.utc_words()
+
+
+def _state_of(disruption: Disruption) -> str:
+    if disruption.aspect in _ASPECTS_OF_MEMBERS:
+        return "online again"
+    return "running again" if disruption.aspect is Aspect.RUNNING else "working again"
+
+
+def _name_disrupted(disruption: Disruption, *, starts_sentence: bool = False) -> str:
+    resource = disruption.resource
+    if resource.kind in (ResourceKind.SERVICE, ResourceKind.NODE) and disruption.aspect is not Aspect.WEB:
+        return resource.name
+    name = {Aspect.WEB: "the web interface", Aspect.LOGIN: "the login"}.get(disruption.aspect) or name_resource(
+        resource
+    )
+    return name[:1].upper() + name[1:] if starts_sentence else name
+
+
+def _describe_detection(response: IncidentResponse) -> str:
+    """Return how the failure showed, whether anybody was notified, and how long the first action took."""
+    milestones = response.milestones
+    sentences = []
+    if response.trigger and not response.trigger.login:
+        sentences.append(f"The failure first showed when {describe_actions([response.trigger], names_node=False)}.")
+    sentences.append(_describe_notification(response.notification))
+    if milestones.first_sign and milestones.first_action:
+        delay = duration_words(milestones.first_action.seconds_since(milestones.first_sign))
+        sentences.append(f"The first logged action came {delay} after the first sign.")
+    return " ".join(sentences)
+
+
+def _describe_notification(notification: Notification | None) -> str:
+    if notification is None:
+        return "No notification is logged."
+    return _DELIVERIES[notification.delivery].format(
+        node=list_nodes([notification.node]), at=notification.at.utc_words()
+    )
+
+
+def _describe_resolution(response: IncidentResponse) -> str:
+    """Return what the steps do not say: that nobody had to act, what is not logged, and how long it all took."""
+    sentences = [*_describe_automatic_recovery(response)]
+    if response.unlogged:
+        sentences += _describe_unlogged(response.unlogged)
+    elif not response.actions:
+        sentences.append("No attempt at a repair is logged.")
+    first_sign, restored = response.milestones.first_sign, response.milestones.restored
+    if first_sign and restored and restored.us > first_sign.us:
+        when = f"{'by' if restored.meaning.is_latest else 'at'} {restored.utc_words()}"
+        delay = duration_words(restored.seconds_since(first_sign))
+        sentences.append(f"Service was restored {when}, {delay} after the first sign.")
+    return " ".join(sentences)
+
+
+def _describe_automatic_recovery(response: IncidentResponse) -> Iterator[str]:
+    """Yield that nobody had to act, if automation alone brought back every guest, or else every service."""
+    credited = [judged for judged in response.actions if judged.result.is_credited]
+    endings = [judged for judged in credited if judged.result is ActionResult.ENDED]
+    needed = [disruption for disruption in response.disruptions if disruption.is_downtime] or response.disruptions
+    is_complete = {judged.disruption.resource for judged in endings} >= {disruption.resource for disruption in needed}
+    is_restart = all(judged.action.verb in (Verb.START, Verb.RESTART) for judged in endings)
+    if not (endings and is_complete and is_restart and all(judged.action.is_automatic for judged in credited)):
+        return
+    actors = sorted({judged.action.actor for judged in endings})
+    if START_AT_BOOT in actors and response.unlogged:
+        return  # These guests waited for their node, which somebody may have repaired.
+    guests = {judged.action.guest for judged in endings} - {""}
+    restarted = list_guests(guests) or join_names(sorted({judged.disruption.resource.name for judged in endings}))
+    means = join_names([_AUTOMATIC_ACTORS.get(actor, actor) for actor in actors])
+    yield f"Nobody had to act, because {means} restarted {restarted}."
+
+
+def _describe_unlogged(repair: UnloggedRepair) -> Iterator[str]:
+    disruption = repair.disruption
+    logins = join_names(sorted(set(map(describe_login, repair.logins))))
+    if repair.is_after_retry:
+        yield "The logs do not show whether anything was changed before the last attempt."
+    elif disruption.is_of_job:
+        yield "No repair is logged before the next successful run."
+    else:
+        when = f" at {disruption.end.utc_words()}" if disruption.end and disruption.is_watched else ""
+        yield f"No logged action explains the recovery of {_name_disrupted(disruption)}{when}."
+        if not disruption.guest:
+            yield "The fault may have ended by itself, or through work that leaves no log line."
+    if logins:
+        yield f"Around that time, {logins}."
