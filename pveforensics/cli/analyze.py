@@ -7,6 +7,7 @@ import typer
 
 from pveforensics.cli import accepting, arguments, collecting, notices, outputs, reports
 from pveforensics.cli.clock_options import add_clock_options
+from pveforensics.cli.notes import Notes, checked_notes
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
 from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs, check_postmortem_output
 
@@ -37,6 +38,7 @@ def analyze(
     since: arguments.Since = None,
     until: arguments.Until = None,
     at: arguments.At = None,
+    notes: Notes = None,
     timezone: arguments.Timezones = None,
     clock_offset: arguments.ClockOffsets = None,
     year: arguments.Year = None,
@@ -100,6 +102,7 @@ def analyze(
         since,
         until,
         at=at,
+        notes=checked_notes(notes),
         year=year,
         rules=tuple(rules or ()),
         now=now,

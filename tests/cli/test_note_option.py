@@ -76,7 +76,7 @@ def test_notes_are_text_in_every_output_and_decide_nothing(directory):
     assert "<b>7" not in case.to_html() + case.to_markdown()
 
 
-@pytest.mark.parametrize("command", [("render", "plain.json")])
+@pytest.mark.parametrize("command", [("render", "plain.json"), ("analyze", "bundle", "--jobs", "1")])
 def test_a_note_is_redacted(directory, command):
     done = run(*command, "--note", NOTES[1], "--note", NOTES[0], "--redact", "-o", f"{command[0]}.html", cwd=directory)
     assert "Note (02:51:00): “Replaced the cable of " in done.stdout
