@@ -53,7 +53,15 @@ def has_ended(pair: FindingPair, old: ComparedReport, new: ComparedReport) -> bo
     has_overlap = new.start is not None and old.end is not None and new.start.us < old.end.us
     if is_event and not has_overlap:
         return False
-    return len(pair.new) <= len(pair.old) and shows_recovery(pair, old, new)
+    return not _has_recurred(pair, new) and shows_recovery(pair, old, new)
+
+
+def _has_recurred(pair: FindingPair, new: ComparedReport) -> bool:
+    """Return whether the new report has more occurrences. The failed attempts during one outage are one occurrence."""
+    outages = {
+        new.incident_of[finding.id].incident if new.is_in_outage(finding) else finding.id for finding in pair.new
+    }
+    return len(outages) > len(pair.old)
 
 
 def shows_recovery(pair: FindingPair, old: ComparedReport, new: ComparedReport) -> bool:
@@ -79,17 +87,19 @@ def _needs_working(finding: Finding) -> Sequence[str]:
 
 
 def works_again(pair: FindingPair, old: ComparedReport, new: ComparedReport) -> bool:
-    """Return whether only the new report shows that what failed in an event, such as the start of a guest, is working."""
-    was_unresolved = any(_is_unresolved_event(finding, old) for finding in pair.old)
-    if not was_unresolved or not pair.new or len(pair.new) > len(pair.old) or is_reinterpreted(pair, old, new):
+    """Return whether only the new report shows that what failed, such as the start of a guest, is working."""
+    was_unresolved = any(_is_unresolved(finding, old) for finding in pair.old)
+    if not was_unresolved or not pair.new or _has_recurred(pair, new) or is_reinterpreted(pair, old, new):
         return False
     return all(finding.recovered_by is not None and finding.id not in new.ongoing for finding in pair.new)
 
 
-def _is_unresolved_event(finding: Finding, report: ComparedReport) -> bool:
-    """Return whether neither command output nor a later start of its guest has ended an event in its own report."""
-    if finding.course != Course.EVENT or finding.recovered_by is not None:
+def _is_unresolved(finding: Finding, report: ComparedReport) -> bool:
+    """Return whether neither command output nor a later start of its guest has ended a failure in its own report."""
+    if finding.recovered_by is not None:
         return False
+    if finding.course != Course.EVENT:
+        return finding.ending == Ending.LAST_MESSAGE
     last = moment_of(finding.end) or moment_of(finding.start)
     if last is None or not finding.needs_working:
         return True

@@ -108,7 +108,8 @@ class ComparedReport:
     def has_recovered(self, finding: schema.Finding) -> bool:
         """Return whether the report has positive evidence that a lasting failure is over."""
         has_proof = finding.ending == Ending.RECOVERY or finding.recovered_by is not None
-        return has_proof and finding.id not in self.ongoing
+        is_ended_outage = self.is_in_outage(finding) and self.incident_of[finding.id].status == "recovered"
+        return (has_proof or (is_ended_outage and self.is_main(finding))) and finding.id not in self.ongoing
 
     def shows_working(self, thing: str, after: Instant) -> bool:
         """Return whether command output shows that a thing, such as `pool:tank@pve1`, was working after a time."""

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.index import FactMatch
+from pveforensics.findings.time_order import end_us
 from pveforensics.model import LAPSED_AT, ClosedBy, Criticality, Ending, Finding
 from pveforensics.model.outages import (
     Aspect,
@@ -21,7 +22,7 @@ from pveforensics.model.outages import (
     SeenIn,
 )
 from pveforensics.resources import read_table
-from pveforensics.timebase import Instant, Meaning
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _FAILURES: Sequence[Mapping[str, Any]] = read_table(__file__, "failed_capabilities.toml")["failure"]
 _FAILURES_BY_KIND = dict(group_by_key((kind, entry) for entry in _FAILURES for kind in entry["found"]))
@@ -33,7 +34,12 @@ _FIELD = re.compile(r"\{(\w+)\}")
 
 def observe_finding(finding: Finding, match: FactMatch, outages: Outages) -> Finding:
     """Return the finding with its observations, and with `recovered_by` if all that failed is shown working again."""
-    finding = replace(finding, needs_working=_things_that_failed(match, finding.rule))
+    options = (replace(finding, needs_working=things) for things in _things_that_failed(match, finding.rule))
+    observed = [_with_observations(option, match, outages) for option in options]
+    return min(observed, key=lambda option: option.recovered_by.us if option.recovered_by else FOREVER_US)
+
+
+def _with_observations(finding: Finding, match: FactMatch, outages: Outages) -> Finding:
     capabilities = list(map(Capability.parse, finding.needs_working)) or _implied_capabilities(finding)
     failures = list(_last_failures(finding, match, capabilities))
     if finding.class_ not in _NO_FAILURES and finding.criticality is not Criticality.INFO:
@@ -103,13 +109,15 @@ def join_recoveries(merged: Finding, members: Sequence[Finding]) -> Finding:
     merged = replace(merged, needs_working=tuple(things) if is_checkable else (), observations=observations)
     if not all(member.recovered_by or has_logged_recovery(member) for member in members):
         return replace(merged, recovered_by=None, recovery_proof=())
-    recovered_by = max(filter(None, (member.recovered_by for member in members)), default=None)
-    lines = dict.fromkeys(line for member in members for line in member.recovery_proof)
+    # What seemed to end an earlier failure of the same thing had no lasting effect.
+    newest = {member.needs_working or member.id: member for member in sorted(members, key=end_us)}.values()
+    recovered_by = max(filter(None, (member.recovered_by for member in newest)), default=None)
+    lines = dict.fromkeys(line for member in newest for line in member.recovery_proof)
     return replace(merged, recovered_by=recovered_by, recovery_proof=tuple(lines))
 
 
-def _things_that_failed(failure: FactMatch, rule: str = "") -> tuple[str, ...]:
-    """Return the things that must work for a failure to be over, or nothing if nothing can show that."""
+def _things_that_failed(failure: FactMatch, rule: str = "") -> Iterator[tuple[str, ...]]:
+    """Yield each set of things whose working shows that a failure is over, or an empty one if nothing can show that."""
     found = f"{failure.subject.partition(':')[0]}.{failure.what}" if failure.subject else failure.what
     fields = {**failure.fields, "node": failure.node}
     for entry in _FAILURES_BY_KIND.get(found, ()):
@@ -117,8 +125,10 @@ def _things_that_failed(failure: FactMatch, rule: str = "") -> tuple[str, ...]:
             continue
         filled = [_fill(template, fields) for template in entry["things"]]
         if all(filled):
-            return tuple(thing for things in filled for thing in things)
-    return ()
+            yield tuple(thing for things in filled for thing in things)
+            if not entry.get("or_next"):
+                return
+    yield ()
 
 
 def _has_fields(entry: Mapping[str, Any], fields: Mapping[str, str]) -> bool:
@@ -151,4 +161,6 @@ def _last_sign_us(failure: FactMatch, *edges: Instant | None) -> int | None:
 
 
 def _latest_times(moments: Iterable[Instant | None]) -> list[int]:
-    return [moment.us + moment.error_us for moment in moments if moment is not None]
+    """Return how late each time can be. A line of a task log has only the task's start, so a later exact one bounds it."""
+    known = sorted(filter(None, moments))
+    return [moment.us + moment.error_us for moment in known if known[-1].is_approximate or not moment.is_approximate]

@@ -63,20 +63,23 @@ def _fold_each(failures: Iterable[Observation], known: Outages) -> Mapping[Capab
 def _fold(capability: Capability, failures: Sequence[Observation], known: Outages) -> Iterator[Outage]:
     """Yield the outages of one capability. A failure begins a new one only if all earlier failures were over."""
     settled_us = RELAPSE_US if capability.aspect in _CAN_RELAPSE else 0
-    current: list[Observation] = []
-    worked_again = None
-    for failure in failures:
-        if worked_again and worked_again.at.us + settled_us < (failure.noticed or failure.at).us:
-            yield Outage(capability, known.last_success(capability, current[0].at.us), tuple(current), worked_again)
+    current = [failures[0]]
+    latest = failures[0]
+    for failure in failures[1:]:
+        proof = known.worked_after(latest, ANY_SIGN)
+        if proof and proof.at.us + settled_us < (failure.noticed or failure.at).us:
+            yield _outage_of(current, proof, known)
             current = []
-        own_end = known.worked_after(failure, ANY_SIGN)
-        worked_again = _later(worked_again, own_end) if current else own_end
+            latest = failure
         # A line and the finding about it are one failure.
         if not current or current[-1].at != failure.at or failure.source is SeenIn.STATE:
             current.append(failure)
-    yield Outage(capability, known.last_success(capability, current[0].at.us), tuple(current), worked_again)
+        latest = replace(
+            latest, until_us=max(latest.last_us, failure.last_us), is_open=latest.is_open or failure.is_open
+        )
+    yield _outage_of(current, known.worked_after(latest, ANY_SIGN), known)
 
 
-def _later(one: Observation | None, other: Observation | None) -> Observation | None:
-    """Return the later of two ends, or None if one of the failures has none."""
-    return max(one, other, key=lambda end: end.at.us) if one and other else None
+def _outage_of(failures: Sequence[Observation], worked_again: Observation | None, known: Outages) -> Outage:
+    first = failures[0]
+    return Outage(first.capability, known.last_success(first.capability, first.at.us), tuple(failures), worked_again)

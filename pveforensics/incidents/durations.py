@@ -87,7 +87,7 @@ def joint_duration(rows: Sequence[ImpactRow]) -> str:
     """Return one duration that is true of all rows, such as `81 s`.
 
     Different durations give `up to` the longest, or `at least` the shortest if one is a lower bound. The result is
-    empty if a duration is unknown, or if lower bounds are mixed with upper bounds or with estimates far apart.
+    empty if a duration is unknown, or if no row gives a bound that holds for all of them.
     """
     if any(row.duration_s is None for row in rows):
         return ""
@@ -99,8 +99,9 @@ def joint_duration(rows: Sequence[ImpactRow]) -> str:
     if has_estimate and max(seconds) - min(seconds) <= _ABOUT_S:
         return f"about {duration_words(max(seconds))}"
     if "at_least" not in bounds:
-        margin_s = _DETECTION_S if has_estimate else 0
-        return bounded_duration(max(seconds) + margin_s, "at_most")
+        # An estimate can be too low by the time that peers need to notice a loss.
+        is_bound = all(row.affected_s + _DETECTION_S <= max(seconds) for row in rows if _is_estimate(row))
+        return bounded_duration(max(seconds), "at_most") if is_bound else ""
     if has_estimate or "at_most" in bounds:
         return ""
     return bounded_duration(min(seconds), "at_least")

@@ -59,7 +59,8 @@ _SAME_START_US = 15 * MINUTE
 def add_guest_outages(case: Case) -> Case:
     """Return the case with the outages of all guests, and each incident with its guests and their last backups."""
     index = CaseIndex(case)
-    outages = _find_outages(index)
+    finder = _OutageFinder(index)
+    outages = finder.find_all()
     owned = group_by_key((outage.incident, _as_impact(outage)) for outage in outages)
     backups = backups_by_guest(case.history.backups)
     losses = lasting_losses(case.history)
@@ -67,14 +68,16 @@ def add_guest_outages(case: Case) -> Case:
     for incident in case.incidents:
         with_guests = replace(incident, guests=tuple(owned[incident.id]))
         incidents.append(replace(with_guests, backups=last_backups(with_guests, index.findings, backups, losses)))
-    return replace(case, guest_outages=outages, incidents=tuple(incidents))
+    findings = tuple(map(finder.stops.without_plan, case.findings))
+    return replace(case, findings=findings, guest_outages=outages, incidents=tuple(incidents))
 
 
 def restore_outages(case: Case) -> Case:
     """Return a case from a JSON report with its outages. They stay in the incidents to which that report gave them."""
     index = CaseIndex(case)
     outages = {
-        (found.guest, found.down_from, found.down_to): replace(found, incident="") for found in _find_outages(index)
+        (found.guest, found.down_from, found.down_to): replace(found, incident="")
+        for found in _OutageFinder(index).find_all()
     }
     for incident in case.incidents:
         for stored in incident.guests:
@@ -88,11 +91,6 @@ def restore_outages(case: Case) -> Case:
         for row in case.impact
     )
     return replace(case, guest_outages=tuple(outages.values()), impact=tuple(impact))
-
-
-def _find_outages(index: CaseIndex) -> tuple[GuestOutage, ...]:
-    finder = _OutageFinder(index)
-    return tuple(outage for guest in sorted(index.guests) for outage in finder.find_outages(guest))
 
 
 def _as_impact(outage: GuestOutage) -> GuestImpact:
@@ -135,7 +133,7 @@ class _OutageFinder:
         self._ends = SpanIndex(ends, lambda end: open_span(end.start or end.end, end.end))
         self._blockers = index_failures(index, filter(may_block_any_guest, filter(is_failure, findings)))
         self._quorum_losses = index_failures(index, filter(withholds_quorum, findings))
-        self._stops = RequestedStops(index, self._quorum_losses)
+        self.stops = RequestedStops(index, self._quorum_losses)
 
     @cached_property
     def _requested_stops(self) -> Mapping[str, Sequence[Finding]]:
@@ -156,7 +154,11 @@ class _OutageFinder:
         )
         return group_by_key((line, finding) for finding in fatal for line in set(finding.evidence))
 
-    def find_outages(self, guest: str) -> Iterator[GuestOutage]:
+    def find_all(self) -> tuple[GuestOutage, ...]:
+        """Return the downtimes of all guests."""
+        return tuple(outage for guest in sorted(self._index.guests) for outage in self._of_guest(guest))
+
+    def _of_guest(self, guest: str) -> Iterator[GuestOutage]:
         """Yield every downtime of a guest in order of time, including those that are planned or in no incident."""
         naming = index_failures(self._index, self._index.failures_naming(guest))
         previous = None
@@ -170,7 +172,7 @@ class _OutageFinder:
     def _attribute(self, outage: GuestOutage, ends: Sequence[Finding], naming: SpanIndex[Finding]) -> GuestOutage:
         """Return a downtime with its cause and its incident. `naming` holds the failures that name the guest."""
         shutdown = next((end for end in ends if end.class_ in _SHUTDOWNS), None)
-        outage, blocker = self._stops.reconsider(outage, shutdown, naming)
+        outage, blocker = self.stops.reconsider(outage, shutdown, naming)
         if any(map(has_failed_to_start, ends)):
             outage = replace(outage, planned=False)
         # If a planned shutdown became an outage, the cause is what kept the guest down.

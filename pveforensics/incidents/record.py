@@ -138,7 +138,11 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         """When its guests and what its main failure broke were working again, if it is over and the logs date that."""
         if self.status is not Status.RECOVERED:
             return None
-        ends = (time_of_restoration(self.outages, self.view.group), *(row.end for row in self.impact))
+        ends = (
+            time_of_restoration(self.outages, self.view.group),
+            *(row.end for row in self.impact),
+            *(down.down_to for down in self.guests if down.is_repair),
+        )
         return max(filter(None, ends), default=None)
 
     @property

@@ -53,6 +53,20 @@ class RequestedStops:
             return replace(unplanned, unplanned_from=since if was_planned and is_dated else None), blocker
         return (replace(unplanned, is_repair=True), repaired) if repaired and stop.planned else (stop, None)
 
+    def without_plan(self, finding: Finding) -> Finding:
+        """Return a finding, which no longer calls a reboot planned if that was a step of a repair."""
+        has_no_trigger = finding.rule == "orderly-shutdown" and not any(
+            match.first.fields.get("trigger") for match in finding.facts
+        )
+        if not has_no_trigger or self._failure_before_reboot(finding) is None:
+            return finding
+        clause = "restarted during the outage"
+        headline = replace(
+            finding.headline, says=f"was {clause}", many=f"were {clause}", reason=f"the node was {clause}"
+        )
+        headline = replace(headline, reason_elsewhere=f"{finding.nodes[0]} was {clause}")
+        return replace(finding, headline=headline, severity_reason="the restart was requested")
+
     def _missing_quorum(self, stop: GuestOutage, shutdown: Finding) -> Finding | None:
         """Return the loss of quorum that a guest waited for. One that began long after the boot is not the reason."""
         back = shutdown.end or stop.down_to
@@ -84,9 +98,10 @@ class RequestedStops:
             return None
         if shutdown.end.us - shutdown.start.us > _RESTART_US:
             return None
-        is_maintenance = any(root.class_ == "planned_shutdown" for root in self._index.look_up([incident.root]))
+        maintenance = [root for root in self._index.look_up([incident.root]) if root.class_ == "planned_shutdown"]
         for failure in self._node_failures.touching(shutdown.start.us - MINUTE, shutdown.start.us):
             is_own = self._index.incident_of(failure.id) is incident and shutdown.nodes[0] in failure.nodes
+            is_maintenance = any(work.end is None or start_us(failure) < work.end.us for work in maintenance)
             if is_own and not is_maintenance and MINUTE <= shutdown.start.us - start_us(failure) <= DAY:
                 return failure
         return None

@@ -10,6 +10,7 @@ from pveforensics.incidents.durations import duration_between
 from pveforensics.incidents.failures import (
     REQUIREMENT_RULE,
     failure_time,
+    interrupts_web_interface,
     is_failed_start,
     is_failure,
     role_of_requirement,
@@ -290,7 +291,7 @@ def _forms_of_failure(logs: LogContext, incident: AssessedIncident, times: TimeP
     if later is not None and _is_led_by_later_fault(incident):
         failure = state_failure(logs, [later], times)
         return [(*failure, Phrase(ending)) for ending in (f" because {later.headline.because}.", ".")]
-    failure = state_failure(logs, incident.view.group, times)
+    failure = _state_main_failure(logs, incident, times)
     if qualifier := doubt_about(incident.view.head):
         failure = (Phrase(qualifier), *failure)
     endings = []
@@ -303,6 +304,21 @@ def _forms_of_failure(logs: LogContext, incident: AssessedIncident, times: TimeP
         undated = Phrase(describe(incident.view.group, logs.count_nodes()), strong=True)
         forms += [(undated, Phrase(ending)) for ending in endings]
     return [*forms, (*failure, Phrase("."))]
+
+
+def _state_main_failure(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> Sentence:
+    """Return the main failure with its time. An outage that is over is dated by its first sign, not by its errors."""
+    view = incident.view
+    if incident.restored_at and incident.at and incident.is_outage and not view.head.staggered:
+        first_sign = (Phrase(describe(view.group, logs.count_nodes()), strong=True), *times.when(incident.at))
+        if incident.length and view.head.course is Course.FAULT and interrupts_web_interface(view.head):
+            return (*first_sign, Phrase(f" for {incident.length.text}", strong=True))
+        if (
+            view.head.rule == "guest-start-failed"
+            and len(view.guests) == len({start.guests for start in view.group}) == 1
+        ):
+            return first_sign
+    return state_failure(logs, view.group, times)
 
 
 def _is_led_by_later_fault(incident: AssessedIncident) -> bool:
@@ -332,6 +348,8 @@ def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[P
         source = "an older replica" if len(rows) == 1 else "older replicas"
         yield Phrase(f" {list_guests(row.guest for row in rows)} restarted from {source}.", strong=True)
     yield from _slight_loss_in_brief(rows)
+    if len(rows) > 1 and all(row.effect == "down" and row.end and not row.data_age_s for row in rows):
+        yield Phrase(f" {len(rows):,} guests were down.", strong=True)
 
 
 def _slight_loss_in_brief(rows: Sequence[ImpactRow]) -> Iterator[Phrase]:

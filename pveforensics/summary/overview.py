@@ -11,6 +11,7 @@ from pveforensics.findings.time_order import end_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.certainty import doubt_about
 from pveforensics.incidents.durations import duration_of
+from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.impact_level import outage_rows
 from pveforensics.incidents.outages import OutageLength
 from pveforensics.incidents.record import AssessedIncident
@@ -149,7 +150,9 @@ def _row(index: CaseIndex, group: Sequence[AssessedIncident]) -> OverviewRow:
 def _title(index: CaseIndex, incident: AssessedIncident) -> str:
     """Return the name of a row. It begins with the loss of a node if that is what took the guests down."""
     view, size = incident.view, index.count_nodes()
-    state = "" if incident.is_outage else write_clause(view.group, "present", size)
+    is_web_down = view.head in incident.ongoing and interrupts_web_interface(view.head)
+    is_present = is_web_down or not incident.is_outage
+    state = write_clause(view.group, "present", size) if is_present else ""
     failure = state or describe(view.group, size)
     if losses := incident.node_loss:
         failure = f"{describe(losses, size)}, and {in_mid_sentence(failure, index.nodes)}"

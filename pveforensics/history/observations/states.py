@@ -25,7 +25,7 @@ def observe_states(history: History) -> Iterator[Observation]:
             case "node", "unreachable":
                 yield from _of_absence(state)
             case "node", "inquorate" if state.end and state.fields.get("closed_by") == ClosedBy.GAINED:
-                yield _worked(Capability(Aspect.QUORUM, node=name), state.end, state.evidence[-1:])
+                yield _worked(Capability(Aspect.QUORUM, node=name), state.end)
             case "node", "removed":
                 removals[name] = state.start
     yield from (_worked(Capability(Aspect.PRESENT, node=boot.node), boot.start) for boot in history.boots if boot.start)

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.failures import failure_time, interrupts_web_interface, is_failed_start
 from pveforensics.incidents.linking.in_effect import CausePeriods
-from pveforensics.model import Finding
-from pveforensics.model.outages import Aspect, Capability, Outage
-from pveforensics.timebase import HOUR
+from pveforensics.model import Ending, Finding
+from pveforensics.model.outages import RELAPSE_US, Aspect, Capability, Outage
+from pveforensics.timebase import HOUR, MINUTE
 
 _LONGEST_PAUSE_US = 12 * HOUR
 """A repair can wait overnight. After a longer pause, another fault may have been added."""
@@ -25,6 +25,7 @@ def pair_attempts(failures: Sequence[Finding], periods: CausePeriods) -> Iterato
             if key in latest and _continues(latest[key], failure):
                 yield latest[key].id, failure.id
             latest[key] = failure
+    yield from _ends_of_hangs(failures)
     yield from _first_signs_of_web_outages(failures)
 
 
@@ -32,7 +33,8 @@ def _continues(earlier: Finding, later: Finding) -> bool:
     """Return whether a failure followed another soon. A guest that started in between has a new fault."""
     if is_failed_start(earlier) and earlier.recovered_by and earlier.recovered_by.us < start_us(later):
         return False
-    return start_us(later) - end_us(earlier) <= _LONGEST_PAUSE_US
+    longest_us = RELAPSE_US if earlier.ending is Ending.SILENCE else _LONGEST_PAUSE_US
+    return start_us(later) - end_us(earlier) <= longest_us
 
 
 def _outages_of_guest(failure: Finding, periods: CausePeriods) -> Iterator[Outage]:
@@ -53,8 +55,24 @@ def _concerns_power_state(failure: Finding, periods: CausePeriods) -> bool:
     """Return False for a failure that is independent of whether the guest runs, such as that of its nightly backup."""
     if failure.traits.interrupts == "backups":
         return any(down.fields.get("request") == "backup" for down in periods.downtimes_during(failure))
-    is_request = failure.class_ in ("task_failure", "stuck_lock")
-    return is_request or is_failed_start(failure) or failure.impact.effect in ("down", "hung")
+    is_request_or_kill = failure.class_ in ("task_failure", "stuck_lock", "resource_exhaustion")
+    return is_request_or_kill or is_failed_start(failure) or failure.impact.effect in ("down", "hung")
+
+
+def _ends_of_hangs(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs that join the failed stops and the kill of a guest to the hang that they were meant to end."""
+    hangs: dict[str, Finding] = {}
+    for failure in (failure for failure in failures if failure.start):
+        if failure.impact.effect == "hung":
+            hangs.update(dict.fromkeys(failure.guests, failure))
+            continue
+        is_stop = failure.rule == "guest-process-ended" or any(
+            need.startswith("operable:") for need in failure.needs_working
+        )
+        hang = hangs.get(failure.guests[0]) if is_stop and len(failure.guests) == 1 else None
+        over = (hang.end or hang.recovered_by) if hang else None
+        if hang and (over is None or start_us(failure) <= over.us + MINUTE):
+            yield hang.id, failure.id
 
 
 def _first_signs_of_web_outages(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:

@@ -8,6 +8,7 @@ course: event
 headline:
   subject: "pmxcfs (/etc/pve)[[ on {node}]]"
   says: "could not load config.db"
+  recovered: "was running again"
   consequence: "Guests on a node cannot be managed without /etc/pve."
   reason: "pmxcfs[[ on {elsewhere}]] could not load config.db"
   weight: 10
