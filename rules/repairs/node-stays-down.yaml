@@ -25,6 +25,35 @@ steps:
     text: Disable replication, which would overwrite the newer data on {lost} after a return.
     on: "{survivor}"
     command: pvesr disable {job}
+  - role: check
+    each: restored
+    when: may_have_disks
+    text: Check whether another node has the current disks of {every_guest}, which the bundle does not show.
+    expect: no other node has them.
+    otherwise: Move the guest's configuration to that node's directory in /etc/pve/nodes and start it, instead of restoring it.
+  - role: check
+    each: restored
+    when: [is_in_ha, age]
+    text: Check that HA has not started {every_guest} on an outdated replica.
+    on: "{survivor}"
+    command: ha-manager status
+    expect: it is not `started` on another node.
+    otherwise: Stop, and collect again. The replica then has writes that no backup has.
+  - role: protect
+    each: restored
+    when: is_in_ha
+    text: Keep HA from starting the original of {every_guest} next to a restored copy. Leave it disabled for as long as that copy exists.
+    on: "{survivor}"
+    command: ha-manager set {guest} --state disabled
+    hands_over: true
+  # The file stays, because a new guest would otherwise get the VMID that the disks and backups still have.
+  - role: protect
+    each: restored
+    when: starts_at_boot
+    unless: is_ha
+    text: Turn off “Start at boot” for {every_guest}, so that the original cannot start next to a restored copy.
+    on: "{survivor}"
+    command: sed -i '/^onboot:/d' /etc/pve/nodes/{old_node}/{config_dir}/{vmid}.conf
 
   - role: change
     each: relaxed
@@ -55,7 +84,9 @@ steps:
   - role: change
     each: recovered
     when: is_replica
-    text: Check the data of {guest}, whose replica lacks the writes since the last sync[[ (up to {age})]].
+    text: >-
+      Check the data of {guest}, whose replica lacks the writes since the last sync[[ (up to {age})]].[[ Its backup of {newer_backup}
+      may be newer than the replica, so protect that backup from pruning.]]
 
   - role: check
     each: moved
@@ -65,17 +96,39 @@ steps:
     command: "{tool} status {vmid}"
     expect: "`status: stopped`."
     otherwise: Stop, and collect again.
-  - {include: leave-ha, each: moved, when: [is_stranded, may_be_ha]}
+  - {include: leave-ha, each: moved, when: may_be_ha}
+  - role: check
+    each: moved
+    when: may_be_recovered
+    text: Check that HA had not yet moved {guest}.
+    on: "{node}"
+    command: ls /etc/pve/nodes/{old_node}/{config_dir}/{vmid}.conf
+    expect: the file exists.
+    otherwise: Stop, and collect again.
+  - role: check
+    each: moved
+    when: newer_backup
+    text: Compare the replica of {guest} with its backup of {newer_backup}, which may be newer than the last sync.
+    expect: you can do without the writes that only the backup has.
+    otherwise: Restore that backup under a new VMID without starting it, and reassign its newer disks to {guest} before the start.
   - role: change
     each: moved
-    unless: is_replica
+    when: is_incomplete
+    unless: stays
+    text: Move the configuration of {guest} to {node}[[, which has its data on {surviving}]].[[ A replica lacks up to {age} of writes.]]
+    on: "{node}"
+    command: mv /etc/pve/nodes/{old_node}/{config_dir}/{vmid}.conf /etc/pve/nodes/{node}/{config_dir}/
+  - role: change
+    each: moved
+    unless: [is_replica, is_incomplete, stays]
     text: Move the configuration of {every_guest}, whose disks are on shared storage.
     on: "{node}"
     command: mv /etc/pve/nodes/{old_node}/{config_dir}/{vmid}.conf /etc/pve/nodes/{node}/{config_dir}/
   - role: change
     each: moved
     when: is_replica
-    text: Move the configuration of {guest} to its replica, which lacks the writes since the last sync[[ (up to {age})]].
+    unless: [is_incomplete, stays]
+    text: Move the configuration of {guest} to the node with its replica, which lacks the writes since the last sync[[ (up to {age})]].
     on: "{node}"
     command: mv /etc/pve/nodes/{old_node}/{config_dir}/{vmid}.conf /etc/pve/nodes/{node}/{config_dir}/
   - role: change
@@ -84,7 +137,29 @@ steps:
     text: Remove the lock of the interrupted backup.
     on: "{node}"
     command: "{tool} unlock {vmid}"
-  - {include: start-guest, each: moved, when: lock=|backup, unless: obstacle}
+  - role: check
+    each: moved
+    when: [is_incomplete, may_have_disks]
+    text: Check whether {node} has the other volumes of {guest} too, which the bundle does not show.
+    expect: they are missing or outdated.
+    otherwise: Start the guest as it is, and skip its other steps.
+  # Without its EFI disk, a VM starts with default variables (qemu-server:src/PVE/QemuServer/OVMF.pm).
+  - role: change
+    each: moved
+    when: [lost_firmware, lock=|backup]
+    text: >-
+      Detach `{lost_firmware}` from {guest}, because only {lost} has that firmware state, and add it again under Hardware. You may have to select the boot file
+      in the firmware menu. An encrypted disk that relied on the TPM needs its recovery key.
+    on: "{node}"
+    command: qm set {vmid} --delete {lost_firmware}
+  - role: change
+    each: moved
+    when: [lost_data, lock=|backup]
+    text: >-
+      Replace {lost_data} of {guest}, which only {lost} has. Restore a backup[[ such as that of {backed_up}]] under a new VMID, and do not start it or let it start at boot.
+      Detach the lost {lost_data:disk|disks}, reassign the restored {lost_data:one|ones} to {guest}, and start {guest}. Never restore over {guest}, because that would erase {surviving}.
+    on: "{node}"
+  - {include: start-guest, each: moved, when: lock=|backup, unless: [obstacle, lost_data]}
   - role: change
     each: moved
     when: [obstacle, lock=|backup]
@@ -97,28 +172,22 @@ steps:
 
   - role: change
     each: on_replica
-    text: "Fix what keeps {guest} from starting on its replica[[ ({failure})]]. The replica lacks the writes since the last sync."
+    text: "Fix what keeps {guest} from starting on its replica[[ ({failure})]]. The replica lacks the writes since the last sync.[[ The backup of {newer_backup} is newer than the replica.]]"
     on: "{node}"
   - {include: clear-ha-error, each: on_replica, when: is_ha}
   - {include: start-guest, each: on_replica}
 
-  - role: check
-    each: restored
-    when: may_have_disks
-    text: Check whether another node has the current disks of {every_guest}, which the bundle does not show.
-    expect: no other node has them.
-    otherwise: Move the guest's configuration to that node's directory in /etc/pve/nodes and start it, instead of restoring it.
   - role: change
     each: restored
     when: [backup, is_vm]
-    text: Restore {guest} as VM {new_vmid} from its backup of {backed_up}, unless you have a newer one, and start it.
+    text: Restore {guest} as VM {new_vmid} from its backup of {backed_up}, or from any later one, and start it.[[ That backup is newer than the replica, which lacks up to {age} of writes.]]
     on: "{node}"
     command: qmrestore {backup} {new_vmid} --storage {storage} && qm start {new_vmid}
   - role: change
     each: restored
     when: backup
     unless: is_vm
-    text: Restore {guest} as CT {new_vmid} from its backup of {backed_up}, unless you have a newer one, and start it.
+    text: Restore {guest} as CT {new_vmid} from its backup of {backed_up}, or from any later one, and start it.[[ That backup is newer than the replica, which lacks up to {age} of writes.]]
     on: "{node}"
     command: pct restore {new_vmid} {backup} --storage {storage} && pct start {new_vmid}
   - role: change
@@ -130,12 +199,6 @@ steps:
     each: restored
     unless: backed_up
     text: Move the physical disks of {every_guest} to another node, or restore a backup under a new VMID. The bundle shows no backup.
-  - role: protect
-    each: restored
-    unless: [is_ha, is_stranded]
-    text: Only for a guest that you have restored, set aside its old configuration, so that the original cannot start too.
-    on: "{survivor}"
-    command: mv --backup=numbered /etc/pve/nodes/{old_node}/{config_dir}/{vmid}.conf /root/
 
   - role: protect
     when: reversed
@@ -145,7 +208,7 @@ steps:
     hands_over: true
   - role: change
     each: moved
-    when: [is_stranded, may_be_ha]
+    when: may_be_ha
     text: Add {every_guest} to HA again once another node has the disks too.
     hands_over: true
   - role: protect
@@ -183,7 +246,7 @@ examples:
         INFO: Finished Backup of VM 100 (00:01:00)
         TASK OK
     expect:
-      commands: ["qmrestore nas:backup/vzdump-qemu-100-2026_03_13-08_47_12.vma.zst 101", 100.conf /root/]
+      commands: ["/^onboot:/d", "qmrestore nas:backup/vzdump-qemu-100-2026_03_13-08_47_12.vma.zst 101"]
       never: [qm start 100]
   - name: a strict rule leaves HA no node
     base: lost-node

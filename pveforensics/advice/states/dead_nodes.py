@@ -2,12 +2,13 @@
 
 import math
 from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import count
 
 from pveforensics.advice.placeholders import Fact, RepairFacts, names_in
 from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.advice.states.surviving_disks import SurvivingDisks, find_surviving_disks
 from pveforensics.model import GoodBackup, GuestState, NodeState
 from pveforensics.model.wording import sort_names
 from pveforensics.outlook.placement.checks import PlacementCheck, PlacementRow, check_guest
@@ -18,8 +19,8 @@ from pveforensics.timebase import MINUTE, Instant, upper_bound_words
 
 _WAITING_FOR_NODES = ("node-down", "no-quorum")
 _OFF = (NodeState.DOWN, NodeState.SHUT_DOWN)
+_CURRENT_S = 3600
 _GAINS = ("votes", "moved", "restored", "relaxed", "on_replica")
-_STARTS = ("ok", "stale")
 
 
 def find_alternative(context: StateContext, needs: Sequence[Need]) -> list[tuple[Need, Need]]:
@@ -143,21 +144,74 @@ class _Evacuation:
         facts = {**known, "old_node": guest.node}
         lost_at = _when_lost(self._context, str(known.get("home") or guest.node)) or self._context.index.end
         checks = {node: check_guest(self._configuration, guest, node, lost_at) for node in self._survivors}
-        targets = [node for node in self._survivors if node != guest.node and _has_disks(guest, checks[node])]
-        if not targets:
-            is_unknown = any(check.verdict == "unknown" for of_node in checks.values() for check in of_node)
+        disks = _disks_by_node(guest, checks)
+        is_unknown = _has_unknown_verdict(checks.values())
+        target = self._best_node(checks, disks)
+        surviving = disks[target]
+        backup = self._backups.get(guest.vmid)
+        backup_age_s = lost_at.seconds_since(backup.at) if backup and lost_at else math.inf
+        if backup and surviving.may_be_older_than(backup_age_s):
+            facts["newer_backup"] = backup.at.utc_words()
+        if surviving.lost and is_unknown and facts["is_ha"]:
             # HA tries another node in any case, and its result shows whether the disks are there.
-            outcome = "recovered" if is_unknown and facts["is_ha"] else "restored"
-            yield outcome, {**facts, **self._backup_facts(guest), "may_have_disks": is_unknown}
-            return
-        target = min(
-            targets, key=lambda node: (len(_obstacles(checks[node])), _age(checks[node]), self._received[node])
-        )
-        self._received[target] += 1
-        yield from self._move(guest, {**facts, "node": target}, checks[target])
+            yield "recovered", facts
+        elif self._needs_restore(guest, surviving, backup_age_s):
+            yield from self._restore(guest, {**facts, "may_have_disks": is_unknown}, surviving)
+        else:
+            self._received[target] += 1
+            facts |= {"node": target, "stays": target == guest.node, "may_have_disks": is_unknown}
+            yield from self._move(guest, facts | self._loss_facts(guest, facts, surviving), checks[target], surviving)
+
+    def _best_node(self, checks: Mapping[str, Sequence[PlacementCheck]], disks: Mapping[str, SurvivingDisks]) -> str:
+        """Return the node with the most disks, then the newest ones, then the fewest other obstacles."""
+
+        def drawbacks(node: str) -> tuple[float, ...]:
+            surviving = disks[node]
+            obstacles = _obstacles(checks[node], surviving)
+            return (
+                len(surviving.lost),
+                surviving.replica_age_s > _CURRENT_S,
+                len(obstacles),
+                surviving.replica_age_s,
+                self._received[node],
+            )
+
+        return min(self._survivors, key=drawbacks)
+
+    def _needs_restore(self, guest: Guest, surviving: SurvivingDisks, backup_age_s: float) -> bool:
+        if surviving.lost_data and not surviving.data:
+            return True
+        return surviving.is_replaced_by(backup_age_s) and self._is_reachable(self._backups[guest.vmid])
+
+    def _restore(
+        self, guest: Guest, known: RepairFacts, surviving: SurvivingDisks
+    ) -> Iterator[tuple[str, RepairFacts]]:
+        facts = {**known, **self._backup_facts(guest), "starts_at_boot": is_set(guest.options, "onboot")}
+        facts["is_in_ha"] = bool(known["is_ha"] or known.get("may_be_ha"))
+        if surviving.data:
+            facts["age"] = upper_bound_words(math.ceil(surviving.replica_age_s))
+        if known["is_ha"]:  # HA moves even a disabled guest off a fenced node, which reverses its job.
+            yield from (("reversed", {"job": job.id}) for job in self._configuration.jobs_of(guest.vmid))
+        yield "restored", facts
+
+    def _loss_facts(self, guest: Guest, known: RepairFacts, surviving: SurvivingDisks) -> dict[str, Fact]:
+        """Return the facts for a guest that keeps only some of its volumes. HA cannot start it, so it has to leave HA."""
+        if not surviving.lost:
+            return {}
+        backup = self._backups.get(guest.vmid)
+        facts: dict[str, Fact] = {
+            "lost_data": surviving.lost_data,
+            "lost_firmware": ",".join(surviving.lost_firmware),
+            "surviving": [f"{disk.storage}:{disk.volume}" for disk in surviving.data],
+            "backed_up": backup.at.utc_words() if backup else "",
+            "is_incomplete": True,
+        }
+        if known["is_ha"]:
+            facts |= {"is_ha": False, "may_be_ha": True, "may_lose_rules": True, "may_be_recovered": True}
+        return facts
 
     def _move(
-        self, guest: Guest, known: RepairFacts, checks: Sequence[PlacementCheck]
+        self, guest: Guest, known: RepairFacts, checks: Sequence[PlacementCheck], surviving: SurvivingDisks
     ) -> Iterator[tuple[str, RepairFacts]]:
         # HA may choose another node, so any of the guest's jobs can be the one that reverses.
         jobs = [
@@ -170,7 +224,7 @@ class _Evacuation:
             yield "recovered", facts
             yield from (("relaxed", {**facts, **rule}) for rule in self._blocking_rules(guest))
         else:
-            yield "moved", {**facts, "obstacle": "; ".join(_obstacles(checks)), "lock": guest.lock}
+            yield "moved", {**facts, "obstacle": "; ".join(_obstacles(checks, surviving)), "lock": guest.lock}
 
     def _blocking_rules(self, guest: Guest) -> Iterator[RepairFacts]:
         """Yield the HA rules or the group that leave a guest none of the surviving nodes."""
@@ -217,13 +271,24 @@ class _Evacuation:
         }
 
 
-def _has_disks(guest: Guest, checks: Sequence[PlacementCheck]) -> bool:
-    keys = {disk.key for disk in guest.disks if disk.storage and disk.kind not in ("cdrom", "cloudinit")}
-    return all(check.verdict in _STARTS for check in checks if check.subject in keys)
+def _disks_by_node(guest: Guest, checks: Mapping[str, Sequence[PlacementCheck]]) -> dict[str, SurvivingDisks]:
+    """Return what each node has. If HA has moved the guest to one in vain, that failed start outranks the checks."""
+    disks = {node: find_surviving_disks(guest, of_node) for node, of_node in checks.items()}
+    tried = disks.get(guest.node)
+    if tried is not None and not tried.lost:
+        shared = tried.shared if tried.replicated else ()
+        disks[guest.node] = SurvivingDisks(shared, (), tried.replicated or tried.shared, 0)
+    return disks
 
 
-def _obstacles(checks: Sequence[PlacementCheck]) -> list[str]:
-    failed = (check for check in checks if check.verdict in ("start_fails", "wrong_data"))
+def _has_unknown_verdict(checks_by_node: Iterable[Sequence[PlacementCheck]]) -> bool:
+    return any(check.verdict == "unknown" for checks in checks_by_node for check in checks)
+
+
+def _obstacles(checks: Sequence[PlacementCheck], surviving: SurvivingDisks) -> list[str]:
+    """Return what keeps a guest from starting, apart from its lost volumes."""
+    lost = {disk.key for disk in surviving.lost}
+    failed = (check for check in checks if check.verdict in ("start_fails", "wrong_data") and check.subject not in lost)
     return [check.why for check in failed if check.row != PlacementRow.LOCK_SURVIVES_RECOVERY]
 
 
