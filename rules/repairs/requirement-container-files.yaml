@@ -38,11 +38,24 @@ steps:
     when: need.fields.problem=damaged
     on: "{node}"
     command: cmp {need.fields.expected} {need.fields.expected}.damaged && e2fsck -f -y {need.fields.expected}
-  - role: change
-    text: Repair the file system. The undo file lets `e2undo` revert this until the container starts. If the repair fails, restore the last backup under a new ID.
+  # An undo file is no alternative to a copy. e2fsck rejects it with the feature mmp, which every container volume has.
+  - role: check
+    text: Check that /var/lib/vz has space for a copy of the volume.
     when: need.fields.problem=damaged_volume
     on: "{node}"
-    command: e2fsck -f -y -z /root/ct-{vmid}-{need.fields.option}.e2undo {need.fields.expected}
+    command: lsblk -d -o SIZE {need.fields.expected}; df -h /var/lib/vz
+    expect: "`Avail` is well above `SIZE`."
+    otherwise: Use a directory with enough space in the next two steps.
+  - role: protect
+    text: Copy the volume, because a repair can discard data.
+    when: need.fields.problem=damaged_volume
+    on: "{node}"
+    command: install -d -m 700 /var/lib/vz/damaged && cp --backup=numbered --sparse=always {need.fields.expected} /var/lib/vz/damaged/ct-{vmid}-{need.fields.option}.raw
+  - role: change
+    text: Repair the file system if the copy is complete. If the repair fails, restore the last backup under a new ID.
+    when: need.fields.problem=damaged_volume
+    on: "{node}"
+    command: cmp {need.fields.expected} /var/lib/vz/damaged/ct-{vmid}-{need.fields.option}.raw && e2fsck -f -y {need.fields.expected}
   - role: change
     text: Enlarge the disk. Proxmox VE cannot shrink it later, so you may prefer to delete files after `pct mount {vmid}`.
     when: need.fields.problem=no_space
