@@ -137,14 +137,14 @@ states:
     not_forwarding: {fields: user needs purpose chain defect expected actual problem bridge sids subnet outbound lacks_nat firewall_bridges
       program table number client filter_chain base_chain owner, shown_by: forwarding}
     without_time: {fields: user needs purpose chain defect expected actual problem, shown_by: chrony_sources}
-    without_link_address: {fields: user needs purpose chain defect expected actual problem address redundant iface file number peer peer_address new_version lacks port master successor, shown_by: ip_addresses}
+    without_link_address: {fields: user needs purpose chain defect expected actual problem address redundant iface file number peer peer_address stale_peers new_version lacks port master successor, shown_by: ip_addresses}
     closed_to_transfers: {fields: problem option subnet lacking ambiguous source peer peer_address has_failed jobs has_unknown_jobs announced file name number client clients, seen_by: any, shown_by: ip_addresses}
     unfit_to_join: {fields: user needs purpose chain defect expected actual problem file option peer peer_address, shown_by: unit_status}
     corosync_blocked: {fields: user needs purpose chain defect expected actual problem iface master file name number subnet program table client filter_chain base_chain owner peers, shown_by: ip_addresses}
     address_conflict: {fields: user needs purpose defect actual basis address family bridge users newest owner key nic type vmid disconnected sids, shown_by: qm_list pct_list}
     services_blocked: {fields: user needs purpose chain defect expected actual problem function unit units startable sids package old new lacks file name number hook
       culprit other new_line cycle port, shown_by: unit_status}
-    shut_off: {fields: user needs purpose chain defect expected actual problem file iface former users ports port_set also loopback stateless
+    shut_off: {fields: user needs purpose chain defect expected actual problem file iface former subnet users ports port_set also loopback stateless
       program table number client filter_chain base_chain owner, shown_by: web_clients}
     was_locked_out: {fields: account problem closed_by}
     locked_out: {fields: user needs purpose chain defect expected actual problem account login file number}
@@ -249,7 +249,7 @@ states:
 
   need:
     unreached: {fields: user needs purpose chain defect expected actual, shown_by: ip_addresses}
-    unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar option refers_to indirect storage mount mapping file file_line candidate new_value removes, shown_by: guest_config}
+    unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes, shown_by: guest_config}
 
   storage:
     offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up guest_io lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.advice.placeholders import RepairFacts, fill_shell, fill_text, names_in, select_facts
-from pveforensics.advice.plan.effects import PlannedStep, with_command_effects
+from pveforensics.advice.plan.effects import PlannedStep, guards_of, with_command_effects
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.states.context import Need
 from pveforensics.common.grouping import group_by_key
@@ -17,6 +17,7 @@ from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.rulepack.procedures import FACT, ConditionalText, Procedure, StepTemplate
 
 _START = "start-guest"
+_ONCE_PER_REPAIR = ("before-power-on", "check-still-outside", "guard-cluster-link")
 _FEWEST_IN_BULK = 4
 _EVERY = "every_"
 _UNNAMED_NODE = "the affected node"
@@ -41,6 +42,7 @@ class StepWriter:
         self._prohibitions = prohibitions or Prohibitions()
         self._since_last_change: set[tuple[str, str, str]] = set()
         self._has_several_subjects = False
+        self._guarded: set[tuple[str, Need]] = set()
         self.steps: list[PlannedStep] = []
         self.cautions: dict[str, None] = {}
         self.afterward: dict[str, None] = {}
@@ -57,6 +59,9 @@ class StepWriter:
     def _write_procedure(self, procedure: Procedure, uses: Sequence[_Use]) -> None:
         if procedure.id == _START:
             uses = self._with_batches(uses)
+        if procedure.id in _ONCE_PER_REPAIR:
+            uses = [use for use in uses if (procedure.id, use.need) not in self._guarded]
+            self._guarded.update((procedure.id, use.need) for use in uses)
         self.cautions |= dict.fromkeys(_write_texts(procedure.cautions, uses))
         for template in procedure.steps:
             selected = _select(template, self._continuing(uses))
@@ -93,6 +98,7 @@ class StepWriter:
         self.template_ids += [id(template)] * len(possible)
         filled: Mapping[RepairStep, Sequence[_Use]]
         filled = group_by_key((step, use) for use in possible for step in _fill_step(template, use.facts))
+        self._write_guards(filled)
         if len(filled) > MOST_NAMED and len(template.commands) == 1:
             filled = _join_commands(filled)
         self._append(_with_conditions(step, template, of_step) for step, of_step in filled.items())
@@ -101,6 +107,18 @@ class StepWriter:
             self._append([PlannedStep(RepairStep(StepRole.PROTECT, f"Stop here{subject}. {obstacle}"))])
         if template.last:
             self.unfinished.update(use.need for use in uses)
+
+    def _write_guards(self, filled: Mapping[RepairStep, Sequence[_Use]]) -> None:
+        """Write the checks that the commands of these steps call for, if they run on the node under repair."""
+        guarded = (
+            (guard, use)
+            for step, uses in filled.items()
+            for guard in guards_of(step)
+            for use in uses
+            if step.node in ("", _UNNAMED_NODE, use.facts.get("node"))
+        )
+        for guard, uses in group_by_key(guarded).items():
+            self._write_procedure(self._procedures[guard], uses)
 
     def _find_obstacle(self, template: StepTemplate, use: _Use) -> str:
         """Return why a step cannot be taken, or an empty string."""

@@ -23,7 +23,7 @@ from pveforensics.advice.states.dead_nodes import find_alternative
 from pveforensics.advice.states.guests_down import GUEST_STOPPED, find_guests_down, find_start_obstacles
 from pveforensics.advice.states.leftovers import find_leftovers
 from pveforensics.advice.states.matched_rules import find_matched_needs
-from pveforensics.advice.states.rejoining import rejoin_facts
+from pveforensics.advice.states.rejoining import guard_facts
 from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
 from pveforensics.advice.unreachable_nodes import require_access
 from pveforensics.common.grouping import group_by_key
@@ -106,10 +106,13 @@ class RepairPlanner:
 def _complete(needs: Iterable[Need], context: StateContext) -> list[Need]:
     """Return one need for each procedure and subject, with the facts that all procedures can use."""
     completed = []
+    needs = list(needs)
+    unsaved = filter(None, (need.unsaved for need in needs))
+    held_jobs = group_by_key((data.node, job) for data in unsaved for job in data.jobs)
     for equal in group_by_key(((need.procedure, need.subject), need) for need in needs).values():
         first = equal[0]
         node = next(iter(names_in(first.facts, "node")), "")
-        rejoin = rejoin_facts(context, node) if len(context.nodes) > 1 else {}
+        rejoin = guard_facts(context, node, held_jobs[node])
         facts = {**rejoin, "pve": context.major_version(node), "any_node": context.any_node, **first.facts}
         completed.append(replace(first, facts=facts, findings=[finding for need in equal for finding in need.findings]))
     return completed
@@ -210,6 +213,7 @@ class _Plan:
         conditions: RepairFacts = {
             "prohibition": self._prohibitions.reason_against(commands),
             "obstacle": obstacles[-1].title.rstrip(".") if obstacles and not before else "",
+            "starts_by_itself": bool(facts.get("awaits_cluster")) and _only_restores_cluster(start, before),
             "follows_repair": bool(before),
             "waits_for_repair": any(need in draft.writer.unfinished for need, draft in before.items()),
             "is_ha": facts["is_ha"] and not any(map(suspends_ha, before)),
@@ -250,6 +254,15 @@ def _without_general_search(drafts: Sequence[RepairDraft]) -> list[RepairDraft]:
         else:
             remaining.append(draft)
     return remaining
+
+
+def _only_restores_cluster(start: Need, before: Mapping[Need, RepairDraft]) -> bool:
+    """Return whether the repairs before a start bring back quorum or a node, and the guest needs no other one."""
+    drafts = [
+        draft for draft in before.values() if draft.stage is not RepairStage.DATA or start.subject in draft.guests
+    ]
+    restoring = PlanCondition(ConditionKind.QUORUM)
+    return bool(drafts) and all(draft.stage is RepairStage.QUORUM and restoring in draft.provides for draft in drafts)
 
 
 def _without_settled(starts: Iterable[Need], needs: Iterable[Need]) -> list[Need]:

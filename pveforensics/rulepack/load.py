@@ -368,7 +368,7 @@ _CHECK: Table = {
     **dict.fromkeys(("fallback", "needs_backup_results"), fields.parse_flag),
     **dict.fromkeys(("tasks", "outputs"), fields.parse_one_or_more(fields.parse_text)),
     **dict.fromkeys(("denied_by_errors", "except_errors"), fields.parse_one_or_more(fields.parse_text)),
-    "evaluates": fields.parse_one_of([model.value for model in NetworkModel]),
+    "evaluates": fields.parse_one_of(tuple(NetworkModel)),
     "denied_by_classes": fields.parse_one_or_more(fields.parse_one_of(vocabulary().classes)),
     "second_input": lambda value, origin: SecondInput(**fields.parse_mapping(_SECOND_INPUT, value, origin)),
 }

@@ -1,6 +1,5 @@
 id: apply-network
 steps:
-  - {include: before-power-on}
   - role: change
     text: Apply the network configuration.
     on: "{node}"

@@ -80,9 +80,18 @@ steps:
     text: Fix any error that `systemctl status {block.fields.actual}` shows, and start the reverse proxy.
     on: "{node}"
     command: systemctl restart {block.fields.actual}
-  - role: change
+  - role: check
     when: block.fields.problem=new_address
-    text: Restore the address {block.fields.former}. If {block.fields.actual} is intended, enter it in /etc/hosts and connect to it instead.
+    text: Confirm that the new address {block.fields.actual} is a mistake.
+    expect: the node was not meant to be renumbered.
+    otherwise: Stop. Enter {block.fields.actual} in /etc/hosts, and connect to it.
+  - role: change
+    when: block.fields.subnet=new
+    text: Set {block.fields.iface} in {block.fields.file} back to {block.fields.former}, with the prefix length and the gateway of that network. Then run `ifreload -a`.
+    on: "{node}"
+  - role: change
+    when: block.fields.subnet=same
+    text: Restore the address {block.fields.former}.
     on: "{node}"
     command: ["sed -i {block.fields.number}s/{block.fields.actual}/{block.fields.former}/ {block.fields.file}", "ifreload -a"]
   - role: change

@@ -81,6 +81,26 @@ steps:
       If {node} has quorum over another link, stop pve-ha-lrm and pve-ha-crm there for the restart.
     acts: [reconnect nodes]
     changes: [quorum]
+  # A reload refuses a new address for an existing link (corosync:exec/totemconfig.c).
+  - role: protect
+    when: link.fields.stale_peers
+    text: >-
+      Run `systemctl stop pve-ha-lrm` on every node that has quorum, and then `systemctl stop pve-ha-crm`. The guests keep running.
+      Otherwise, HA can reset nodes during the next step.
+  - role: change
+    when: link.fields.stale_peers
+    text: >-
+      Restart corosync on {link.words.stale_peers}, which loaded the wrong address at startup. Do so on one node at a time, and wait for quorum each time.
+      Then start pve-ha-lrm and pve-ha-crm again wherever you stopped them.
+  - role: check
+    when: link.fields.problem=wrong_entry
+    text: Check that no other node still uses the wrong address.
+    on: every other node
+    command: corosync-cmapctl nodelist | grep -wF {link.fields.address}
+    expect: no output.
+    otherwise: >-
+      Stop pve-ha-lrm on every node that has quorum, and then pve-ha-crm. Restart corosync on each node that lists the address,
+      one at a time. Start both HA services again once all have quorum.
   - role: verify
     text: Verify the links and the quorum.
     on: "{node}"

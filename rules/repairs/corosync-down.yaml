@@ -10,7 +10,6 @@ steps:
     command: corosync -t
     expect: no error.
     otherwise: Compare /etc/corosync/corosync.conf with that of a working node, and correct the setting that the error names.
-  - {include: before-power-on}
   - role: change
     text: Start corosync, unless it was stopped for work that is still in progress.
     on: "{node}"

@@ -47,7 +47,14 @@ steps:
     acts: [reconnect nodes]
     changes: [quorum]
   - role: change
-    when: path.fields.problem=firewall
+    when: path.fields.owner=proxmox-firewall
+    text: Stop the nftables firewall, because its rules cannot be changed without quorum. The node and its guests are unfiltered until you start it again.
+    on: "{node}"
+    command: systemctl stop proxmox-firewall
+    acts: [reconnect nodes]
+    changes: [quorum]
+  - role: change
+    when: path.fields.owner=pve-firewall
     text: Stop the firewall, because its rules cannot be changed without quorum. The node and its guests are unfiltered until you start it again.
     on: "{node}"
     command: pve-firewall stop
@@ -93,7 +100,12 @@ steps:
     changes: [quorum]
   - {include: verify-membership}
   - role: change
-    when: path.fields.problem=firewall
+    when: path.fields.owner=proxmox-firewall
+    text: Admit corosync ahead of the rule in line {path.fields.number} of {path.fields.file}, and start the firewall again.
+    on: "{node}"
+    command: pvesh create /nodes/{node}/firewall/rules --type out --action ACCEPT --proto udp --dport 5405:5412 --dest {path.fields.subnet} --enable 1 && systemctl start proxmox-firewall
+  - role: change
+    when: path.fields.owner=pve-firewall
     text: Admit corosync ahead of the rule in line {path.fields.number} of {path.fields.file}, and start the firewall again.
     on: "{node}"
     command: pvesh create /nodes/{node}/firewall/rules --type out --action ACCEPT --proto udp --dport 5405:5412 --dest {path.fields.subnet} --enable 1 && pve-firewall start

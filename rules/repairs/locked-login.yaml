@@ -61,6 +61,11 @@ steps:
     text: Replace the keys that sign tickets. All users of the cluster must then log in again.
     on: "{node}"
     command: ["mv --backup=numbered /etc/pve/authkey.pub /etc/pve/priv/authkey.key /etc/pve/pve-www.key /root/", "pvecm updatecerts", "systemctl restart pvedaemon pveproxy"]
+  - role: change
+    when: [lock.fields.problem=ticket_key, returning_node]
+    text: Restart the API services of the other nodes too, because their workers have cached the old key.
+    on: every other node
+    command: systemctl restart pvedaemon pveproxy
   - role: verify
     text: Log in to the web interface[[ as {lock.fields.account}]].
     expect: the login succeeds.

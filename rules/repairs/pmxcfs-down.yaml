@@ -91,7 +91,6 @@ steps:
     on: "{node}"
     command: mv --backup=numbered /var/lib/pve-cluster/config.db* /root/
 
-  - {include: before-power-on}
   - role: change
     text: Start pve-cluster.
     on: "{node}"

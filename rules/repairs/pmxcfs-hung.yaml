@@ -6,7 +6,6 @@ cautions:
   - text: A node with an armed HA watchdog resets if pve-cluster is down for 60 seconds.
     unless: [is_suspended, has_no_ha]
 steps:
-  - {include: before-power-on, when: is_suspended}
   - role: change
     when: is_suspended
     text: Resume the stopped pmxcfs process, unless somebody is debugging it.
@@ -37,7 +36,6 @@ steps:
     command: timeout -k 5 10 corosync-quorumtool -s
     expect: "`Quorate: Yes`."
     otherwise: Stop, and restore the cluster network first.
-  - {include: before-power-on, unless: is_suspended}
   - role: change
     unless: is_suspended
     text: Restart pve-cluster, unless somebody is working on it.

@@ -5,7 +5,9 @@ subject: "{node} {run.fields.target} {run.fields.pending}"
 stage: redundancy
 goal: Repeat the interrupted backup on {node}.
 steps:
+  - {include: back-up-with-fuse, each: guest_records, when: has_fuse_guest}
   - role: change
+    unless: has_fuse_guest
     text: Back up the remaining guests. This run prunes no older backups.[[ The job's {run.fields.disruptive_mode} mode interrupts running guests.]]
     on: "{node}"
     command: "vzdump {run.fields.pending} --storage {run.fields.target} --mode {run.fields.mode} --compress zstd --prune-backups keep-all=1"

@@ -13,7 +13,7 @@ steps:
     text: Lower the setting. If the guest needs more than this, migrate it to a node that has enough instead.
     when: need.fields.new_value
     on: "{node}"
-    command: "qm set {vmid} --{need.fields.option} {need.fields.new_value}"
+    command: "qm set {vmid} --{need.fields.option} {need.fields.new_value}[[ --{need.fields.also_lowered} {need.fields.lowered_to}]]"
   - role: change
     text: Reduce the CPUs or the memory of {guest} to less than {need.fields.actual}, or migrate it to a larger node.
     unless: need.fields.new_value

@@ -24,12 +24,14 @@ steps:
     command: "systemctl status --no-pager {gap.fields.scheduler}"
     expect: "`active (running)` and no errors."
     otherwise: Fix the logged error, and start the service.
+  - {include: back-up-with-fuse, each: guest_records, when: has_fuse_guest}
   - role: change
     text: Select the job under Datacenter > Backup, and click "Run now".
-    unless: gap.fields.pending
+    unless: [gap.fields.pending, has_fuse_guest]
   - role: change
     text: Back up the guests now. This run prunes no older backups.[[ The job's {gap.fields.disruptive_mode} mode interrupts running guests.]]
     when: gap.fields.pending
+    unless: has_fuse_guest
     on: "{node}"
     command: "vzdump {gap.fields.pending} --storage {gap.fields.target} --mode {gap.fields.mode} --compress zstd --prune-backups keep-all=1"
   - role: verify

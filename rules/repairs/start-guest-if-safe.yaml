@@ -19,7 +19,22 @@ steps:
   - role: change
     text: "Resolve this failure first, with the steps of its finding: {obstacle}."
     when: obstacle
-  - include: start-guest
+  - {include: start-guest, unless: starts_by_itself}
+  - role: verify
+    text: Verify that “Start at boot” has started {every_guest}.
+    when: starts_by_itself
+    unless: is_ha
+    on: "{node}"
+    command: "{tool} list"
+    expect: "`running`, after any startup delays."
+    otherwise: Read the log of the task “Bulk start VMs and Containers”, and use `{tool} start`.
+  - role: verify
+    text: Verify that HA has started {every_guest}.
+    when: [starts_by_itself, is_ha]
+    on: "{any_node}"
+    command: ha-manager status
+    expect: The state is `started` within two minutes.
+    otherwise: Read the error of the start task, and collect again.
 afterward:
   - text: If the storage is late at every boot, delay the start of the guests with `pvenode config set --startall-onboot-delay 120`. If a guest serves it, give that guest the first startup order and a delay.
     when: cleared=storage_returned

@@ -2,7 +2,7 @@ id: start-unblocked-units
 steps:
   - role: change
     when: part.fields.startable
-    text: Start the services that are not running.
+    text: Start the services that could not run.
     on: "{node}"
     command: systemctl reset-failed {part.words.units}; systemctl start {part.words.startable}
   - role: verify

@@ -48,6 +48,8 @@ steps:
     on: "{node}"
     command: "vzdump {vmid} --storage {storage} --compress zstd --prune-backups keep-all=1"
     each: backups
+    unless: allows_fuse
+  - {include: back-up-with-fuse, each: backups, when: allows_fuse}
   - role: verify
     text: Verify that the backup exists.
     on: "{node}"

@@ -10,10 +10,10 @@ steps:
     expect: the device or the current files of {label}.
     otherwise: Stop. Set `{key}` to the path that has them now.
   - role: change
-    text: Restore the previous value of `{key}`.
+    text: Set `{key}` back to its previous value.
     when: old
     on: "{node}"
-    command: "{tool} set {vmid} --{key} {old}"
+    command: "{tool} set {vmid} --{key} {old}[[ --{also_lowered} {lowered_to}]]"
   - role: change
     text: Remove `{key}`, which was not set before.
     unless: old

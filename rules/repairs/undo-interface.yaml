@@ -9,7 +9,6 @@ cautions:
 forbids:
   - {text: pvecm expected, when: rejoins}
 steps:
-  - {include: before-power-on, unless: is_pending}
   - role: change
     text: Restore the previous `{key}` of {name}[[, which was {old}]].
     when: script

@@ -58,6 +58,11 @@ def firewall_rule(cluster):
     cluster.cut_off()
 
 
+def nftables_firewall_rule(cluster):
+    cluster.files["gamma/etc/pve/nodes/gamma/host.fw"] = "[OPTIONS]\nnftables: 1\n"
+    firewall_rule(cluster)
+
+
 def iptables_rule(cluster):
     chain = "program=iptables\ttable=filter\tchain=INPUT"
     rows = (f"{chain}\thook=input\ttarget=ACCEPT", f"{chain}\tnumber=1\tproto=udp\ttarget=DROP")
@@ -109,6 +114,8 @@ def pulled_cable(cluster):
         (forgotten_stop, False, "stopped", "start corosync"),
         (disabled_unit, False, "corosync service is disabled", "systemctl enable corosync"),
         (firewall_rule, True, "(cluster.fw, line 5)", "pve-firewall stop"),
+        (nftables_firewall_rule, False, "(cluster.fw, line 5)", "systemctl stop proxmox-firewall"),
+        (mistyped_entry, False, "192.0.20.13", "corosync-cmapctl nodelist | grep -wF 192.0.20.13"),
         (iptables_rule, False, "iptables drops corosync packets", "iptables -I INPUT -s 192.0.2.8/29"),
         (rule_on_peers, True, "peers' firewalls block corosync", "iptables -I INPUT -s 192.0.2.13/32"),
         (mistyped_prefix, False, "/32 instead of /24", "sed -i 3s,/32,/24, /etc/network/interfaces"),

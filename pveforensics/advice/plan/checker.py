@@ -46,7 +46,7 @@ class PlanChecker:
 
     def exposed(self, planned: PlannedStep) -> list[UnsavedData]:
         """Return the data for which a step would open a way to be overwritten."""
-        after = ChainMap(self._changed_by(planned), self._known)
+        after = ChainMap(self._changed_by((*planned.changes, *planned.side_effects)), self._known)
         touched = dict.fromkeys(data for _, subject in after.maps[0] for data in self._unsaved_about(subject))
         return [data for data in touched if set(_threats(data, after)).difference(_threats(data, self._known))]
 
@@ -59,7 +59,7 @@ class PlanChecker:
                 self.switched_off.pop(change, None)
             elif change.kind in _SWITCHES and self._known.get((change.kind, change.subject), True):
                 self.switched_off[change._replace(holds=True)] = None
-        self._known |= self._changed_by(planned)
+        self._known |= self._changed_by(planned.changes)
 
     def _may_hold(self, need: PlanCondition) -> bool:
         if need.kind is ConditionKind.DATA_SAVED:
@@ -69,9 +69,9 @@ class PlanChecker:
     def _unsaved_about(self, subject: str) -> list[UnsavedData]:
         return [data for data in self._data_by_subject.get(subject, ()) if data in self._unsaved]
 
-    def _changed_by(self, planned: PlannedStep) -> dict[tuple[ConditionKind, str], bool]:
+    def _changed_by(self, changes: Iterable[PlanCondition]) -> dict[tuple[ConditionKind, str], bool]:
         changed = {}
-        for change in planned.changes:
+        for change in changes:
             if change.subject:
                 changed[change.kind, change.subject] = change.holds
             else:

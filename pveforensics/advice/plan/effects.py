@@ -2,12 +2,12 @@
 
 import functools
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 import msgspec
 
-from pveforensics.model import RepairStep
+from pveforensics.model import RepairStep, StepRole
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.resources import read_table
 
@@ -19,6 +19,7 @@ class PlannedStep(NamedTuple):
     needs: tuple[PlanCondition, ...] = ()
     changes: tuple[PlanCondition, ...] = ()
     hands_over: bool = False
+    side_effects: tuple[PlanCondition, ...] = ()
 
 
 class _CommandEffect(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -27,21 +28,36 @@ class _CommandEffect(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     match: str
     needs: tuple[str, ...] = ()
     changes: tuple[str, ...] = ()
+    may_change: tuple[str, ...] = ()
+    guards: tuple[str, ...] = ()
 
 
 def with_command_effects(declared: PlannedStep) -> PlannedStep:
     """Return a step with the conditions of its commands added. Each command needs its node to be online."""
     step = declared.step
-    if not step.command:
-        return declared
     needs = [PlanCondition(ConditionKind.ONLINE, step.node), *declared.needs]
     changes = list(declared.changes)
-    for command in re.split("; | && ", step.command):
+    side_effects: list[PlanCondition] = []
+    for effect, found in _match_effects(step):
+        needs += _fill(effect.needs, found, step.node)
+        changes += _fill(effect.changes, found, step.node)
+        side_effects += _fill(effect.may_change, found, step.node)
+    planned = declared._replace(side_effects=tuple(side_effects))
+    return planned._replace(needs=tuple(dict.fromkeys(needs)), changes=tuple(changes)) if step.command else planned
+
+
+def guards_of(step: RepairStep) -> list[str]:
+    """Return the IDs of the fragments that must precede a step."""
+    return [guard for effect, _ in _match_effects(step) for guard in effect.guards]
+
+
+def _match_effects(step: RepairStep) -> Iterator[tuple[_CommandEffect, re.Match[str]]]:
+    """Yield the entries for the commands of a step, or for those that a manual change quotes."""
+    quoted = step.text.split("`")[1::2] if step.role is StepRole.CHANGE else []
+    for command in re.split("; | && ", step.command) if step.command else quoted:
         for effect in _load_effects():
             if found := re.match(effect.match, command):
-                needs += _fill(effect.needs, found, step.node)
-                changes += _fill(effect.changes, found, step.node)
-    return declared._replace(needs=tuple(dict.fromkeys(needs)), changes=tuple(changes))
+                yield effect, found
 
 
 def _fill(templates: Iterable[str], found: re.Match[str], node: str) -> list[PlanCondition]:

@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from pveforensics.advice.placeholders import Fact, RepairFacts
 from pveforensics.advice.plan.checker import UnsavedData
+from pveforensics.checks.diagnosis.backup_freezes import allows_fuse
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.same_steps import ANY_NODE
@@ -133,6 +134,7 @@ class StateContext:
         """Return the facts that every procedure about a guest can use."""
         kind, _, vmid = guest.partition(":")
         is_vm = kind != "ct"
+        configured = self.configuration.guests.get(guest)
         return {
             "guest": guest,
             "label": guest_label(guest, self.index.record_of(guest).name),
@@ -142,6 +144,7 @@ class StateContext:
             "node": self.node_of(guest),
             "is_ha": guest in self.ha_resources,
             "is_vm": is_vm,
+            "allows_fuse": configured is not None and allows_fuse(configured),
         }
 
     def required_by(self, guest: str) -> list[str]:

@@ -8,7 +8,9 @@ from pveforensics.incidents.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
+from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.options import is_set
+from pveforensics.setup.service_table import AUTOSTART
 
 GUEST_DOWN = "guest-down"
 GUEST_IN_DOUBT = "guest-state-unknown"
@@ -89,8 +91,24 @@ def _explain_downtime(context: StateContext, guest: str, heads: Mapping[str, Fin
     return causes or ([heads[guest]] if guest in heads else list(naming[-1:]))
 
 
+def _awaits_cluster(context: StateContext, guest: str) -> bool:
+    """Return whether HA or "Start at boot" starts a guest as soon as its node is back and has quorum."""
+    node = context.node_of(guest)
+    if guest in context.ha_resources:
+        return guest in context.configuration.sids_to_keep_running
+    configured = context.configuration.guests.get(guest)
+    if configured is None or not is_set(configured.options, "onboot"):
+        return False
+    autostart = listed_service(context.view, node, AUTOSTART)
+    if autostart.is_waiting or autostart.active == "activating":
+        return True
+    waits = context.view.events_of(node, "guests_waiting_for_quorum", "guests_got_quorum", "boot_started")
+    return context.is_off(node) or (bool(waits) and waits[-1].kind == "guests_waiting_for_quorum")
+
+
 def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
     facts = context.guest_facts(guest)
+    facts["awaits_cluster"] = _awaits_cluster(context, guest)
     if unstarted := context.index.record_of(guest).unstarted:
         facts["cleared"] = unstarted.fields["cleared"]
     for outage in context.index.outages_of(guest)[-1:]:

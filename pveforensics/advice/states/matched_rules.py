@@ -48,6 +48,7 @@ def _facts_of(context: StateContext, finding: Finding, match: RuleMatch) -> dict
         "node": match.first.node,
         "guest_node": of_guest.get("node", ""),
         "guests": guests,
+        "has_fuse_guest": any(record["allows_fuse"] for record in records),
         "guest_records": records,
     }
 

@@ -1,38 +1,63 @@
-"""Decides whether replication must be checked before a node rejoins the cluster."""
+"""Decides what must be checked before a node rejoins the cluster or changes its network."""
 
+from collections.abc import Collection, Mapping, Sequence
 from functools import partial
 
 from pveforensics.advice.pacemaker import is_pacemaker_cluster
 from pveforensics.advice.placeholders import RepairFacts
-from pveforensics.advice.states.context import StateContext
+from pveforensics.advice.states.context import PMXCFS_DOWN, PMXCFS_HUNG, StateContext
+from pveforensics.common.grouping import group_by_key
 from pveforensics.index.rings import ring_memberships
 from pveforensics.model import NodeState
+from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.parts import ReplicationJob
 
 
-def rejoin_facts(context: StateContext, node: str) -> RepairFacts:
-    """Return the facts for `before-power-on`."""
+def rejoin_facts(context: StateContext, node: str, held_jobs: Collection[str] = ()) -> RepairFacts:
+    """Return the facts for the guards of a node. Other repairs of the plan protect it from the `held_jobs`."""
     if context.case.history.is_standalone:
         return {"is_standalone": True}
     if context.view.remember("is pacemaker", partial(is_pacemaker_cluster, context.case)):
         return {"is_pacemaker": True}  # Such a cluster has corosync, but no replication jobs.
-    ends = context.view.remember("endangered nodes", partial(_endangered_nodes, context))
+    jobs = context.view.remember("endangering jobs", partial(_endangering_jobs, context))
+    is_outside = node in context.without_quorum or context.is_off(node)
     return {
         "returning_node": node,
-        "may_be_overwritten": "" in ends or node in ends,
+        "may_be_overwritten": jobs is None or any(job not in held_jobs for job in jobs.get(node, ())),
         "is_quorum_missing": bool(context.without_quorum) and not context.nodes_in(NodeState.ONLINE),
+        "may_have_quorum": not is_outside,
+        "is_member": not is_outside and _is_listed_as_member(context, node),
     }
 
 
-def _endangered_nodes(context: StateContext) -> set[str]:
-    """Return the ends of the jobs that HA has reversed or may still reverse. An empty name stands for any node."""
+def guard_facts(context: StateContext, node: str, held_jobs: Collection[str]) -> RepairFacts:
+    """Return the facts for the guards of any repair. A single node may be a member whose peers no file names."""
+    if len(context.nodes) > 1:
+        return rejoin_facts(context, node, held_jobs)
+    history = context.case.history
+    return {"is_membership_unknown": not history.is_standalone and node not in history.backup_servers}
+
+
+def _is_listed_as_member(context: StateContext, node: str) -> bool:
+    """Return whether a node had quorum and a working pmxcfs when it was collected, so that jobs reach it anyway."""
+    failures = context.view.remember("pmxcfs failures", partial(context.open_findings, *PMXCFS_DOWN, *PMXCFS_HUNG))
+    if any(node in failure.nodes for failure in failures):
+        return False
+    if any(listed_service(context.view, node, unit).is_down for unit in ("pve-cluster", "corosync")):
+        return False
+    answers = {dump.fields.get("quorate") for dump in context.view.snapshots_of(node, "quorum_status") if dump.at}
+    return answers - {None} == {"yes"}
+
+
+def _endangering_jobs(context: StateContext) -> Mapping[str, Sequence[str]] | None:
+    """Return the jobs that HA has reversed or may still reverse, by each of their ends, or None if that is unknown."""
     configuration = context.configuration
     if configuration.resources == ():
-        return set()
-    if configuration.jobs is None:
-        return {""}
-    targets = (job.target for job in configuration.jobs if not _is_only_a_replica(context, job))
-    return {*targets, *(job.source for job in configuration.jobs)}
+        return {}
+    if configuration.jobs is None or not all(job.source for job in configuration.jobs):
+        return None
+    targets = ((job.target, job.id) for job in configuration.jobs if not _is_only_a_replica(context, job))
+    return group_by_key((*targets, *((job.source, job.id) for job in configuration.jobs)))
 
 
 def _is_only_a_replica(context: StateContext, job: ReplicationJob) -> bool:

@@ -7,12 +7,13 @@ from msgspec.structs import replace
 
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.checks.diagnosis.corrections import find_dependent_limit
 from pveforensics.checks.validity import find_missing, resources_in
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.relevant_changes import list_relevant_changes
 from pveforensics.model import Change
-from pveforensics.model.changes import SECTION_KEY, ChangeRole
+from pveforensics.model.changes import SECTION_KEY, ChangeRole, ValueSource
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.versions.collected_versions import current_versions
 from pveforensics.setup.versions.settings import LINE_SEPARATOR, UNSET, FileId
@@ -26,6 +27,7 @@ UNDOS = frozenset({GUEST_OPTION, _INTERFACE, _STORAGE, _DATASET})
 
 _TYPABLE = re.compile(r"[\w ,.:;=/+@|-]*")
 """A value with other characters is masked, withheld, or not safe in an expression of sed."""
+_MAC = re.compile(r"(?<==)(?:[0-9A-Fa-f]{2}:){5}[0-9A-Fa-f]{2}(?=,|$)")
 _STORAGE_OPTIONS = ("content", "disable", "nodes", "is_mountpoint", "options", "smbversion")
 """Other options say where the data is. It may have moved, and the old place then has an outdated copy."""
 
@@ -96,22 +98,49 @@ def _need(procedure: str, candidate: CandidateChange, **facts: Fact) -> Need:
 def _guest_option(context: StateContext, candidate: CandidateChange) -> Iterator[Need]:
     """Yield the undo unless it would swap a disk, whose former volume may be an outdated copy."""
     change = candidate.change
-    file = current_versions(context.view).get(FileId(change.file))
-    restored = (
-        _without_change(file.settings.get((change.subject, change.key), UNSET).text, change) if file else change.old
-    )
+    restored = _value_to_restore(context, change)
+    if restored is None:
+        return
     resources = resources_in(context.view, change, restored)
+    if _swaps_disk(change, restored) or change.key.startswith("lxc.") or not _TYPABLE.fullmatch(restored):
+        return
+    paths = [resource.name for resource in resources if resource.kind in (ResourceKind.PATH, ResourceKind.DEVICE)]
+    guest = context.configuration.guests.get(change.guest)
+    limit = find_dependent_limit(guest, change.key, restored) if guest else {}
+    yield _need(GUEST_OPTION, candidate, **context.guest_facts(change.guest), **limit, old=restored, paths=paths)
+
+
+def _swaps_disk(change: Change, restored: str) -> bool:
     is_disk = re.fullmatch(r"(?:ide|sata|scsi|virtio|efidisk|tpmstate|mp|unused)\d+|rootfs|vmstate", change.key)
     is_bind_mount = change.key.startswith("mp") and all(value[:1] in ("", "/") for value in (restored, change.new))
     is_cdrom = all("media=cdrom" in value for value in (restored, change.new) if value)
-    if (
-        (is_disk and not is_bind_mount and not is_cdrom)
-        or change.key.startswith("lxc.")
-        or not _TYPABLE.fullmatch(restored)
-    ):
-        return
-    paths = [resource.name for resource in resources if resource.kind in (ResourceKind.PATH, ResourceKind.DEVICE)]
-    yield _need(GUEST_OPTION, candidate, **context.guest_facts(change.guest), old=restored, paths=paths)
+    return bool(is_disk) and not is_bind_mount and not is_cdrom
+
+
+def _value_to_restore(context: StateContext, change: Change) -> str | None:
+    """Return the value that was in effect, or None if that is unknown.
+
+    A request is logged before a missing MAC address is generated, so repeating it would generate another one.
+    """
+    file = current_versions(context.view).get(FileId(change.file))
+    current = file.settings.get((change.subject, change.key), UNSET).text if file else change.new
+    if change.key.startswith("net") and change.old and not _MAC.search(change.old):
+        if mac := _MAC.search(current):
+            old = _with_mac(change.guest, change.old, mac[0])
+            change = replace(change, old=old, new=_with_mac(change.guest, change.new, mac[0]))
+        elif change.old_source is ValueSource.LOG:
+            return None
+    return _without_change(current, change)
+
+
+def _with_mac(guest: str, device: str, mac: str) -> str:
+    """Return a network device with a MAC address, in the form in which Proxmox VE stores it."""
+    if _MAC.search(device):
+        return device
+    if guest.startswith("ct:"):
+        return f"{device},hwaddr={mac}"
+    parts = (part.removeprefix("model=") for part in device.split(","))
+    return ",".join(part if "=" in part else f"{part}={mac}" for part in parts)
 
 
 def _without_change(current: str, change: Change) -> str:

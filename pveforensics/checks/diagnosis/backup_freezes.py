@@ -30,21 +30,22 @@ def find_unsafe_retries(
     _view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
 ) -> Iterator[tuple[int, dict[str, str]]]:
     """Mark the failed backups of containers that allow FUSE. Every mode except `stop` can freeze them."""
-    with_fuse = {sid for sid, guest in configuration.guests.items() if _allows_fuse(guest)}
+    with_fuse = {sid for sid, guest in configuration.guests.items() if allows_fuse(guest)}
     for position, task in enumerate(intervals):
         is_failed_backup = task.state == "failed" and task.fields.get("how") == "backup"
         if is_failed_backup and not with_fuse.isdisjoint(task.fields["guest"].split()):
             yield position, {"allows_fuse": "yes"}
 
 
-def _allows_fuse(guest: Guest) -> bool:
+def allows_fuse(guest: Guest) -> bool:
+    """Return whether a container may have FUSE mounts, on which a backup can hang while the container is frozen."""
     return parse_properties(guest.options.get("features", "")).get("fuse") == "1"
 
 
 def _deadlock(view: TimelineIndex, guest: Guest) -> Iterator[Interval]:
     """Yield a freeze during which rsync waits for FUSE. That rsync starts right after the freeze, and so dates it."""
     pause = paused_guests(view).get(guest.sid)
-    if pause is None or guest.lock != "backup" or not _allows_fuse(guest):
+    if pause is None or guest.lock != "backup" or not allows_fuse(guest):
         return
     for processes in view.snapshots_of(guest.node, "process_waits")[-1:]:
         waiting = (row for row in processes.rows if (row["name"], row["waits_for"]) == ("rsync", "fuse"))
@@ -79,7 +80,7 @@ def _ended_freezes(view: TimelineIndex, guest: Guest) -> Iterator[Interval]:
             frozen_s = whole_number(thaw.fields["seconds"])
             start = failed.plus(-frozen_s)
             if frozen_s >= _LONG_FREEZE_S and _is_during_backup(view, guest, start, failed):
-                why = "fuse_allowed" if _allows_fuse(guest) else "failed"
+                why = "fuse_allowed" if allows_fuse(guest) else "failed"
                 yield _freeze(guest, why, start, failed, (*thaw.evidence[:1], *failure.evidence[:1]))
 
 
@@ -93,5 +94,5 @@ def _freeze(guest: Guest, why: str, start: Instant, end: Instant | None, lines: 
     fields = {"guest": guest.sid, "why": why}
     if end is not None:
         fields["closed_by"] = ClosedBy.BACK
-    evidence = distinct_lines(*lines, guest.lines.get("features") if _allows_fuse(guest) else None)
+    evidence = distinct_lines(*lines, guest.lines.get("features") if allows_fuse(guest) else None)
     return Interval(f"guest:{guest.sid}@{guest.node}", "frozen_by_backup", start, end, fields, evidence)

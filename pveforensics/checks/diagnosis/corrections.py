@@ -31,6 +31,17 @@ def find_correction(guest: Guest, unmet: UnmetRequirement) -> Correction:
     return Correction(candidate, new_value if is_usable else "")
 
 
+def find_dependent_limit(guest: Guest, key: str, new_value: str) -> dict[str, str]:
+    """Return the option that is `also_lowered`, and what it is `lowered_to`. Proxmox VE refuses it above the new value."""
+    limit = whole_number(new_value)
+    dependent = {"memory": "balloon", "cores": "vcpus", "sockets": "vcpus"}.get(key, "")
+    if dependent == "vcpus":
+        limit *= whole_number(guest.options.get("sockets" if key == "cores" else "cores", "1"))
+    if 0 < limit < whole_number(guest.options.get(dependent)):
+        return {"also_lowered": dependent, "lowered_to": str(limit)}
+    return {}
+
+
 def _value_of(guest: Guest, unmet: UnmetRequirement) -> str:
     """Return the configured value. A raw LXC key can occur several times."""
     entries = (entry.value for entry in guest.lxc_entries if entry.evidence == unmet.chain[0].evidence)

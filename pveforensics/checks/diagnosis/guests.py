@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.checks.diagnosis.corrections import find_correction
+from pveforensics.checks.diagnosis.corrections import find_correction, find_dependent_limit
 from pveforensics.checks.diagnosis.disk_contents import find_unusable_disks
 from pveforensics.checks.diagnosis.obstacles import (
     Obstacle,
@@ -81,6 +81,7 @@ def _requirement(view: TimelineIndex, guest: Guest, obstacle: Obstacle) -> Inter
     unmet = obstacle.unmet
     correction = obstacle.correction or find_correction(guest, unmet)
     details = {"guest": guest.sid, "candidate": correction.candidate, "new_value": correction.new_value}
+    details |= find_dependent_limit(guest, unmet.key, correction.new_value)
     if correction.removes and (line := unmet.chain[0].evidence):
         details["removes"] = f"{line.line}{{/^{unmet.key}/d}}"  # This is an expression for sed.
     # A guest that HA took away from its disks has findings and repairs that know where its data is.

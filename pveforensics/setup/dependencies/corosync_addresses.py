@@ -60,6 +60,8 @@ def _describe_loss(view: TimelineIndex, member: Member, link: int, ip: IpAddress
     if is_only_link_mistyped and view.cluster.config_version is not None:
         facts |= peer_facts(view, quorate_member(view))
         facts["new_version"] = str(view.cluster.config_version + 1)
+    if problem == "wrong_entry":
+        facts["stale_peers"] = _peers_started_since_edit(view, member)
     return NodeDefect(
         DefectKind.MISSING,
         expected=str(ip),
@@ -69,6 +71,17 @@ def _describe_loss(view: TimelineIndex, member: Member, link: int, ip: IpAddress
         facts=facts,
         since=_time_of_loss(view, member.name),
     )
+
+
+def _peers_started_since_edit(view: TimelineIndex, member: Member) -> str:
+    """Return the other nodes whose corosync has loaded the wrong address, and so refuses to reload the right one."""
+    stale = []
+    for peer in (other.name for other in view.cluster.members if other is not member):
+        writes = (at for at, _ in view.dated_events(peer, "pmxcfs_corosync_conf_written"))
+        edited = max(writes, default=last_change_of(view, peer, "etc/corosync/corosync.conf"))
+        if edited and any(run.start and run.start > edited for run in corosync_runs(view, peer)):
+            stale.append(peer)
+    return " ".join(stale)
 
 
 def _master_of(network: NodeNetwork, iface: str) -> dict[str, str]:

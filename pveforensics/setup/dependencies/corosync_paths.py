@@ -12,7 +12,7 @@ from pveforensics.model.dependencies import DefectKind, Requirement, Requirement
 from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_subnets
 from pveforensics.setup.dependencies.corosync_addresses import link_addresses
 from pveforensics.setup.dependencies.corosync_members import first_effect, is_corosync_down, outsiders
-from pveforensics.setup.dependencies.firewall import FirewallLine
+from pveforensics.setup.dependencies.firewall import FirewallLine, uses_nftables
 from pveforensics.setup.dependencies.listings import last_change_of
 from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction, locate_option
 from pveforensics.setup.dependencies.packet_filter import FilterDrop, FirstPacket, find_drop
@@ -168,6 +168,7 @@ def _firewall_rule(view: TimelineIndex, link: _CorosyncLink) -> _Obstacle | None
             "file": rule.file,
             "name": rule.file.rpartition("/")[2],
             "number": rule.row["line"],
+            "owner": "proxmox-firewall" if uses_nftables(view, link.node) else "pve-firewall",
             "subnet": link.peer_range,
         },
         since=_first_loss(view, link.node, last_change_of(view, link.node, rule.file[1:])),

@@ -209,14 +209,18 @@ def _find_new_address(view: TimelineIndex, node: str, clients: WebClients) -> No
         return None
     if named.us > edited.us or not is_unused_since_edit(view, node, edited):
         return None
+    if any(entry.expected in member.addresses for member in view.cluster.members):
+        return None  # The cluster was renumbered, so only /etc/hosts is outdated.
     interface, _ = management_address(view, node)
     stanza = network_of(view, node).stanzas[interface]
+    former = parse_ip(entry.actual)
+    is_near = former is not None and any(former in subnet for subnet in stanza.subnets)
     return NodeDefect(
         DefectKind.MISMATCH,
         actual=entry.expected,
         evidence=distinct_lines(stanza.line_of("address"), *entry.evidence, *clients.evidence),
         problem="new_address",
-        facts={**locate_option(stanza, "address"), "former": entry.actual},
+        facts={**locate_option(stanza, "address"), "former": entry.actual, "subnet": "same" if is_near else "new"},
     )
 
 

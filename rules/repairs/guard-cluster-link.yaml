@@ -1,0 +1,15 @@
+# advice/plan/command_effects.toml puts this before every command that can take an address away from corosync.
+id: guard-cluster-link
+cautions:
+  - text: If the node has quorum in a cluster, keep its corosync addresses, and stop pve-ha-lrm and pve-ha-crm during the change. Otherwise, HA can reset it.
+    when: is_membership_unknown
+    unless: is_pending
+steps:
+  - role: check
+    when: may_have_quorum
+    unless: is_pending
+    text: Check that the change cannot cut {node} off from the cluster, because active HA would then reset it.
+    on: "{node}"
+    command: corosync-cfgtool -s
+    expect: the change affects neither the address nor the interfaces of a link that is `connected`.
+    otherwise: Stop if it would remove that address. For any other change, stop pve-ha-lrm and then pve-ha-crm first, and start both once the node has quorum again.
