@@ -19,7 +19,7 @@ from pveforensics.case.cited_lines import CitedLines, sorted_evidence
 from pveforensics.case.older_keys import add_missing_keys
 from pveforensics.case.secrets import mask_document, remove_secrets
 from pveforensics.case.twins import TwinMaker, start_meaning
-from pveforensics.case.unchecked_repairs import update_unchecked_repairs
+from pveforensics.case.unchecked_repairs import update_unchecked_repairs, withdraw_unsafe_repairs
 from pveforensics.case.unnamed_nodes import describe_in_headline
 from pveforensics.case.withdrawn_advice import withdraw_unsafe_advice
 from pveforensics.common.masking import collect_secrets, mask_secrets, mask_texts
@@ -260,7 +260,7 @@ def parse_document(document: Mapping[str, Any] | schema.Document, name: str = "T
         # Times are the only strings that the schema checks with a pattern.
         problem = re.sub(r"`str` matching regex .* - at", "a time - at", str(error))
         raise UsageError(f"{name} is damaged: {_one_line(problem)}") from error
-    parsed = update_unchecked_repairs(parsed)
+    parsed = withdraw_unsafe_repairs(update_unchecked_repairs(parsed))
     parsed = withdraw_unsafe_advice(parsed, has_repairs=document.get("repairs") is not None)
     return add_missing_keys(parsed, has_kinds=all("kind" in finding for finding in document.get("findings", ())))
 

@@ -7,7 +7,7 @@ import msgspec
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.case.withdrawn_advice import write_note
+from pveforensics.case.withdrawn_advice import note_for_repair, write_note
 from pveforensics.resources import read_table
 
 _ALWAYS_SAFE = "pvesr disable "
@@ -44,6 +44,17 @@ def update_unchecked_repairs(document: schema.Document) -> schema.Document:
             notes[repair.id] = write_note(entry.before, entry.flaw)
             repair = _withdraw(repair, notes[repair.id])
         repairs.append(repair)
+    return replace(document, repairs=repairs, steps=list(_withdraw_copies(document.steps, notes)))
+
+
+def withdraw_unsafe_repairs(document: schema.Document) -> schema.Document:
+    """Return a report without the repairs that have a step of withdrawn_advice.toml."""
+    version = document.generator.version
+    stored = document.repairs or ()
+    notes = {repair.id: note for repair in stored if (note := note_for_repair(repair, version))}
+    if not notes:
+        return document
+    repairs = [_withdraw(repair, notes[repair.id]) if repair.id in notes else repair for repair in stored]
     return replace(document, repairs=repairs, steps=list(_withdraw_copies(document.steps, notes)))
 
 

@@ -23,6 +23,7 @@ class _Withdrawal(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     before: str
     flaw: str
     rules: frozenset[str] = frozenset()
+    procedures: frozenset[str] = frozenset()
     keeps_step: bool = False
 
     def applies_to(self, remedy: schema.Remedy, rules: Collection[str]) -> bool:
@@ -31,7 +32,7 @@ class _Withdrawal(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
             return False
         if self.rules and self.rules.isdisjoint(rules):
             return False
-        return any(re.search(self.pattern, text) for text in (remedy.text, remedy.command, remedy.expect))
+        return any(re.search(self.pattern, text) for text in (f"{remedy.text} {remedy.command}", remedy.expect))
 
     def correct(self, remedy: schema.Remedy) -> schema.Remedy:
         note = write_note(self.before, self.flaw)
@@ -45,6 +46,17 @@ def write_note(before: str, flaw: str) -> str:
     return f"Analyze the bundle again before you {before}. An earlier version of pveforensics gave advice here that {flaw}."
 
 
+def note_for_repair(repair: schema.Repair, version: str) -> str:
+    """Return the note that replaces a stored repair of a release, or an empty string if the repair is still valid."""
+    for entry in _load_withdrawals():
+        is_concerned = repair.procedure in entry.procedures and _parse_version(version) <= _parse_version(
+            entry.last_version
+        )
+        if is_concerned and any(re.search(entry.pattern, f"{step.text} {step.command}") for step in repair.steps):
+            return write_note(entry.before, entry.flaw)
+    return ""
+
+
 def withdraw_unsafe_advice(document: schema.Document, *, has_repairs: bool) -> schema.Document:
     """Return a stored report without the advice that was withdrawn after its release."""
     version = _parse_version(document.generator.version)
@@ -55,8 +67,9 @@ def withdraw_unsafe_advice(document: schema.Document, *, has_repairs: bool) -> s
         return document
     findings = []
     for finding in document.findings:
-        remedies = dict.fromkeys(_review(remedy, [finding.rule], withdrawals) for remedy in finding.remedies)
-        findings.append(replace(finding, remedies=list(remedies)))
+        remedies = [_review(remedy, [finding.rule], withdrawals) for remedy in finding.remedies]
+        is_unchanged = remedies == list(finding.remedies)
+        findings.append(finding if is_unchanged else replace(finding, remedies=list(dict.fromkeys(remedies))))
     rule_of = {finding.id: finding.rule for finding in findings}
     steps = []
     for step in document.steps:

@@ -81,3 +81,28 @@ def test_a_harmful_repair_keeps_only_its_protection(procedure: str, command: str
     assert (shown.count(command), shown.count(NOTE), shown.count("pvesr disable")) == (0, 2, 2)
     checked = [entry | {"requires": []} for entry in report["repairs"]]
     assert NOTE not in repr(parse_document(report | {"repairs": checked}))
+
+
+@pytest.mark.parametrize(
+    ("procedure", "text", "command", "is_withdrawn"),
+    [
+        ("requirement-container-files", "Repair it.", "e2fsck -f -y -z /root/undo /dev/pve/a", True),
+        ("blocked-services", "Start the services that are not running.", "systemctl start pve-cluster", True),
+        ("blocked-services", "Start the services that are not running.", "systemctl start pveproxy", False),
+        ("node-stays-down", "Restore it, unless you have a newer one, and start it.", "qmrestore a 101", True),
+        ("undo-guest-option", "Restore the previous value of `net0`.", "qm set 100 --net0 virtio", True),
+        (
+            "undo-guest-option",
+            "Restore the previous value of `net0`.",
+            "qm set 100 --net0 virtio=02:00:00:00:00:01",
+            False,
+        ),
+    ],
+)
+def test_a_repair_with_a_withdrawn_step_ends_at_once(
+    procedure: str, text: str, command: str, *, is_withdrawn: bool
+) -> None:
+    step = {"role": "change", "text": text, "command": command}
+    repair = {"id": "r-1", "goal": "Repair it.", "procedure": procedure, "requires": [], "steps": [step]}
+    document = parse_document(stored("vanished", {"text": "Check it"}, "0.4.0") | {"repairs": [repair]})
+    assert (NOTE in document.repairs[0].steps[0].text) == is_withdrawn
