@@ -1,5 +1,6 @@
 """A fault that no rule knows still gets a useful first screen, and a healthy node a calm one."""
 
+import json
 import random
 
 import pytest
@@ -248,3 +249,21 @@ def test_a_restart_of_the_network_below_a_running_guest_is_no_all_clear():
 def test_the_error_of_a_daemon_names_it_and_what_it_provides():
     case = analyze(log("06:20:00 pvescheduler[9]: ERROR: the queue is jammed"))
     assert case.summary.headline.startswith("pvescheduler (backup and replication jobs) on alpha")
+
+
+def test_a_repair_logs_in_to_an_unreachable_node_before_its_first_command_there():
+    files = cluster_without_gamma("Permission denied (publickey).", "")
+    nodes = {
+        name: {"id": number, "online": int(name != "gamma")}
+        for number, name in enumerate(("alpha", "beta", "gamma"), 1)
+    }
+    cluster = {"name": "demo", "version": 3, "nodes": 3, "quorate": 1}
+    files["alpha/etc/pve/.members"] = json.dumps(
+        {"nodename": "alpha", "version": 5, "cluster": cluster, "nodelist": nodes}
+    )
+    files["alpha/collect/manifest.tsv"] = (
+        "# pveforensics collect 0.4.0 on alpha\n# began 2026-03-14T06:30:00+0000\noutcome\twhat\twhy\n"
+    )
+    steps = [step for repair in analyze(files).repairs for step in repair.steps]
+    first = [step.node for step in steps].index("gamma")
+    assert steps[first - 1].text.startswith("Log in to gamma")
