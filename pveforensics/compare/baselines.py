@@ -14,7 +14,8 @@ from pveforensics.errors import InputError, UsageError
 from pveforensics.history.changes.edits import compare_files
 from pveforensics.history.machines import find_machine_ids
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Change, NotRead, Options
+from pveforensics.model import REMARK, Change, NotRead, Options
+from pveforensics.model.evidence import TIME_LIMIT
 from pveforensics.reconstruction import index_configuration
 from pveforensics.setup.versions.baselines import files_to_store, time_of_collection
 from pveforensics.sources.documents import baseline, read_page_with
@@ -65,7 +66,12 @@ def add_baseline(
     except InputError:
         return _with_problems(sources, ["the bundle of --baseline is damaged or has no configuration"]), None
     _require_predecessor(path, earlier, _configuration_of(sources))
-    problems = [f"{entry.path}: {entry.reason}" for entry in earlier.sources.not_read if entry.damage]
+    damaged = [entry for entry in earlier.sources.not_read if entry.damage]
+    problems = [f"{entry.path}: {entry.reason}" for entry in damaged if entry.reason != TIME_LIMIT]
+    # Commands often hang during an outage. The newer bundle has their answers, so the analysis is complete.
+    timeouts = (entry.path for entry in damaged if entry.reason == TIME_LIMIT)
+    remarks = (NotRead(f"{_PATH_IN_REPORT}/{name}", REMARK + TIME_LIMIT, damage=False) for name in timeouts)
+    sources = sources._replace(not_read=(*sources.not_read, *remarks))
     stored = _baseline_of(earlier, _PATH_IN_REPORT)
     if stored:
         sources = sources._replace(earlier=(_below(_PATH_IN_REPORT, earlier.sources), *sources.earlier))

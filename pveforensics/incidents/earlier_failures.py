@@ -3,7 +3,7 @@
 A repair removes the very state that explained an outage. The logs of the newer bundle still have its symptoms.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -107,9 +107,11 @@ class _JoinedFindings:
         past: dict[str, Finding] = {}
         # An effect comes first, because its recovery dates that of its cause.
         for old in reversed(vanished):
-            effects = [successors[key] for key in effects_of[old.id] if key in successors]
-            if effects or is_failure(old):
-                past[old.id] = successors[old.id] = self._take_over(old, effects, earlier, dumps)
+            symptoms = [successors[key] for key in effects_of[old.id] if key in successors]
+            if symptoms or is_failure(old):
+                logged = self._find_logged_views(old, successors.values(), earlier.collected)
+                past[old.id] = successors[old.id] = self._take_over(old, [*symptoms, *logged], earlier, dumps)
+                self.related += ((past[old.id].id, view.id) for view in logged)
         self._keep_links(incident, successors, past)
 
     def _keep_links(self, incident: Incident, successors: Mapping[str, Finding], past: Mapping[str, Finding]) -> None:
@@ -126,6 +128,18 @@ class _JoinedFindings:
         alike = (new for new in self._by_rule[old.rule] if _is_about_same_thing(old, new))
         return self.findings.get(old.id) or next((new for new in alike if _may_be_same_period(old, new)), None)
 
+    def _find_logged_views(self, state: Finding, companions: Iterable[Finding], collected: Instant) -> list[Finding]:
+        """Return the findings in which the newer logs show a state: about its guests, its subject or its incident."""
+        in_incident = {finding.id for finding in companions if finding.nodes == state.nodes and not state.guests}
+        views = []
+        for other in self._by_class[state.class_]:
+            is_same = set(state.guests) <= set(other.guests) if state.guests else other.subject == state.subject
+            recovery = _recovery_of(other)
+            was_open = other.start is not None and recovery is not None and other.start <= collected < recovery.at
+            if was_open and (is_same or other.id in in_incident):
+                views.append(other)
+        return views
+
     def _keep_diagnosis(self, old: Finding, new: Finding, collected: Instant) -> None:
         """Give a logged failure the reason that only the earlier state showed."""
         if new.headline.because or not old.headline.because or start_us(new) > collected.us:
@@ -141,7 +155,8 @@ class _JoinedFindings:
         cited = [dumps[line.path] for line in old.evidence if line.path in dumps]
         seen = max(filter(None, (dump.at for dump in cited)), default=earlier.collected).meant_as(Meaning.OUTPUT)
         first_effect = min(filter(None, map(failure_time, effects)), default=seen)
-        start = old.start or (first_effect.meant_as(Meaning.DETECTED) if first_effect < seen else seen)
+        latest_start = first_effect.meant_as(Meaning.DETECTED) if first_effect < seen else seen
+        start = old.start if old.start and old.start.meaning is not Meaning.OUTPUT else latest_start
         needs = tuple(need for need in earlier.case.requirements if need.finding == old.id)
         prevention = tuple(remedy for remedy in old.remedies if remedy.step == "later")
         # Stories and repairs read the facts as the present state, so a finding about the past has none.
@@ -166,8 +181,7 @@ class _JoinedFindings:
         if successes and len(successes) == len(failures):
             last = max(successes, key=lambda success: success.at.us)
             proofs.append(_Proof(last.at, last.evidence))
-        logged = [other for other in self._by_class[state.class_] if _is_logged_view(other, state, seen)]
-        recoveries = filter(None, map(_recovery_of, (*effects, *logged)))
+        recoveries = filter(None, map(_recovery_of, effects))
         proofs += (proof for proof in recoveries if proof.at > seen)
         first = min(proofs, key=lambda proof: proof.at.us, default=None)
         if first is None or first.at.meaning.is_latest:
@@ -212,12 +226,6 @@ def _may_be_same_period(old: Finding, new: Finding) -> bool:
         return new.end is None or new.earlier is not None
     is_over = new.end is not None and new.end.us < old.start.us
     return new.start.us <= old.start.us + _SAME_START_US and not is_over
-
-
-def _is_logged_view(other: Finding, state: Finding, seen: Instant) -> bool:
-    """Return whether a finding of the same class reports a state from the logs."""
-    is_same = set(state.guests) <= set(other.guests) if state.guests else other.subject == state.subject
-    return is_same and other.start is not None and other.start <= seen
 
 
 def _recovery_of(failure: Finding) -> _Proof | None:

@@ -257,7 +257,7 @@ def _with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
         return row
     if row.end is not None:
         seconds = row.end.seconds_since(row.start)
-        is_only_end_known = row.start_bound == "latest" and seconds < 1
+        is_only_end_known = row.start_bound == "latest" and (seconds < 1 or row.bound == "at_most")
         return row if is_only_end_known else replace(row, duration_s=seconds)
     if row.ongoing and row.effect != "unknown" and end_of_logs is not None and end_of_logs.us > row.start.us:
         return replace(row, duration_s=end_of_logs.seconds_since(row.start), bound="at_least")
@@ -285,8 +285,11 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
         )
     if effect == "hung" and (own := _unresponsive_during(index, guest, finding)):
         return _with_own_timeouts(row, own)
-    # A finding about several guests gives the span for each of them only if their common node or storage failed.
-    is_shared = len(finding.guests) > 1 and (finding.intermittent or finding.headline.about == "guests")
+    if finding.earlier and effect != "unknown":
+        return _with_bounds_of_state(finding, row)
+    # A finding about several guests gives the span for each of them only if something that they share failed.
+    are_separate = finding.headline.about == "guests" and finding.class_ != "network_failure"
+    is_shared = len(finding.guests) > 1 and (finding.intermittent or are_separate)
     if is_shared or _gathers_guests_of_runs(finding) or not index.is_from_logs(finding):
         return row
     return _with_times_of(finding, row)
@@ -326,6 +329,15 @@ def _with_times_of(finding: Finding, row: ImpactRow) -> ImpactRow:
         return replace(ended, bound="at_most") if ended.end and finding.ending is Ending.RECOVERY else row
     row = _with_span_of(finding, row)
     return replace(row, bound="at_least") if meaning.is_latest and row.end else row
+
+
+def _with_bounds_of_state(state: Finding, row: ImpactRow) -> ImpactRow:
+    """Give the row the times by which the state in an earlier bundle had begun and ended."""
+    start_bound = bound_of(state.start.meaning) if state.start else "latest"
+    row = replace(row, start=state.start, start_bound=start_bound)
+    if state.recovered_by is None:
+        return row
+    return replace(row, end=state.recovered_by, end_bound="latest", bound="at_most")
 
 
 def _with_own_timeouts(row: ImpactRow, timeouts: Interval) -> ImpactRow:

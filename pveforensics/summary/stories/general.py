@@ -6,7 +6,7 @@ A logged event is stated as a fact. Only the step from one event to the next is 
 from collections.abc import Iterator, Sequence
 
 from pveforensics.incidents.certainty import doubt_about
-from pveforensics.incidents.failures import failure_time, is_risk
+from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_risk
 from pveforensics.incidents.fences import (
     describe_lost_locks,
     describe_survivors,
@@ -54,7 +54,11 @@ class GeneralForm:
         is_main = head in group
         minutes = self._incident.fence.last_minutes if is_main else ()
         lost_locks = self._about_fence(describe_lost_locks(minutes), NarrativeRole.MECHANISM)
-        if self._root in group:
+        if self._root in group and not is_main and self._root.earlier and self._root.rule == REQUIREMENT_RULE:
+            # The main failure says what the unmet requirement prevented.
+            text = f"The earlier bundle shows that {name_guests(self._root.headline.reason)}."
+            yield Statement(NarrativeRole.TRIGGER, text, lines_of(group), link="earlier bundle")
+        elif self._root in group:
             first = head if is_main else self._root
             yield self._state(group, NarrativeRole.TRIGGER, reason)
             yield from self._quote(first)

@@ -1,0 +1,141 @@
+"""With both bundles, a report has the diagnosis of the first and an end. With the second alone, it contradicts neither."""
+
+import random
+import shlex
+import tarfile
+
+import pytest
+from command_line import run
+from drill_recordings import archive_of
+from invariants import find_contradictions
+from repaired_recordings import recorded_archive, recorded_case
+
+from pveforensics.case.document import make_document
+from pveforensics.findings.past_tense import in_past_tense
+from pveforensics.model import Options
+from pveforensics.pipeline import analyze
+from pveforensics.report.terminal import terminal_summary
+from pveforensics.rulepack import load_pack
+
+PACK = load_pack(examples=False)
+SEED = 80
+CAUSES = {
+    "idmap-not-delegated": "/etc/subgid lacked the range root:44:1",
+    "access-log-owned-by-root": "/var/log/pveproxy/access.log",
+    "shutdown-holds-lock": "its shutdown task did not finish",
+    "config-db-duplicate": "database was damaged",
+    "network-edit": "vmbr1",
+}
+
+
+def as_baseline(during, after):
+    return analyze([str(after)], PACK, Options(baseline=str(during)))
+
+
+def as_first_bundle(during, after):
+    return analyze([str(during), str(after)], PACK)
+
+
+def as_last_bundle(during, after):
+    return analyze([str(after), str(during)], PACK)
+
+
+def with_seeded_ways(names):
+    """Pair each name with one way of passing the earlier bundle, so that every way is used."""
+    ways = [as_baseline, as_first_bundle, as_last_bundle]
+    shuffled = random.Random(SEED).sample(sorted(names), len(names))
+    return [(name, ways[position % len(ways)]) for position, name in enumerate(shuffled)]
+
+
+def lead_of(case):
+    return next(incident for incident in case.summary.incidents if incident.incident == case.summary.incident)
+
+
+def guests_out(case):
+    return {row.guest for row in case.impact if row.incident == case.summary.incident and row.effect != "unknown"}
+
+
+def failed_rules(case):
+    return {finding.rule for finding in case.findings if finding.id in case.summary.findings}
+
+
+@pytest.mark.parametrize(("name", "combine"), with_seeded_ways(CAUSES))
+def test_both_bundles_give_the_diagnosis_of_the_first_and_the_end_from_the_second(name, combine):
+    during = recorded_case(name, "during")
+    both = combine(recorded_archive(name, "during"), recorded_archive(name))
+    symptom = next(finding.rule for finding in during.findings if finding.id == lead_of(during).head)
+
+    assert (lead_of(during).status, lead_of(both).status) == ("ongoing", "recovered")
+    assert CAUSES[name] in both.summary.headline
+    assert symptom in failed_rules(both)
+    assert guests_out(during) <= guests_out(both)
+    assert not [repair for repair in both.repairs if repair.incident == both.summary.incident]
+    assert find_contradictions(both) == []
+
+
+@pytest.mark.parametrize("name", CAUSES)
+def test_the_second_bundle_alone_leads_with_the_same_outage(name):
+    during, after = recorded_case(name, "during"), recorded_case(name)
+    assert lead_of(after).status == "recovered"
+    assert failed_rules(after) & failed_rules(during)
+    assert guests_out(during) <= {row.guest for row in after.impact if row.incident == after.summary.incident}
+
+
+@pytest.mark.parametrize("combine", [as_baseline, as_last_bundle])
+def test_the_repair_is_not_taken_for_the_cause(combine):
+    both = combine(archive_of("failing-lxc-hook"), archive_of("failing-lxc-hook-removed"))
+    assert "lxc.hook.pre-start" in both.summary.headline
+    assert "ran a command that failed" in both.summary.headline
+    assert [change.role for change in both.history.changes if change.key == "lxc.hook.pre-start"] == [None]
+
+
+def test_a_fault_is_not_over_because_the_newer_bundle_lacks_the_output_that_showed_it(tmp_path):
+    during = archive_of("bridge-recreated")
+    with tarfile.open(during) as whole, tarfile.open(tmp_path / "later.tar", "w") as later:
+        for member in whole:
+            if member.isfile() and not member.name.endswith("ip-address.txt"):
+                later.addfile(member, whole.extractfile(member))
+    both = as_baseline(during, tmp_path / "later.tar")
+    assert "guests-without-network" in failed_rules(both)
+    assert both.summary.status == "unknown"
+
+
+def test_a_fault_that_persists_is_reported_once_and_names_the_command_for_later(tmp_path):
+    archive = recorded_archive("idmap-not-delegated", "during")
+    printed = run("analyze", archive, "--baseline", archive, cwd=tmp_path).stdout
+    assert "Status: Ongoing" in printed
+    assert "lacked" not in printed
+    command = f"pveforensics analyze --ssh root@pve1 --baseline {shlex.quote(archive)}"
+    assert printed.splitlines()[-2] == f"After the repair, run: {command}"
+
+
+@pytest.mark.parametrize(
+    "phrases",
+    [
+        ("pmx-a was reset by its watchdog", "pmx-b and pmx-c went down unexpectedly"),
+        ("CT 300", "backup-nas went offline during its backup"),
+        ("VM 120", "vCPUs"),
+    ],
+)
+def test_the_logs_keep_the_cause_of_each_repaired_outage(phrases):
+    incidents = recorded_case("network-edit").summary.incidents
+    [outage] = (incident for incident in incidents if all(phrase in incident.headline for phrase in phrases))
+    assert (outage.category, outage.status) == ("outage", "recovered")
+
+
+def test_running_guests_are_cut_off_when_their_bridge_is_removed():
+    during = recorded_case("network-edit", "during")
+    assert guests_out(during) == {"vm:110", "vm:120", "ct:300"}
+    assert "/etc/network/interfaces was modified" in " ".join(terminal_summary(make_document(during)).split())
+
+
+@pytest.mark.parametrize(
+    ("present", "past"),
+    [
+        ("bridge vmbr1 does not exist", "bridge vmbr1 did not exist"),
+        ("the setting “args: it is” names CPUs that the node lacks.", "the setting “args: it is” named CPUs that the node lacked."),
+        ("the lists in /srv/has are missing", "the lists in /srv/has were missing"),
+    ],
+)
+def test_only_the_verbs_of_a_state_change_their_tense(present, past):
+    assert in_past_tense(present) == past
