@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from msgspec.structs import replace
 
 from pveforensics.history.backups import aborted_runs
-from pveforensics.history.guests import bridge_uplinks, exclusions, refused_moves
+from pveforensics.history.guests import bridge_uplinks, exclusions, lock_holders, refused_moves
 from pveforensics.history.guests.data_ages import find_data_ages
 from pveforensics.history.guests.failed_reboots import find_failed_restarts
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
@@ -19,6 +19,7 @@ _TRACKERS = (
     aborted_runs.track,
     bridge_uplinks.track,
     exclusions.track,
+    lock_holders.track,
 )
 _FIELD_FINDERS = (
     find_failed_restarts,

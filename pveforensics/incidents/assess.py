@@ -135,6 +135,7 @@ def _absent_nodes(index: CaseIndex, view: IncidentView) -> list[str]:
 def _last_sign(view: IncidentView, impact: Sequence[ImpactRow]) -> Instant | None:
     """Return when an incident last showed. A side effect that only some later reboot ended does not prolong it."""
     times = [row.end for row in impact] + [failure.end for failure in view.group]
+    times += (failure.recovered_by for failure in view.group if failure.earlier)
     for problem in view.problems:
         times += (problem.start, None if problem.ending is Ending.INTERRUPTED else problem.end)
     return max(filter(None, times), default=None)

@@ -184,7 +184,8 @@ class _JoinedFindings:
         recoveries = filter(None, map(_recovery_of, effects))
         proofs += (proof for proof in recoveries if proof.at > seen)
         first = min(proofs, key=lambda proof: proof.at.us, default=None)
-        if first is None or first.at.meaning.is_latest:
+        own_ends = [effect.end for effect in effects if effect.class_ == state.class_ and effect.guests]
+        if first is None or first.at.meaning.is_latest or first.at in own_ends:
             return first
         return first._replace(at=first.at.meant_as(Meaning.DETECTED))
 

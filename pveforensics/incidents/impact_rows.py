@@ -257,7 +257,7 @@ def _with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
         return row
     if row.end is not None:
         seconds = row.end.seconds_since(row.start)
-        is_only_end_known = row.start_bound == "latest" and (seconds < 1 or row.bound == "at_most")
+        is_only_end_known = row.start_bound == "latest" and seconds < 1
         return row if is_only_end_known else replace(row, duration_s=seconds)
     if row.ongoing and row.effect != "unknown" and end_of_logs is not None and end_of_logs.us > row.start.us:
         return replace(row, duration_s=end_of_logs.seconds_since(row.start), bound="at_least")
@@ -335,9 +335,14 @@ def _with_bounds_of_state(state: Finding, row: ImpactRow) -> ImpactRow:
     """Give the row the times by which the state in an earlier bundle had begun and ended."""
     start_bound = bound_of(state.start.meaning) if state.start else "latest"
     row = replace(row, start=state.start, start_bound=start_bound)
-    if state.recovered_by is None:
+    end = state.recovered_by
+    if end is None:
         return row
-    return replace(row, end=state.recovered_by, end_bound="latest", bound="at_most")
+    if not end.meaning.is_latest:
+        return replace(row, end=end, bound="at_least" if start_bound == "latest" else "exact")
+    # Two upper bounds say nothing about the time between them.
+    start = None if start_bound == "latest" else row.start
+    return replace(row, start=start, end=end, end_bound="latest", bound="at_most")
 
 
 def _with_own_timeouts(row: ImpactRow, timeouts: Interval) -> ImpactRow:

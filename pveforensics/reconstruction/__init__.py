@@ -5,7 +5,6 @@ from msgspec.structs import replace
 
 from pveforensics.checks import flagged_rows, unknown_keys
 from pveforensics.history import machines, versions
-from pveforensics.history.guests import lock_holders
 from pveforensics.history.node_periods import record_node_periods
 from pveforensics.history.outdated_copies import find_outdated_nodes
 from pveforensics.history.sampled_storages import cite_storage_usage
@@ -77,7 +76,6 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
     found: list[Interval] = [*timeline.clock_states]
     for tracker in (*TRACKERS, flagged_rows.track):
         found += attempt(notes, (), tracker, view)
-    found += attempt(notes, (), lock_holders.track, view, found)
     notes += attempt(notes, (), unknown_keys.unknown_key_notes, view)
     output_times = (dump.at for dump in view.dumps("quorum_status", "task_log") if dump.at is not None)
     history = History(view.cluster, tuple(found), view.boots, last_output=max(output_times, default=None))

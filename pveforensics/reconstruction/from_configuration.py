@@ -122,9 +122,9 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     now_by_node = {node: _time_of_replica_ages(view, configuration, node) for node in homes}
     guest_placements, placement_count = placements(configuration, now_by_node, MOST_PLACEMENTS)
     new_intervals = [*_placement_intervals(guest_placements)]
-    for tracker in CONFIGURATION_TRACKERS:
-        new_intervals += attempt(notes, (), tracker, view, configuration, history.intervals)
     intervals = with_effects(view, history.intervals, notes)
+    for tracker in CONFIGURATION_TRACKERS:
+        new_intervals += attempt(notes, (), tracker, view, configuration, intervals)
     for find in (
         find_lost_servers,
         cut_off_guests.find_guests_behind_nics,

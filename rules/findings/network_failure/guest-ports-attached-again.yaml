@@ -20,6 +20,8 @@ guests: "{port.fields.guest}"
 impact: {effect: unknown, text: "Likely without a network until it was attached to {port.fields.bridge} again"}
 find:
   - {as: port, state: bridge.regained_guest, on: same}
+  - {as: command, event: change.network_command, on: same, between: [port.end, port.end]}
+proof: [command]
 diagnose: []
 avoid: []
 fix: []

@@ -14,7 +14,7 @@ headline:
   consequence: "[[{cut.fields.host} itself is unreachable too.]]"
 phrases:
   cut.fields.how:
-    no_bridge: "that bridge does not exist[[ on {node}]]"
+    no_bridge: "the bridge does not exist[[ on {node}]]"
     no_link: "port {cut.fields.port} has no link"
     port_down: "port {cut.fields.port} is administratively down"
     unplugged: "the guest ports are not attached to it"
