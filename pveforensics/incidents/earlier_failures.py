@@ -168,7 +168,9 @@ class _JoinedFindings:
             past = replace(past, end=seen, ending=Ending.LAST_MESSAGE)
         else:
             past = replace(past, recovered_by=proof.at, recovery_proof=proof.evidence)
-        past = replace(past, observations=tuple(_observe(past, start, seen, proof)) if is_failure(past) else ())
+        # The logs date the failed attempts and the recovery better than two collections do.
+        is_unlogged = is_failure(past) and not any(effect.observations for effect in effects)
+        past = replace(past, observations=tuple(_observe(past, start, seen, proof)) if is_unlogged else ())
         self.findings[past.id] = past
         self._by_rule[past.rule].append(past)
         return past

@@ -90,4 +90,5 @@ def _manual_attachments(view: TimelineIndex, node: str) -> Iterator[Interval]:
 
 def _errors_about(view: TimelineIndex, node: str, bridge: str, until: Instant) -> Sequence[tuple[Instant, Event]]:
     errors = view.events_between(node, until.us - DAY, until.us, "guest.bridge_missing")
-    return [(at, error) for at, error in errors if error.fields["bridge"] == bridge]
+    # A line of a task log has only the time at which its task began.
+    return [(at, error) for at, error in errors if error.fields["bridge"] == bridge and error.program]
