@@ -153,7 +153,8 @@ def _last_sign_us(failure: FactMatch, *edges: Instant | None) -> int | None:
         return None  # An undated line may be newer than any output.
     # A line has the time of its node, and the start is on the common clock.
     behind_us = max(0, failure.start.us - min(written)) if failure.start and written else 0
-    times = [us + behind_us for us in written]
+    # That distance is too large if an earlier line is cited as well, so a known end takes precedence.
+    times = [] if failure.end else [us + behind_us for us in written]
     times += _latest_times((failure.start, failure.end, *edges))
     if LAPSED_AT in failure.fields:
         times.append(int(failure.fields[LAPSED_AT]))

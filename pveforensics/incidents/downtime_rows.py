@@ -7,6 +7,7 @@ from msgspec.structs import asdict, replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
+from pveforensics.history.actors import actor_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.downtime import row_of_outages
 from pveforensics.incidents.exposed_guests import NodeOutage, find_node_outages
@@ -39,13 +40,14 @@ def add_downtimes(case: Case) -> Case:
     """Return a case that has its impact with the downtimes of all guests, sorted by guest and time."""
     index = CaseIndex(case)
     impact = group_by_key((row.guest, row) for row in case.impact)
-    guests = sort_names({*impact, *(guest for guest, record in index.guests.items() if record.downtimes)})
+    pauses = group_by_key((pause.guest, pause) for pause in _requested_pauses(index))
+    guests = sort_names({*impact, *pauses, *(guest for guest, record in index.guests.items() if record.downtimes)})
     # The state at the end of the logs is otherwise known only for the guests of an incident.
     index.guests_at_end = {guest: find_state_of_guest(index, guest) for guest in guests}
     node_outages = group_by_key((outage.evidence, outage) for outage in find_node_outages(index))
     rows: list[DowntimeRow] = []
     for guest in guests:
-        rows += _rows_of_guest(index, index.outages_of(guest), impact[guest], node_outages)
+        rows += _rows_of_guest(index, index.outages_of(guest), impact[guest], pauses[guest], node_outages)
     return replace(case, downtimes=tuple(rows))
 
 
@@ -80,7 +82,11 @@ def find_guests_left_stopped(index: CaseIndex) -> Iterator[tuple[str, Finding]]:
 
 
 def _rows_of_guest(
-    index: CaseIndex, outages: Sequence[GuestOutage], impact: Sequence[ImpactRow], node_outages: _NodeOutages
+    index: CaseIndex,
+    outages: Sequence[GuestOutage],
+    impact: Sequence[ImpactRow],
+    pauses: Sequence[DowntimeRow],
+    node_outages: _NodeOutages,
 ) -> list[DowntimeRow]:
     """Return the downtimes in the guest's record, and the rest of the time for which the report calls it unavailable."""
     rows = [row_of_outage(index, outage) for outage in outages]
@@ -88,8 +94,8 @@ def _rows_of_guest(
     rows += (_planned_part(index, outage, outage.unplanned_from) for outage in outages if outage.unplanned_from)
     others = select_other_effects(index, outages, impact)
     unavailable = (row for effect in _UNAVAILABLE for row in others if row.effect == effect)
-    for row in unavailable:
-        for part in _outside(_row_of_finding(index, row), taken):
+    for period in (*(_row_of_finding(index, row) for row in unavailable), *pauses):
+        for part in _outside(period, taken):
             rows.append(part)
             if span := _span_of(part):
                 taken.add(span)
@@ -97,6 +103,16 @@ def _rows_of_guest(
         if row.effect == "unknown" and (doubt := _row_of_doubt(index, row, node_outages)):
             rows += _outside(doubt, taken)
     return sorted(rows, key=order_of_time)
+
+
+def _requested_pauses(index: CaseIndex) -> Iterator[DowntimeRow]:
+    """Yield a planned row for each pause that a user requested and ended."""
+    for pause in index.case.history.intervals:
+        if pause.state != "resumed" or pause.fields.get("why") != "request" or not pause.evidence:
+            continue
+        row = ImpactRow(pause.fields["guest"], "", effect="hung", text="Paused on request", evidence=pause.evidence)
+        row = complete_row(index, replace(row, start=pause.start, end=pause.end, actor=actor_of(pause.evidence[0])))
+        yield DowntimeRow(**asdict(row), planned=True, node_before=pause.node, node_after=pause.node)
 
 
 def _planned_part(index: CaseIndex, outage: GuestOutage, end: Instant) -> DowntimeRow:

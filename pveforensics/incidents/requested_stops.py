@@ -14,6 +14,8 @@ from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND
 
 _RESTART_US = 15 * MINUTE
 """A start that follows a requested stop within this time is part of the same work."""
+_BEFORE_SHUTDOWN_US = 3 * MINUTE
+"""Trackers disregard the errors that precede a shutdown by up to this time."""
 _EARLY_S = 5.0
 """An effect may be logged this long before the first line about its cause."""
 _RECOVERY_S = 600.0
@@ -93,18 +95,22 @@ class RequestedStops:
 
     def _failure_before_reboot(self, shutdown: Finding) -> Finding | None:
         """Return the recent failure of a node that lasted until it was rebooted, unless other shutdowns had caused it."""
-        incident = self._index.incident_of(shutdown.id)
-        if incident is None or shutdown.start is None or shutdown.end is None:
+        if shutdown.start is None or shutdown.end is None or shutdown.end.us - shutdown.start.us > _RESTART_US:
             return None
-        if shutdown.end.us - shutdown.start.us > _RESTART_US:
-            return None
-        maintenance = [root for root in self._index.look_up([incident.root]) if root.class_ == "planned_shutdown"]
-        for failure in self._node_failures.touching(shutdown.start.us - MINUTE, shutdown.start.us):
-            is_own = self._index.incident_of(failure.id) is incident and shutdown.nodes[0] in failure.nodes
-            is_maintenance = any(work.end is None or start_us(failure) < work.end.us for work in maintenance)
-            if is_own and not is_maintenance and MINUTE <= shutdown.start.us - start_us(failure) <= DAY:
+        for failure in self._node_failures.touching(shutdown.start.us - _BEFORE_SHUTDOWN_US, shutdown.start.us):
+            is_recent = MINUTE <= shutdown.start.us - start_us(failure) <= DAY
+            over = failure.end if has_logged_recovery(failure) else failure.recovered_by
+            has_lasted = over is None or over >= shutdown.start
+            if is_recent and has_lasted and shutdown.nodes[0] in failure.nodes and not self._is_maintenance(failure):
                 return failure
         return None
+
+    def _is_maintenance(self, failure: Finding) -> bool:
+        """Return whether a failure began during the planned shutdown that is its root cause."""
+        incident = self._index.incident_of(failure.id)
+        roots = self._index.look_up([incident.root] if incident else ())
+        work = (root for root in roots if root.class_ == "planned_shutdown")
+        return any(shutdown.end is None or start_us(failure) < shutdown.end.us for shutdown in work)
 
 
 def _prevents_start_at_boot(failure: Finding) -> bool:

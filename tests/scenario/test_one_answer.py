@@ -11,6 +11,7 @@ from repaired_recordings import recorded_case
 from pveforensics.case.document import make_document
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
+from pveforensics.model.outages import Capability
 from pveforensics.timebase import SECOND, parse_moment
 
 START = parse_moment(f"{DAY}T09:30:00Z")
@@ -160,6 +161,7 @@ def test_a_resume_on_a_storage_that_is_still_full_does_not_end_the_pause(tmp_pat
 def test_a_requested_pause_is_no_failure(tmp_path):
     case = analyzed(tmp_path, [*task(0, "qmpause"), *task(20, "qmresume")], 300)
     assert case.summary.status == "no_failure"
+    assert [(row.planned, row.duration_s, row.actor) for row in case.downtimes] == [(True, 20, "root@pam")]
 
 
 @pytest.mark.parametrize(
@@ -178,3 +180,13 @@ def test_a_recorded_outage_is_one_incident_that_ends_with_its_repair(name, end, 
     assert [round(row.duration_s) for row in case.downtimes if not row.planned] == downtimes_s
     assert not case.repairs
     assert compared(recorded_case(name, "during"), case) == {"repaired"}
+
+
+def test_each_outage_of_a_recorded_cluster_lies_between_two_signs_of_working():
+    outages = recorded_case("network-edit").history.outages.by_capability
+    [*_, restart] = outages[Capability.parse("running:ct:300")]
+    signs = (restart.last_worked, *restart.failures, restart.worked_again)
+    assert [sign.at.iso()[11:19] for sign in signs] == ["01:18:38", "01:44:57", "01:46:13", "01:46:56"]
+    for capability, end in (("quorum@pmx-b", "01:25:19"), ("web@pmx-b", "01:41:07")):
+        [outage] = outages[Capability.parse(capability)]
+        assert outage.worked_again.at.iso()[11:19] == end

@@ -1,7 +1,7 @@
 id: guest-was-paused
 class: service_failure
 title: "{guests} had to be resumed[[ on {node}]]"
-summary: "{guests} had to be resumed at {pause.end}.[[ {pause.fields.actor} ran that task.]][[ {pause.fields.paused_by} had requested the pause at {pause.start}.]][[ Storage {pause.fields.storage} had been full shortly before, which pauses a VM that writes to it.]]"
+summary: "{guests} had to be resumed at {pause.end}.[[ {pause.fields.actor} ran that task.]][[ Storage {pause.fields.storage} had been full shortly before, which pauses a VM that writes to it.]]"
 headline:
   subject: "{guests}"
   says: "was paused"
@@ -12,35 +12,29 @@ headline:
   now_many: "are paused"
   recovered: "resumed"
   nodes_after: on
-  consequence: "{pause.fields.why}"
-phrases:
-  pause.fields.why:
-    request: "{pause.fields.paused_by} had requested the pause"
-    full: "Storage {pause.fields.storage} had been full, which is the likely cause"
+  consequence: "Storage {pause.fields.storage} had been full, which is the likely cause"
 check: {name: "Pauses that have ended", fallback: true}
 course: outage
 impact: {effect: hung, text: "Paused"}
 criticality: low
 severity_reason: "the VM has been resumed"
-criticality_when:
-  - {to: info, because: "a user requested the pause and ended it", when: {state: guest.resumed, where: {why: request, guest: "{pause.fields.guest}"}, on: same, between: [pause.start, pause.start]}}
 confidence: 0.9
 per: node
-merge: {within: 10m, by: [why, storage, paused_by], subjects: any}
+merge: {within: 10m, by: [storage], subjects: any}
 guests: "{pause.fields.guest}"
 find:
-  - {as: pause, state: guest.resumed, on: same}
+  - {as: pause, state: guest.resumed, where: {why: full}, on: same}
 prevent:
   - text: "Monitor the status of each VM and the free space of its storage, because a paused VM is listed as running"
-    where: {why: full}
 why: |
   QEMU pauses a VM when its storage refuses a write, and logs nothing. Afterward, only the task that resumed it remains.
 not_to_confuse:
+  - "A pause that a user requested and ended, which is a planned row of the downtime table."
   - "A request to resume a VM that was running, which also succeeds."
 references:
   - https://pve.proxmox.com/pve-docs/qm.1.html
 examples:
-  - name: a VM is paused and resumed
+  - name: a VM is paused and resumed on request
     files:
       alpha/etc/pve/nodes/alpha/qemu-server/102.conf: |
         cores: 1
@@ -48,11 +42,14 @@ examples:
         onboot: 1
     lines:
       alpha: |
+        Mar 14 02:10:00 alpha kernel: Linux version 6.8.12-4-pve
+        Mar 14 02:10:05 alpha systemd[1]: Started cron.service.
         Mar 14 02:11:07 alpha qm[3309]: <root@pam> starting task UPID:alpha:00000D00:000070CA:69B4C3BB:qmpause:102:root@pam:
         Mar 14 02:11:08 alpha qm[3309]: <root@pam> end task UPID:alpha:00000D00:000070CA:69B4C3BB:qmpause:102:root@pam: OK
         Mar 14 02:13:07 alpha qm[3409]: <root@pam> starting task UPID:alpha:00000D70:000078CA:69B4C433:qmresume:102:root@pam:
         Mar 14 02:13:07 alpha qm[3409]: <root@pam> end task UPID:alpha:00000D70:000078CA:69B4C433:qmresume:102:root@pam: OK
-    expect: {fires: {nodes: [alpha]}}
+        Mar 14 02:15:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: false}
   - name: a VM is resumed after its storage was full
     files:
       alpha/etc/pve/nodes/alpha/qemu-server/102.conf: |
