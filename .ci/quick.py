@@ -24,7 +24,10 @@ TESTS_BY_PREFIX = {
     "pveforensics/cli/": ("tests/cli",),
     "pveforensics/redaction/": ("tests/unit/redaction", "tests/cli/test_redaction.py"),
     "pveforensics/serve/": ("tests/serve",),
-    **{f"pveforensics/{package}/": ("tests/unit/history",) for package in RECONSTRUCTION_PACKAGES},
+    **{
+        f"pveforensics/{package}/": (f"tests/unit/{package}", "tests/unit/history")
+        for package in RECONSTRUCTION_PACKAGES
+    },
     "reports/": ("tests/unit/report",),
     "packaging/": ("tests/unit/test_packaging.py",),
     "docs/": ("tests/unit/test_docs.py",),

@@ -388,8 +388,12 @@ class CaseIndex:
     def _incidents(self) -> Mapping[str, Sequence[Incident]]:
         return group_by_key((key, incident) for incident in self.case.incidents for key in incident.findings)
 
-    def count_nodes(self) -> int:
-        """Return the size of the cluster, or 0 if it is unknown. No sentence may then speak of all nodes."""
+    def count_nodes(self, at: Instant | None = None) -> int:
+        """Return the size of the cluster at a time or in the end. If it is unknown (0), nothing may say "all nodes"."""
+        history = self.case.history
+        cluster = history.cluster_at(at)
+        if cluster is not history.cluster:
+            return len(cluster.members)
         return self.size.nodes if self.size.is_exact else 0
 
 

@@ -16,8 +16,8 @@ class LogContext(Protocol):
     end: Instant | None
     ongoing: frozenset[str]
 
-    def count_nodes(self) -> int:
-        """Return the size of the cluster, or 0 if it is unknown."""
+    def count_nodes(self, at: Instant | None = None) -> int:
+        """Return the size of the cluster at a time or in the end, or 0 if it is unknown."""
 
     def name_of_guest(self, guest: str) -> str:
         """Return the name of a guest, or an empty string."""

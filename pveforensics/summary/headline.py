@@ -97,7 +97,7 @@ def state_failure(logs: LogContext, group: Sequence[Finding], times: TimePhrases
     is_open = group[0].course is not Course.EVENT and not any(each.end or each.recovered_by for each in group)
     if is_open and (statement := _state_open_failure(logs, group, times)):
         return statement
-    return (Phrase(describe(group, logs.count_nodes()), strong=True), *_when(logs, group, times))
+    return (Phrase(describe(group, logs.count_nodes(group[0].start)), strong=True), *_when(logs, group, times))
 
 
 def _state_open_failure(logs: LogContext, group: Sequence[Finding], times: TimePhrases) -> Sentence:
@@ -271,7 +271,7 @@ def _after_node_loss(logs: LogContext, incident: AssessedIncident, times: TimePh
     if not losses or doubt_about(view.head):
         return ()
     reason = f" because {view.head.headline.because}" if view.head.headline.because else ""
-    failure = as_sentence(describe(view.group, logs.count_nodes()) + reason)
+    failure = as_sentence(describe(view.group, logs.count_nodes(view.group[0].start)) + reason)
     headline = (*state_failure(logs, losses, times), Phrase("."), Phrase(f" {failure}", strong=True))
     return headline if count_headline_words(headline) <= MOST_WORDS else ()
 
@@ -301,7 +301,7 @@ def _forms_of_failure(logs: LogContext, incident: AssessedIncident, times: TimeP
     forms = [(*failure, Phrase(ending)) for ending in endings]
     if incident.obstacles and is_failed_start(incident.view.head):
         # What keeps a guest down matters more than the time of the attempt.
-        undated = Phrase(describe(incident.view.group, logs.count_nodes()), strong=True)
+        undated = Phrase(describe(incident.view.group, logs.count_nodes(incident.view.group[0].start)), strong=True)
         forms += [(undated, Phrase(ending)) for ending in endings]
     return [*forms, (*failure, Phrase("."))]
 
@@ -310,7 +310,10 @@ def _state_main_failure(logs: LogContext, incident: AssessedIncident, times: Tim
     """Return the main failure with its time. An outage that is over is dated by its first sign, not by its errors."""
     view = incident.view
     if incident.restored_at and incident.at and incident.is_outage and not view.head.staggered:
-        first_sign = (Phrase(describe(view.group, logs.count_nodes()), strong=True), *times.when(incident.at))
+        first_sign = (
+            Phrase(describe(view.group, logs.count_nodes(view.group[0].start)), strong=True),
+            *times.when(incident.at),
+        )
         if incident.length and view.head.course is Course.FAULT and interrupts_web_interface(view.head):
             return (*first_sign, Phrase(f" for {incident.length.text}", strong=True))
         if (
@@ -478,14 +481,14 @@ def _failed_start(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
     starts = [task for task in view.problems if task.rule == "guest-start-failed"]
     if starts and view.head.class_ == "storage_failure":
         group = [task for task in starts if task.nodes == starts[0].nodes]
-        yield Phrase(f" {as_sentence(describe(group, logs.count_nodes()))}", strong=True)
+        yield Phrase(f" {as_sentence(describe(group, logs.count_nodes(group[0].start)))}", strong=True)
 
 
 def _ha_failure(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
     """Yield the worst thing that HA did, or failed to do, after the main failure."""
     for failure in _ha_failures(view)[:1]:
         group = [finding for finding in view.problems if is_same_failure(failure, finding)]
-        yield Phrase(f" {as_sentence(describe(group, logs.count_nodes()))}", strong=True)
+        yield Phrase(f" {as_sentence(describe(group, logs.count_nodes(group[0].start)))}", strong=True)
 
 
 def _remaining_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[Phrase]:

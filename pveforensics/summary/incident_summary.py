@@ -43,7 +43,7 @@ def summarize_incident(
 ) -> IncidentSummary:
     """Return the summary of one incident, which is the same whether or not it leads the report."""
     view = incident.view
-    title = describe(view.group, logs.count_nodes())
+    title = describe(view.group, logs.count_nodes(view.group[0].start))
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
     summary = IncidentSummary(
         incident=incident.id,

@@ -66,7 +66,7 @@ def describe_confidence(index: CaseIndex, view: IncidentView | None) -> KeyFact:
     answer = f"{confidence_word(CONFIRMED if head.headline.logged else head.confidence).capitalize()}:"
     is_state = not index.is_from_logs(head) and head.end is None
     present = write_clause(view.group, "present", index.count_nodes()) if is_state else ""
-    statement = as_sentence(present or describe(view.group, index.count_nodes()))
+    statement = as_sentence(present or describe(view.group, index.count_nodes(view.group[0].start)))
     return KeyFact("confidence", answer, statement, (head.id,))
 
 

@@ -288,12 +288,12 @@ def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Findin
 
 def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
     """Return the entry for command output that shows a failure to be over."""
-    recovery = write_clause(group, "recovered", index.count_nodes())
+    recovery = write_clause(group, "recovered", index.count_nodes(group[0].start))
     when = timeline_time(at.meant_as(Meaning.OUTPUT))
     text = (
         f"{recovery}{when}"
         if recovery
-        else f"The following problem was over{when}: {describe(group, index.count_nodes())}"
+        else f"The following problem was over{when}: {describe(group, index.count_nodes(group[0].start))}"
     )
     lines = tuple(line for finding in group for line in finding.recovery_proof)
     shown = "the next success was logged" if at.meaning is Meaning.DETECTED else "the state was recorded"
@@ -348,7 +348,7 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
         lines = _last_line_first(index, group, lines) or _peer_lines_at(index, first, at)
     is_state = at.meaning is Meaning.OUTPUT
     clause = (write_clause(group, "present", index.count_nodes()) if is_state else "") or describe(
-        group, index.count_nodes()
+        group, index.count_nodes(group[0].start)
     )
     text = clause if is_state else _with_time_of_start(clause, at, group)
     why = _why_start_is_inferred(first, at, has_line=bool(lines))
@@ -433,7 +433,7 @@ def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority
         return None
     text = clause = ""
     if first.ending is Ending.RECOVERY:
-        clause = write_clause(group, "recovered", index.count_nodes())
+        clause = write_clause(group, "recovered", index.count_nodes(group[0].start))
         at, when = _time_of_recovery(at, group)
         text = clause + when
     elif first.ending is not Ending.INTERRUPTED and at.us - first.start.us >= MINUTE:
@@ -441,7 +441,7 @@ def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority
             return None
         at = max((each.end for each in group if each.end), default=at)
         clause = "Last message about this failure"
-        text = f"{clause}: {describe(group, index.count_nodes())}"
+        text = f"{clause}: {describe(group, index.count_nodes(group[0].start))}"
     if not clause:
         return None
     lines = _lines_of_end(index, at, group)

@@ -200,7 +200,7 @@ def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[Assess
 
 
 def _name_planned_work(index: CaseIndex, stops: Sequence[Finding]) -> str:
-    clause = describe(stops, index.count_nodes())
+    clause = describe(stops, index.count_nodes(stops[0].start))
     return as_sentence(f"{clause} and later booted again" if _powered_on_at(index, stops) else clause)
 
 
@@ -277,7 +277,7 @@ def _state_unexplained_restart(index: CaseIndex, group: Sequence[Finding], times
         when = times.at("at or after", min(starts))
     else:
         when = times.before(max(ends)) if ends else ()
-    return (Phrase(describe(group, index.count_nodes()), strong=True), *when, Phrase("."))
+    return (Phrase(describe(group, index.count_nodes(group[0].start)), strong=True), *when, Phrase("."))
 
 
 def _is_unexplained_restart(finding: Finding) -> bool:

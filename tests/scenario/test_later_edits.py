@@ -5,6 +5,7 @@ import random
 
 import pytest
 from changing_cluster import EDITED, FAULT, ChangingCluster
+from random_histories import log_task
 
 REPLICATED, SHARED, LOCAL, NEW = 100, 101, 102, 103
 
@@ -98,6 +99,7 @@ def account_of(case):
     (incident,) = (incident for incident in case.incidents if fence.id in incident.findings)
     rows = (row for row in case.impact if row.incident == incident.id)
     return {
+        "members": {member.name for member in case.history.cluster_at(fence.start).members},
         "cause": fence.causes[0].cause,
         "status": next(summary.status for summary in case.summary.incidents if summary.incident == incident.id),
         "guests": {row.guest: (row.effect, row.start, row.end, row.data_age_s) for row in rows},
@@ -174,3 +176,28 @@ def test_a_guest_stayed_down_for_the_option_that_it_had_at_the_boot():
     states = cluster.analyze(rules=False).history.intervals
     (down,) = (state for state in states if (state.subject, state.state) == ("guest:vm:102", "down"))
     assert down.fields["stays_down"] == "no_onboot"
+
+
+def test_a_risk_of_today_does_not_explain_a_start_that_failed_without_ha():
+    cluster = ChangingCluster()
+    cluster.add_guest(LOCAL, "gamma", "tank")
+    cluster.task("gamma", 200, "qmshutdown", LOCAL)
+    log_task(cluster, "gamma", 220, "qmstart", LOCAL, "volume 'nas:iso/debian.iso' does not exist")
+    cluster.task("gamma", 1900, "qmstart", LOCAL)
+    cluster.write("ha/resources.cfg", "vm: 102\n\tstate started\n", EDITED)
+    case = cluster.analyze()
+
+    ids = {finding.rule: finding.id for finding in case.findings}
+    (incident,) = (incident for incident in case.incidents if ids["guest-start-failed"] in incident.findings)
+    assert ids["no-disk-on-candidate"] not in incident.findings
+
+
+def test_the_ports_that_the_kernel_logged_outrank_a_later_bridge():
+    cluster = fenced_cluster()
+    cluster.say("gamma", 203, "kernel", "vmbr0: port 2(tap102i0) entered forwarding state")
+    cluster.say("gamma", FAULT, "kernel", "e1000e 0000:00:1f.6 eno1: NIC Link is Down")
+    cluster.say("gamma", FAULT + 1, "kernel", "vmbr0: port 1(eno1) entered disabled state")
+    reconfigure_guest(cluster, is_logged=False)
+
+    states = cluster.analyze(rules=False).history.intervals
+    assert "vm:102" in {state.fields["guest"] for state in states if state.state == "no_network"}

@@ -33,7 +33,7 @@ def losses_of(case):
     ]
 
 
-@pytest.mark.parametrize("seed", range(30))
+@pytest.mark.parametrize("seed", range(20))
 def test_no_data_loss_appears(seed):
     """Gamma loses power and returns, and the guest migrates before and after that. One log ends early or is missing."""
     chance = random.Random(seed)

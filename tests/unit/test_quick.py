@@ -11,7 +11,7 @@ from pveforensics.rulepack import load_pack
 @pytest.mark.parametrize(
     ("changed", "expected"),
     [
-        (["pveforensics/setup/service_table.toml"], ["tests/unit/history"]),
+        (["pveforensics/setup/service_table.toml"], ["tests/unit/history", "tests/unit/setup"]),
         (["pveforensics/sources/logs/scan/matcher.py"], ["tests/unit/sources/logs"]),
         (["pveforensics/sources/read.py", "tests/unit/sources/test_read.py"], ["tests/unit/sources"]),
         (["pveforensics/common/masking.toml"], ["tests/unit/common"]),

@@ -264,7 +264,6 @@ class _ReplicaStates:
         return at_end.is_unavailable or (at_end.state is NodeState.UNKNOWN and node in self._losses)
 
     def _facts(self, route: ReplicaRoute) -> dict[str, Fact]:
-        configured = self._configuration.jobs_by_id
         datasets = self._datasets(route)
         listing = self._configuration.listing(route.target)
         lacks_quorum = route.source in self._context.without_quorum
@@ -274,7 +273,7 @@ class _ReplicaStates:
             **self._power_on.get(route.target, {}),
             "job": route.job,
             "jobs": route.jobs,
-            "enabled_jobs": [job for job in route.jobs if job not in configured or not configured[job].disabled],
+            "enabled_jobs": list(filter(self._may_run, route.jobs)),
             "source": route.source,
             "target": route.target,
             "target_is_down": self._is_down(route.target),
@@ -287,6 +286,13 @@ class _ReplicaStates:
             "datasets": datasets,
             "disks": [{"dataset": dataset, "aside": name_aside(listing, dataset)} for dataset in datasets],
         }
+
+    def _may_run(self, job: str) -> bool:
+        """Return whether a job is not known to be disabled or deleted. A node without quorum may lack a new job."""
+        configured = self._configuration.jobs_by_id.get(job)
+        if configured is not None:
+            return not configured.disabled
+        return self._configuration.jobs is None or not self._configuration.whole or bool(self._context.without_quorum)
 
     def _next_run(self, route: ReplicaRoute) -> str:
         """Return when the job is due. A target that is down has no such time, because its return triggers a run."""

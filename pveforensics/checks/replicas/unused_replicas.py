@@ -10,6 +10,7 @@ from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.parts import Guest
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
@@ -21,22 +22,26 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     outages = (interval for interval in intervals if interval.state == "down" and interval.end is None)
     down = {outage.subject.removeprefix("guest:").partition("@")[0] for outage in outages}
     for sid in sorted(down.intersection(configuration.guests)):
-        guest = configuration.guests[sid]
-        node = guest.landed or guest.node
-        recovery = _failed_recovery(changes_by_guest(view).get(sid, ()))
-        if recovery is None or recovery.was == node:
-            continue
-        moves = moves_of(view, sid).between(MoveKind.HA_RECOVERY, recovery.at.us, recovery.at.us)
-        replica = next((move.replica.value for move in moves if move.replica), None)
-        # Only a job that exists now can overwrite the old node, even if it is newer than the recovery.
-        job = next((job for job in configuration.jobs_of(guest.vmid) if job.target in (recovery.was, node)), None)
-        if replica is None or job is None:
-            continue
-        recovered = recovered_by(moves[0], replica)._replace(job=job, after=node)
-        if not was_replicated_back(view, configuration, recovered):
-            fields = {"guest": sid, "node_before": recovery.was, "node_after": node, "jobid": job.id}
-            lines = distinct_lines(*recovery.evidence, job.evidence)
-            yield Interval(f"guest:{sid}@{node}", "on_unused_replica", recovery.at, None, fields, lines)
+        yield from _unused_replica(view, configuration, configuration.guests[sid])
+
+
+def _unused_replica(view: TimelineIndex, configuration: Configuration, guest: Guest) -> Iterator[Interval]:
+    sid = guest.sid
+    node = guest.landed or guest.node
+    recovery = _failed_recovery(changes_by_guest(view).get(sid, ()))
+    if recovery is None or recovery.was == node:
+        return
+    moves = moves_of(view, sid).between(MoveKind.HA_RECOVERY, recovery.at.us, recovery.at.us)
+    replica = next((move.replica.value for move in moves if move.replica), None)
+    # Only a job that exists now can overwrite the old node, even if it is newer than the recovery.
+    job = next((job for job in configuration.jobs_of(guest.vmid) if job.target in (recovery.was, node)), None)
+    if replica is None or job is None:
+        return
+    recovered = recovered_by(moves[0], replica)._replace(job=job, after=node)
+    if not was_replicated_back(view, configuration, recovered):
+        fields = {"guest": sid, "node_before": recovery.was, "node_after": node, "jobid": job.id}
+        lines = distinct_lines(*recovery.evidence, job.evidence)
+        yield Interval(f"guest:{sid}@{node}", "on_unused_replica", recovery.at, None, fields, lines)
 
 
 def _failed_recovery(changes: Sequence[GuestChange]) -> GuestChange | None:

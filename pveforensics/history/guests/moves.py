@@ -335,12 +335,12 @@ class GuestMoves:
 
 def _logged_migrations(guest: str, changes: Sequence[GuestChange]) -> Iterator[Move]:
     """Yield the migration with which each stay began, at the time at which the guest left its previous node."""
-    left = None
+    departed = None
     for stay in find_stays(changes):
-        at = left or stay.start
+        at = departed or stay.start
         if stay.fields["arrived_by"] == "migration" and at is not None:
             yield Move(guest, MoveKind.MIGRATION, stay.fields["came_from"], stay.fields["node"], at, stay.evidence[:1])
-        left = stay.end
+        departed = stay.end
 
 
 @remembered

@@ -17,7 +17,7 @@ from pveforensics.setup.earlier.guests import DISK_MOVES, RESTORES, disks_at, ta
 from pveforensics.setup.earlier.storages import storages_at
 from pveforensics.setup.parts import Disk, Replica, ReplicationJob, replication_snapshot_time
 from pveforensics.setup.versions.write_times import written_at
-from pveforensics.timebase import DAY, FOREVER_US, HOUR, Instant
+from pveforensics.timebase import DAY, HOUR, Instant
 
 _NEVER_SHARED_TYPES = ("zfspool", "lvmthin", "btrfs")  # These are local even if storage.cfg marks them as shared.
 _ACTIVE_US = 2 * DAY
@@ -194,25 +194,33 @@ class ReplicaSearch:
 
     def _had_local_disks(self, job: ReplicationJob | None, run: _Trace | None) -> bool:
         """Return whether the disks were local. A run from that time outranks a file that may be newer."""
-        age_us = (self._lost or self._arrived).us - run.at.us if run and run.at else FOREVER_US
-        if self._storages and all(storage and storage.shared for storage in self._storages):
-            # A job can be configured, and run, for a guest that has nothing to replicate.
-            is_recent = age_us <= (_ACTIVE_US if self._disks.rewritten else HOUR)
-            return not self._disks.is_shown and is_recent and self._has_copied_disks(job)
+        if self._are_disks_shared():
+            return self._outranks_shared_disks(job, run)
         if job and run:
             return True
         if self._disks.value is None:
             is_replaced = self._disks.rewritten is not None
             return self._last_copy() is not None if is_replaced else job is not None
-        local_types = ("zfspool",) if self._configuration.jobs is None else _NEVER_SHARED_TYPES
-        is_local = job is not None or any(storage and storage.type in local_types for storage in self._storages)
+        is_local = job is not None or self._has_local_storage()
         return is_local and (self._disks.is_shown or run is not None or self._may_assume_disks())
 
-    def _has_copied_disks(self, job: ReplicationJob | None) -> bool:
-        """Return whether a job has made a snapshot, which its state alone does not show."""
-        if job is None:
+    def _are_disks_shared(self) -> bool:
+        return bool(self._storages) and all(storage and storage.shared for storage in self._storages)
+
+    def _has_local_storage(self) -> bool:
+        local_types = ("zfspool",) if self._configuration.jobs is None else _NEVER_SHARED_TYPES
+        return any(storage and storage.type in local_types for storage in self._storages)
+
+    def _outranks_shared_disks(self, job: ReplicationJob | None, run: _Trace | None) -> bool:
+        """Return whether a job copied disks so shortly before the failure that they were moved only afterward."""
+        if self._disks.is_shown or job is None or run is None or run.at is None:
             return False
-        is_logged = any(logged_runs(self._view, node, job.id) for node in (self._source, self._target))
+        age_us = (self._lost or self._arrived).us - run.at.us
+        if age_us > (_ACTIVE_US if self._disks.rewritten else HOUR):
+            return False
+        # A job also runs for a guest that has nothing to replicate, so it must have made a snapshot.
+        nodes = (self._source, self._target)
+        is_logged = any(logged_runs(self._view, node, name) for node in nodes for name in self._traces)
         return is_logged or any(own.snapshots for own in self._traces.values())
 
     def _may_assume_disks(self) -> bool:

@@ -79,7 +79,7 @@ def _tell_lead_up(
     for finding in lead_up[:1]:
         if failed is not None and finding.start is not None:
             group = with_equals(view, finding)
-            clause = describe(group, logs.count_nodes())
+            clause = describe(group, logs.count_nodes(group[0].start))
             if opening:
                 clause = opening + in_mid_sentence(clause, logs.nodes)
             lead = duration_words(failed.seconds_since(finding.start))

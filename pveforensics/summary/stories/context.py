@@ -107,4 +107,4 @@ class StoryContext(Struct, frozen=True):
     def name_nodes(self, nodes: Iterable[str]) -> StoryFact:
         """Return a fact such as `alpha and beta` or `all 3 nodes`."""
         names = set(nodes)
-        return StoryFact(list_nodes(names, self.index.count_nodes()), count=len(names))
+        return StoryFact(list_nodes(names, self.index.count_nodes(self.finding.start)), count=len(names))

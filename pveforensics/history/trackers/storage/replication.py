@@ -98,10 +98,7 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         # A refusal counts only if a service logged it for a job. In the job's own log, FAILED follows and is counted.
         if event.kind in REFUSED and not (event.program and jobid):
             continue
-        # If the event has no field for the error, it is in the text of the line.
-        text = event.evidence[0].text if event.evidence else ""
-        error = event.fields.get("error") or text.partition("replication job error - ")[2]
-        reason = _reason_fields(view, at, error)
+        reason = _reason_fields(view, at, _error_of(event))
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], **reason}
         key = (f"job:{jobid}@{node}", "failed")
         earlier = episodes.going_on.get(key)
@@ -133,6 +130,12 @@ def _success_between(successes: Sequence[Instant], failed: Instant | None, again
         return None
     index = bisect_right(successes, failed.us + failed.error_us, key=lambda at: at.us)
     return successes[index] if index < len(successes) and successes[index].us < again.us else None
+
+
+def _error_of(event: Event) -> str:
+    """Return the error of a failed run. If the event has no field for it, it is in the text of the line."""
+    text = event.evidence[0].text if event.evidence else ""
+    return event.fields.get("error") or text.partition("replication job error - ")[2]
 
 
 def _reason_fields(view: TimelineIndex, at: Instant | None, error: str) -> dict[str, str]:

@@ -39,7 +39,9 @@ def find_facts(context: StoryContext) -> StoryFacts:
     index, incident, group, finding = context.index, context.incident, context.group, context.finding
     detail = finding.headline.detail
     return {
-        "failure": context.fact_of(group, in_mid_sentence(describe(group, index.count_nodes()), index.nodes)),
+        "failure": context.fact_of(
+            group, in_mid_sentence(describe(group, index.count_nodes(group[0].start)), index.nodes)
+        ),
         "rule": finding.rule,
         "nodes": context.name_nodes(nodes_of(group)),
         "guests": context.name_guests(guest for member in group for guest in member.guests),

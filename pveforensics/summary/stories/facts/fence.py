@@ -35,7 +35,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "reset": context.fact_of(context.group),
         "doubt": _describe_doubt(context),
         "without_quorum": StoryFact(len(without_quorum) == node_count, lines),
-        "is_cluster_without_quorum": 1 < len(without_quorum) == context.index.count_nodes(),
+        "is_cluster_without_quorum": 1 < len(without_quorum) == context.index.count_nodes(context.finding.start),
         "implied_quorum_loss": context.fact_of(context.findings_of("lost-quorum")) if is_split else None,
         "lost_lock": StoryFact(lost_lock, lines),
         "reason": _reason_behind_mechanism(context) if lost_lock else describe_reason(context.incident, context.group),
