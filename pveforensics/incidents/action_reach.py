@@ -13,7 +13,7 @@ from pveforensics.incidents.change_reach import PARTS, ConfiguredPart, footing_o
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.model import Finding, History
-from pveforensics.model.actions import HA_STACK, QUORUM, Action, Delivery, Verb
+from pveforensics.model.actions import HA_STACK, QUORUM, Action, ActionTrace, Delivery, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.setup.service_table import SERVICES
@@ -36,6 +36,19 @@ VERBS_OF_JOBS = {
     Aspect.TASK: (Verb.CREATE, Verb.MOVE, Verb.REMOVE, Verb.RESIZE, Verb.RESTORE, Verb.ROLL_BACK),
 }
 """The actions that try such work again. A guest can be started and stopped without any bearing on it."""
+_BACKUP_SETTINGS = ("file:/etc/pve/jobs.cfg", "file:/etc/vzdump.conf", "backup_job:")
+_SSH_SETTINGS = ("file:/etc/ssh/", "file:/root/.ssh/", "service:ssh")
+_GUEST_FIREWALL = ("file:/etc/pve/firewall/{vmid}.fw",)
+_SETTINGS_OF_ASPECTS = {
+    Aspect.BACKUP: _BACKUP_SETTINGS,
+    Aspect.BACKUPS: _BACKUP_SETTINGS,
+    Aspect.JOB: _SSH_SETTINGS,
+    Aspect.MIGRATION: _SSH_SETTINGS,
+    Aspect.LOGIN: ("account:", "file:/etc/pve/user.cfg", "file:/etc/shadow", *PARTS["login"].settings),
+    Aspect.OTHER: _GUEST_FIREWALL,
+}
+"""What a function needs apart from the dependency model, as prefixes of resources."""
+_WORDS_FOR_NO_SPACE = ("space", "nospace", "ENOSPC", "quota", "io-error")
 _GUEST_EDITS = (Verb.CHANGE, Verb.SET, Verb.UNLOCK, Verb.RESIZE, *_FREEING_VERBS)
 
 
@@ -58,7 +71,8 @@ class ActionIndex:
         self._by_key = group_by_key((key, action) for action in significant for key in _keys_of(action))
         self.logins = index_logins(history.logins)
         resets = (boot for boot in history.boots if boot.end and boot.ended_by in ("fencing", "kernel_crash"))
-        self.resets = SpanIndex(resets, lambda boot: span_of_times(boot.end))
+        self.resets = SpanIndex(resets, lambda boot: span_of_times(boot.next_start))
+        """The boots that a watchdog or a panic ended, by the start of the next one."""
         by_lack = group_by_key((known.delivery is Delivery.NO_TARGET, known) for known in history.notifications)
         self.notifications = TimeSequence(by_lack[False], lambda attempt: attempt.at)
         self.missing_target = next(iter(by_lack[True]), None)
@@ -100,8 +114,12 @@ class ActionReach:
         own_node = disruption.resource.node
         if disruption.is_side_effect or (own_node and action.resource and action.resource.node not in ("", own_node)):
             return Bearing.NONE
-        if self.touches(action):
+        if action.verb is Verb.BOOT and disruption.resource.kind is not ResourceKind.NODE:
+            return Bearing.NONE
+        if self.touches(action) or _configures(action, disruption):
             return Bearing.NEEDED
+        if disruption.is_of_job and action.trace is ActionTrace.EFFECT:
+            return Bearing.NONE
         is_of_node = action.resource is None or bool(action.resource.node)
         return Bearing.NEARBY if is_of_node and action.node in self.nodes else Bearing.NONE
 
@@ -142,7 +160,12 @@ class ActionReach:
     @cached_property
     def _full_storages(self) -> set[str]:
         capabilities = (seen.capability for failure in self._failures for seen in failure.observations)
-        return {capability.name for capability in capabilities if capability.aspect is Aspect.SPACE}
+        full = {capability.name for capability in capabilities if capability.aspect is Aspect.SPACE}
+        if full or self._terms.isdisjoint(_WORDS_FOR_NO_SPACE):
+            return full
+        named = {name for failure in self._failures for name in failure.storages}
+        guests = (guest for failure in self._failures for guest in failure.guests)
+        return named or {name for guest in guests for name in self._history.guest_storages.get(guest, ())}
 
     @cached_property
     def _terms(self) -> set[str]:
@@ -180,7 +203,17 @@ class ActionReach:
         # Only the subject of a network failure shows whether it is one of the cluster network.
         for class_ in {failure.class_ for failure in self._failures} - {"network_failure"}:
             parts.update(parts_of((), class_))
+        if self._full_storages:
+            parts.add(PARTS["storage"])
+        if any(failure.class_ == "ha_failure" for failure in self._failures):
+            parts.add(PARTS["placement"])
         return parts
+
+
+def _configures(action: Action, disruption: Disruption) -> bool:
+    vmid = disruption.guest.partition(":")[2]
+    prefixes = tuple(prefix.format(vmid=vmid) for prefix in _SETTINGS_OF_ASPECTS.get(disruption.aspect, ()))
+    return action.resource is not None and str(action.resource).startswith(prefixes)
 
 
 def _bearing_on_itself(disruption: Disruption, action: Action) -> Bearing:

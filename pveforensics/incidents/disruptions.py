@@ -26,10 +26,15 @@ class Disruption(Struct, frozen=True, eq=False):
     end: Instant | None
     is_watched: bool = False
     """Whether its end was noticed when it happened, and not only at the next use."""
-    is_downtime: bool = False
-    """Whether it is a row of the downtime table."""
+    down_from_us: int | None = None
+    """The start of its row in the downtime table, if it has one."""
     is_side_effect: bool = False
     """Whether it is a job that failed because something else was out."""
+
+    @property
+    def is_downtime(self) -> bool:
+        """Whether it is the downtime of a guest."""
+        return self.down_from_us is not None
 
     @property
     def is_of_job(self) -> bool:
@@ -76,7 +81,7 @@ def _downtimes(impact: Sequence[ImpactRow], first_sign: Instant) -> Iterator[Dis
             start_us = (row.start or first_sign).us
             end = None if row.ongoing else row.end
             is_watched = end is not None and row.end_bound != "latest"
-            yield Disruption(guest, aspect, start_us, start_us, end, is_watched, is_downtime=True)
+            yield Disruption(guest, aspect, start_us, start_us, end, is_watched, down_from_us=start_us)
 
 
 def _of_outage(outage: Outage, reporter: Finding | None) -> Iterator[Disruption]:

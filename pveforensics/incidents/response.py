@@ -27,6 +27,7 @@ _ATTEMPTS = frozenset(
 """After one of these, the resource should work. An edit may have to wait for one."""
 _STOPS = (Verb.STOP, Verb.SHUT_DOWN)
 _ROUNDING_US = 2 * SECOND
+_START_REPORT_US = 5 * SECOND
 _LONGEST_BOOT_US = 10 * MINUTE
 _LONGEST_RESTART_US = 15 * SECOND
 _LONGEST_REACTION_US = 2 * MINUTE
@@ -46,7 +47,8 @@ class JudgedAction(Struct, frozen=True):
     @property
     def is_by_person(self) -> bool:
         """Whether somebody must have asked for it. A node also boots when its power returns."""
-        return not self.action.is_automatic and self.action.verb is not Verb.BOOT
+        is_anonymous_task = self.action.trace is ActionTrace.TASK and not self.action.actor
+        return not (self.action.is_automatic or self.action.verb is Verb.BOOT or is_anonymous_task)
 
 
 class UnloggedRepair(Struct, frozen=True):
@@ -82,7 +84,9 @@ def find_response(
     reach = ActionReach(failures, index.case.history)
     judge = _Judge(index, reach, first_sign, is_ongoing=status is Status.ONGOING)
     by_disruption = _without_coincidences({disruption: judge.judge(disruption) for disruption in disruptions})
-    actions = _one_result_each([judged for own in by_disruption.values() for judged in own])
+    actions = _one_result_each(
+        [judged for own in by_disruption.values() for judged in own if _is_worth_listing(judged, status)]
+    )
     notification = find_notification(index, failures, first_sign)
     is_notified = notification is not None and notification.delivery in (Delivery.SENT, Delivery.MAIL_SENT)
     milestones = ResponseMilestones(
@@ -90,7 +94,12 @@ def find_response(
         notified=notification.at if notification and is_notified else None,
         first_action=next((judged.action.at for judged in actions if judged.is_by_person), None),
     )
-    unlogged = (_find_unlogged_repair(index.actions, reach, *pair, actions) for pair in by_disruption.items())
+    last_of_each = {disruption.resource: disruption for disruption in disruptions}.values()
+    unlogged = (
+        _find_unlogged_repair(index.actions, reach, disruption, by_disruption[disruption], actions)
+        for disruption in last_of_each
+        if _needs_explanation(index, disruption)
+    )
     trigger = _find_trigger(index.actions, disruptions, first_sign)
     return IncidentResponse(milestones, actions, disruptions, trigger, notification, next(filter(None, unlogged), None))
 
@@ -120,29 +129,23 @@ class _Judge:
         tried_until_us = max((attempt.at.us for attempt in vain), default=0)
         results = []
         for judged in during:
-            action = judged.action
-            if action is ending:
+            if judged.action is ending:
                 return [*results, *self._with_following_start(judged)]
-            can_prepare = ending is not None and judged.bearing >= Bearing.NEEDED
-            is_disproved = not can_prepare and action.last_us + _ROUNDING_US < last_failure_us
-            if action.has_succeeded is False or action.at.us <= tried_until_us or is_disproved:
-                result = ActionResult.NO_EFFECT
-            elif can_prepare and ending and ending.at.us - action.last_us <= _SAME_SITTING_US:
-                result = ActionResult.PREPARED
-            else:
-                result = ActionResult.UNKNOWN
-            results.append(replace(judged, result=result))
+            results.append(replace(judged, result=_result_before(ending, judged, tried_until_us, last_failure_us)))
         return results
 
     def _actions_during(self, disruption: Disruption) -> list[JudgedAction]:
-        # The action that brought the failure to light is no response to it.
-        first_us = self._first_sign.us + 1
+        first_us = max(self._first_sign.us, disruption.start_us)
         last_us = self._end_of_response_us(disruption)
-        own = self._index.actions.on_resource(disruption.resource, max(first_us, disruption.start_us), last_us)
-        others = self._index.actions.on_resource(None, max(first_us, disruption.start_us), last_us)
+        # A daemon can be at work before systemd reports its start.
+        lag_us = _START_REPORT_US if disruption.resource.kind is ResourceKind.SERVICE else 0
+        own = self._index.actions.on_resource(disruption.resource, first_us, last_us + lag_us)
+        others = self._index.actions.on_resource(None, first_us, last_us)
         during = []
         for action in sorted(dict.fromkeys((*others, *own)), key=lambda action: action.at.us):
-            if _is_first_failure(action, self._first_sign) or self._is_boot_after_reset(action):
+            # The action that brought the failure to light is no response to it.
+            is_onset = action.at.us == self._first_sign.us and not action.is_automatic
+            if is_onset or _is_first_failure(action, self._first_sign) or self._is_boot_after_reset(action):
                 continue
             bearing = self._reach.bearing_on(disruption, action)
             is_in_sitting = min(action.at.us - first_us, last_us - action.at.us) <= _SAME_SITTING_US
@@ -156,14 +159,19 @@ class _Judge:
             return FOREVER_US
         if disruption.end and (disruption.is_downtime or disruption.end.meaning is not Meaning.OUTPUT):
             return disruption.end.us + disruption.end.error_us
-        return min(disruption.end_us, disruption.last_failure_us + _SAME_SITTING_US)
+        # Errors that were logged continually stop with the repair.
+        is_continual = (
+            not (disruption.guest or disruption.is_of_job) and disruption.last_failure_us > disruption.start_us
+        )
+        reach_us = _LONGEST_REACTION_US if is_continual else _SAME_SITTING_US
+        return min(disruption.end_us, disruption.last_failure_us + reach_us)
 
     def _is_boot_after_reset(self, action: Action) -> bool:
         """Return whether a node booted by itself after its watchdog or a panic had reset it."""
         if action.verb is not Verb.BOOT:
             return False
-        ended = self._index.actions.resets.touching(action.at.us - _LONGEST_BOOT_US, action.at.us)
-        return any(boot.node == action.node for boot in ended)
+        resets = (boot for boot in self._index.actions.resets.around(action.at, MINUTE) if boot.node == action.node)
+        return any(boot.end and action.at.us - boot.end.us <= _LONGEST_BOOT_US for boot in resets)
 
     def _with_following_start(self, ending: JudgedAction) -> Iterator[JudgedAction]:
         """Yield the action that ended a disruption. The stop of a stuck guest only prepares its next start."""
@@ -176,6 +184,35 @@ class _Judge:
             yield JudgedAction(start, ActionResult.ENDED, running)
         else:
             yield replace(ending, result=ActionResult.ENDED)
+
+
+def _result_before(
+    ending: Action | None, judged: JudgedAction, tried_until_us: int, last_failure_us: int
+) -> ActionResult:
+    """Return the result of an action that did not end a disruption. Errors can continue between an edit and a restart."""
+    action = judged.action
+    can_prepare = ending is not None and judged.bearing >= Bearing.NEEDED
+    is_outlasted = action.at.us <= tried_until_us or (
+        not can_prepare and action.last_us + _ROUNDING_US < last_failure_us
+    )
+    # Forced votes are known only from their effect, so they always had one.
+    if action.has_succeeded is False or (is_outlasted and action.verb is not Verb.FORCE):
+        return ActionResult.NO_EFFECT
+    if can_prepare and ending and ending.at.us - action.last_us <= _SAME_SITTING_US:
+        return ActionResult.PREPARED
+    return ActionResult.UNKNOWN
+
+
+def _is_worth_listing(judged: JudgedAction, status: Status) -> bool:
+    """Return False for what may be no action at all, or may have come after a failure whose end is not known."""
+    action = judged.action
+    if judged.result.is_credited:
+        return True
+    if action.guest and action.trace is ActionTrace.FILE_TIME and not action.actor:
+        return False
+    if judged.result is ActionResult.NO_EFFECT or judged.disruption.end or status is Status.ONGOING:
+        return True
+    return status is Status.UNKNOWN and judged.bearing >= Bearing.NEEDED
 
 
 def _is_first_failure(action: Action, first_sign: Instant) -> bool:
@@ -284,6 +321,19 @@ def _find_trigger(actions: ActionIndex, disruptions: Sequence[Disruption], first
     return None
 
 
+def _needs_explanation(index: CaseIndex, disruption: Disruption) -> bool:
+    """Return whether it is worth saying that no repair is logged. The reset of a node can itself clear a fault."""
+    end = disruption.end
+    if end is None or disruption.is_side_effect:
+        return False
+    if disruption.resource.kind is not ResourceKind.NODE:
+        return True
+    node = index.nodes.get(disruption.resource.name)
+    if node is None or not node.logs or disruption.aspect is Aspect.OTHER:
+        return False
+    return not any(boot.node == node.name for boot in index.actions.resets.touching(end.us - MINUTE, end.us))
+
+
 def _find_unlogged_repair(
     actions: ActionIndex,
     reach: ActionReach,
@@ -292,24 +342,19 @@ def _find_unlogged_repair(
     every: Sequence[JudgedAction],
 ) -> UnloggedRepair | None:
     """Return a recovery without an action, or one for which the same attempt was merely repeated."""
-    is_vague = disruption.aspect is Aspect.OTHER and disruption.resource.kind is ResourceKind.NODE
-    if disruption.end is None or disruption.is_side_effect or is_vague:
-        return None
     credited = [judged.action for judged in own if judged.result.is_credited]
     vain = [judged.action for judged in own if judged.result is ActionResult.NO_EFFECT and judged.is_by_person]
     is_after_retry = bool(credited and vain) and not any(map(_has_changed_something, every))
     if is_after_retry:
         first_us, last_us = vain[-1].last_us + _ROUNDING_US, credited[-1].at.us
-    elif credited:
+    elif credited or disruption.aspect is Aspect.RUNNING:
         return None
     elif disruption.is_watched:
-        first_us, last_us = disruption.end.us - _LONGEST_RESTART_US, disruption.end.us
+        first_us, last_us = disruption.end_us - _LONGEST_RESTART_US, disruption.end_us
     else:
         first_us = disruption.last_failure_us
-        last_us = min(
-            disruption.end.us,
-            first_us + (_SAME_SITTING_US if disruption.guest or disruption.is_of_job else _LONGEST_RESTART_US),
-        )
+        is_polled = not (disruption.guest or disruption.is_of_job)
+        last_us = min(disruption.end_us, first_us + (_LONGEST_RESTART_US if is_polled else _SAME_SITTING_US))
     logins = [login for login in actions.logins.touching(first_us, last_us) if login.node in reach.nodes]
     return UnloggedRepair(disruption, logins, is_after_retry)
 

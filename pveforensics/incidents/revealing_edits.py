@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.action_reach import ActionReach
 from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.case_index import CaseIndex
@@ -18,6 +19,8 @@ from pveforensics.timebase import DAY, MINUTE
 
 _EDITS = (Verb.CHANGE, Verb.SET, Verb.REMOVE)
 _SETTLING_US = 10 * MINUTE
+"""A guest that starts with a harmful setting can take this long to fail."""
+_VOLUME = LazyPattern(r" [a-zA-Z][\w.-]*:\w")
 
 
 class RevealingEdit(NamedTuple):
@@ -37,7 +40,7 @@ def find_revealing_edit(index: CaseIndex, root: Finding, response: IncidentRespo
         action for action in credited if _is_edit(action) and (_is_of_guest(root, action) or reach.touches(action))
     ]
     for fix in reversed(fixes):
-        if origin := _find_origin(index, fix, root.start.us):
+        if origin := _find_origin(index, fix, root.start.us, 0 if root.class_ == "task_failure" else _SETTLING_US):
             return RevealingEdit(fix, origin)
     return RevealingEdit(fixes[-1]) if len({(fix.resource, fix.part) for fix in fixes}) == 1 else None
 
@@ -54,16 +57,17 @@ def _is_of_guest(root: Finding, action: Action) -> bool:
     return is_own_failure and action.guest in root.guests
 
 
-def _find_origin(index: CaseIndex, fix: Action, failed_us: int) -> Action | None:
+def _find_origin(index: CaseIndex, fix: Action, failed_us: int, settling_us: int) -> Action | None:
     """Return the last edit of the same thing before the failure, unless that thing has worked since."""
     earlier = index.actions.on_resource(fix.resource, 0 if fix.guest else failed_us - DAY, failed_us)
     for action in reversed(earlier):
         has_worked = action.verb in (Verb.START, Verb.REBOOT) and action.has_succeeded
-        if has_worked and failed_us - action.at.us > _SETTLING_US:
+        if has_worked and failed_us - action.at.us > settling_us:
             return None
         if action.verb in _EDITS and action.part == fix.part:
             is_same_value = bool(fix.detail) and action.detail == fix.detail
-            return None if is_same_value else action
+            # The API attaches only a volume that exists, so it was lost afterward.
+            return None if is_same_value or (fix.guest and _VOLUME.search(action.detail)) else action
     return None
 
 
@@ -74,9 +78,16 @@ def confirm_changes(
     if edit is None or edit.origin is None or any(known.role is ChangeRole.CAUSE for known in candidates):
         return candidates
     origin = edit.origin
-    same = (known.change for known in candidates if known.change.key and known.at == origin.at)
+    same = (
+        known.change
+        for known in candidates
+        if known.change == origin.change or (known.change.key and known.at == origin.at)
+    )
     what = describe_edit(origin)
-    recorded = Change(origin.at, origin.node, what, "config", origin.evidence, guest=origin.guest)
-    change = next(same, replace(recorded, actor=None if origin.login else origin.actor or None))
+    subject = f"{origin.resource.kind}:{origin.resource.name}" if origin.resource else ""
+    recorded = Change(origin.at, origin.node, what, "config", origin.evidence, guest=origin.guest, subject=subject)
+    change = next(same, origin.change or recorded)
+    if origin.actor and not origin.login and not change.actor:
+        change = replace(recorded, actor=origin.actor)
     others = (known for known in candidates if known.role is ChangeRole.KEEPS_DOWN)
     return [CandidateChange(origin.at, change, root, ChangeRole.CAUSE), *others]

@@ -29,7 +29,7 @@ from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.postmortem_outline import Outline
 from pveforensics.report.repair_text import MarkupRepairs
 from pveforensics.report.repairs import DisplayedRepair
-from pveforensics.report.response import RESULTS, step_text
+from pveforensics.report.response import RESULTS, is_credited, step_text
 from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.report.what_to_do import AdvisedAction
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
@@ -40,6 +40,9 @@ _OUTCOMES = {
     "ongoing": "The failure was ongoing at the end of the logs.",
     "unknown": "The logs do not confirm a full recovery.",
 }
+_REVIEW_CHANGE = "Review the change that caused this outage, and add a test to the procedure for such changes."
+_CHECK_ALERTS = "Check that monitoring raises an alert for this failure. The logs show no delivered notification."
+_MOST_STEPS_IN_SUMMARY = 4
 _NO_REASONS = "No evidence for or against this cause was identified."
 
 
@@ -55,6 +58,8 @@ class _Postmortem:
         self.report = report
         self.clock = report.clock
         self.outline = Outline(report)
+        self._explained: set[str] = set()
+        """The reasons for inferred times that the timeline has already given."""
         self.guest = _literal(self.outline.guest)
         self.scope = f" for {self.guest}" if self.guest else ""
 
@@ -128,6 +133,8 @@ class _Postmortem:
         for paragraph in report.paragraphs_with_metrics:
             text = MARKDOWN.prose(paragraph.text, paragraph.clock, None)
             yield _labeled(paragraph.label, text) if paragraph.label else text
+        yield from self._facts("changes") if outline.has_change_in_summary else ()
+        yield self._repair_in_brief()
         # A report about one guest cannot rule out an outage elsewhere. Its headline says what happened to the guest.
         yield "" if outline.has_outage or self.guest else self._no_outage()
         if not report.doc.complete:
@@ -138,6 +145,14 @@ class _Postmortem:
         if outline.other_outages:
             yield "### Other outages"
             yield _bullets(map(self._other_outage, outline.other_outages))
+
+    def _repair_in_brief(self) -> str:
+        """Return what people did to end the failure, if a few sentences can say it."""
+        failure = self.outline.failure
+        steps = [step for step in failure.response if is_credited(step) and not step.automatic] if failure else []
+        if not steps or len(steps) > _MOST_STEPS_IN_SUMMARY:
+            return ""
+        return _labeled("Repair", " ".join(self._prose(step_text(step), time_us(step.at)) for step in steps))
 
     def _other_outage(self, outage: schema.IncidentSummary) -> str:
         sentences = (
@@ -199,7 +214,9 @@ class _Postmortem:
             yield "The node clocks differed. These times are corrected, so they can differ from those in the log lines."
 
     def _timeline_row(self, row: schema.StoryRow) -> list[str]:
-        text = f"{row.text} (Inferred. {row.why}".rstrip() + ")" if row.basis == "inferred" else row.text
+        why = "" if row.why in self._explained else row.why
+        self._explained.add(row.why)
+        text = f"{row.text} (Inferred. {why}".rstrip() + ")" if row.basis == "inferred" else row.text
         reference = self.outline.references.get(row.evidence[0], "") if row.evidence else ""
         return [self._time_cell(row.at), MARKDOWN.cell(text, self.clock, time_us(row.at)), reference]
 
@@ -210,7 +227,7 @@ class _Postmortem:
             yield self._prose(failure.cause.text, time_us(failure.start))
             yield findings
             yield from self._reasoning(failure)
-            yield from self._facts("changes")
+            yield from () if outline.has_change_in_summary else self._facts("changes")
             if not any(sentence.role == "unknown" for sentence in self.report.summary.narrative):
                 yield from self._facts("missing_evidence")
         else:
@@ -321,18 +338,22 @@ class _Postmortem:
             yield from () if items else map(self._caution, group.cautions)
         yield from self._repairs("Other problems", self.outline.other_repairs)
         yield self._next_failure()
-        yield from self._alerting()
+        yield from self._follow_up()
         if accepted := accepted_findings(report).rows:
             yield "### Accepted findings"
             yield _bullets(self._prose(f"{row.name} {row.text}", row.near) for row in accepted)
 
-    def _alerting(self) -> Iterator[str]:
-        """Yield an item for an outage of which nobody is shown to have been notified."""
+    def _follow_up(self) -> Iterator[str]:
+        """Yield the items that follow from how an outage began and how it was detected."""
         failure = self.outline.failure
-        is_outage = failure is not None and failure.category == IncidentCategory.OUTAGE
-        if failure and is_outage and failure.detection and failure.milestones.notified is None:
-            yield "### Detect it sooner"
-            yield "- [ ] Check that monitoring raises an alert for this failure. The logs show no delivered notification."
+        if failure is None or failure.category != IncidentCategory.OUTAGE or not failure.detection:
+            return
+        items = [_REVIEW_CHANGE] if self.outline.has_corrected_change else []
+        if failure.milestones.notified is None:
+            items.append(_CHECK_ALERTS)
+        if items:
+            yield "### Follow-up"
+            yield _bullets(f"[ ] {item}" for item in items)
 
     def _repairs(self, title: str, repairs: Sequence[DisplayedRepair]) -> Iterator[str]:
         """Yield one checkbox for each repair, because one person takes all of its steps."""

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import IncidentCategory, Purpose
+from pveforensics.model import IncidentCategory, Purpose, Status
+from pveforensics.model.changes import ChangeRole
 from pveforensics.model.wording import guest_label
 from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent
@@ -87,8 +88,25 @@ class Outline:
 
     @property
     def first_sign(self) -> schema.StoryRow | None:
-        """The first event that shows the failure."""
-        return next((row for row in self._events if _is_sign_of_failure(self._report, row)), None)
+        """The first event that shows the failure. The change that caused it is no sign of it."""
+        since = (self.failure.milestones.first_sign if self.failure else None) or ""
+        events = (row for row in self._events if (row.at or "") >= since)
+        return next((row for row in events if _is_sign_of_failure(self._report, row)), None)
+
+    @property
+    def has_change_in_summary(self) -> bool:
+        """Whether the changes belong to the summary, because one is the cause or only the repair points to one."""
+        has_no_line = not any(fact.evidence for fact in self._report.summary.facts if fact.topic == "changes")
+        return self.has_corrected_change or (self.failure is not None and has_no_line)
+
+    @property
+    def has_corrected_change(self) -> bool:
+        """Whether a change caused the failure, which is over."""
+        failure = self.failure
+        if failure is None or failure.status != Status.RECOVERED:
+            return False
+        changes = self._report.doc.changes
+        return any(change.incident == failure.incident and change.role == ChangeRole.CAUSE for change in changes)
 
     @property
     def last_event(self) -> schema.StoryRow | None:

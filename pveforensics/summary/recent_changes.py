@@ -19,7 +19,7 @@ from pveforensics.model.changes import SECTION_KEY, ChangeRole, ValueSource
 from pveforensics.model.wording import guest_label, list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.timebase import DAY, MINUTE, Instant
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Instant
 
 _PENDING = "It is not in effect yet."
 _MOST_SHOWN = 3
@@ -44,7 +44,11 @@ def mark_relevant_changes(case: Case, index: CaseIndex, incidents: Sequence[Asse
     marked: dict[Change, Change] = {}
     for incident, candidate in list_relevant_changes(index, incidents):
         marked.setdefault(candidate.change, replace(candidate.change, incident=incident, role=candidate.role))
-    changes = tuple(marked.get(change, change) for change in case.history.changes)
+    # A command becomes a change only if the repair shows it to be the cause.
+    listed = set(case.history.changes) if marked else set()
+    every = [*case.history.changes, *(change for change in marked if change not in listed)]
+    every.sort(key=lambda change: change.at.us if change.at else FOREVER_US)
+    changes = tuple(marked.get(change, change) for change in every)
     return replace(case, history=replace(case.history, changes=changes)) if marked else case
 
 
@@ -52,7 +56,8 @@ def describe_recent_changes(logs: LogContext, incident: AssessedIncident) -> Key
     """Return the changes that explain or may have caused an incident, or None if no change touches what failed."""
     shown = _group_equal([(candidate.at, candidate.change) for candidate in incident.changes])[:_MOST_SHOWN]
     if not shown:
-        return None
+        revealed = name_revealed_cause(logs, incident)
+        return KeyFact("changes", revealed) if revealed else None
     return _as_fact(logs, shown, " ".join(_describe_relevance(logs, incident)))
 
 
@@ -136,7 +141,7 @@ def name_revealed_cause(logs: LogContext, incident: AssessedIncident) -> str:
         return ""
     change = edit.fix.change
     before = f" Its value had been {change.old}." if change and change.old else ""
-    return f"The likely cause was in {name_object(edit.fix)}, which was changed just before the recovery.{before}"
+    return f"The fault was likely in {name_object(edit.fix)}, which was changed just before the recovery.{before}"
 
 
 def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:

@@ -11,7 +11,7 @@ from pveforensics.incidents.response import IncidentResponse, JudgedAction, Unlo
 from pveforensics.model import IncidentSummary, join_names
 from pveforensics.model.action_wording import describe_actions, describe_login, name_resource
 from pveforensics.model.actions import HA, START_AT_BOOT, ActionTrace, Delivery, Notification, Verb
-from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
 from pveforensics.model.wording import count_words, list_guests, list_nodes
@@ -71,13 +71,18 @@ def _group_actions(actions: Sequence[JudgedAction], pause_us: int) -> list[_Grou
     groups: list[_Group] = []
     open_groups: dict[Hashable, _Group] = {}
     interrupted_us = 0
+    previous_us: dict[Resource | None, int] = {}
     for judged in actions:
         action = judged.action
         key = _wording_key(judged)
         group = open_groups.get(key)
         last_us = group[-1].action.at.us if group else 0
         is_series = action.is_automatic and last_us >= interrupted_us
-        if group and (is_series or action.at.us - last_us <= pause_us):
+        # A step is dated by its first action, which must not put a success before the attempts that led to it.
+        is_out_of_order = judged.result.is_credited and previous_us.get(action.resource, 0) > last_us
+        previous_us[action.resource] = action.at.us
+        continues = not is_out_of_order and (is_series or action.at.us - last_us <= pause_us)
+        if group and (continues or pause_us == FOREVER_US):
             group.append(judged)
         else:
             open_groups[key] = [judged]
@@ -101,10 +106,14 @@ def _write_step(group: _Group) -> ResponseStep:
     actions = [judged.action for judged in group]
     sentence = describe_actions(actions)
     commands = {action.command for action in actions}
-    if len(commands) == 1 and first.command and first.verb is not Verb.RUN and WITHHELD not in first.command:
-        sentence += f" with `{first.command}`"
+    says_more = (
+        first.verb is not Verb.RUN and WITHHELD not in first.command and not first.command.startswith("systemctl")
+    )
+    if len(commands) == 1 and first.command and says_more:
+        sentence += f" (`{first.command}`)"
     if len(group) > 1 and len({(action.resource, action.node) for action in actions}) == 1:
-        sentence += f" ({len(group):,} times until {_time_after(first.at, actions[-1].at)})"
+        times = "twice" if len(group) == 2 else f"{len(group):,} times"
+        sentence += f" ({times}, last at {_time_after(first.at, actions[-1].at)})"
     lines = (*first.evidence, *(line for action in actions[1:_LINES_PER_STEP] for line in action.evidence[:1]))
     is_inferred = first.is_inferred or first.login is not None or first.trace is ActionTrace.FILE_TIME
     return ResponseStep(
@@ -174,7 +183,7 @@ def _describe_detection(response: IncidentResponse) -> str:
     sentences.append(_describe_notification(response.notification))
     if milestones.first_sign and milestones.first_action:
         delay = duration_words(milestones.first_action.seconds_since(milestones.first_sign))
-        sentences.append(f"The first logged action came {delay} after the first sign.")
+        sentences.append(f"The first manual action came {delay} after the first sign.")
     return " ".join(sentences)
 
 
@@ -188,7 +197,7 @@ def _describe_notification(notification: Notification | None) -> str:
 
 def _describe_resolution(response: IncidentResponse) -> str:
     """Return what the steps do not say: that nobody had to act, what is not logged, and how long it all took."""
-    sentences = [*_describe_automatic_recovery(response)]
+    sentences = [*_describe_automatic_recovery(response)] if response.milestones.restored else []
     if response.unlogged:
         sentences += _describe_unlogged(response.unlogged)
     elif not response.actions:
@@ -196,9 +205,17 @@ def _describe_resolution(response: IncidentResponse) -> str:
     first_sign, restored = response.milestones.first_sign, response.milestones.restored
     if first_sign and restored and restored.us > first_sign.us:
         when = f"{'by' if restored.meaning.is_latest else 'at'} {restored.utc_words()}"
-        delay = duration_words(restored.seconds_since(first_sign))
-        sentences.append(f"Service was restored {when}, {delay} after the first sign.")
+        delay = duration_words((restored.us - _onset_us(response, first_sign)) / SECOND)
+        is_of_jobs = all(disruption.is_of_job for disruption in response.disruptions)
+        outcome = "The failure was over" if is_of_jobs else "Service was restored"
+        sentences.append(f"{outcome} {when}, {delay} after the first sign.")
     return " ".join(sentences)
+
+
+def _onset_us(response: IncidentResponse, first_sign: Instant) -> int:
+    """Return the first sign as the downtime table dates it, so that rounding does not give one fact two durations."""
+    starts_us = (disruption.down_from_us for disruption in response.disruptions if disruption.down_from_us)
+    return next((start_us for start_us in starts_us if abs(start_us - first_sign.us) <= 2 * SECOND), first_sign.us)
 
 
 def _describe_automatic_recovery(response: IncidentResponse) -> Iterator[str]:

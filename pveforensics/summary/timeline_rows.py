@@ -154,10 +154,9 @@ def _join_equal(entries: Sequence[_Entry]) -> list[_Entry]:
 def _is_same_event(one: _Entry, other: _Entry) -> bool:
     """Return whether one line ends two failures, or whether several rules report one failed task of a guest."""
     if one.is_end or other.is_end:
-        is_same_recovery = bool(one.nodes) and one.nodes == other.nodes and not (one.guests or other.guests)
-        says_nothing_new = _PROBLEM_ENDED in (one.clause, other.clause) or (
-            is_same_recovery and (one.clause or one.text) == (other.clause or other.text)
-        )
+        is_same_kind = (one.nodes, one.finding.class_) == (other.nodes, other.finding.class_)
+        is_same_service = is_same_kind and one.finding.class_ == "service_failure" and one.evidence == other.evidence
+        says_nothing_new = is_same_service or _PROBLEM_ENDED in (one.clause, other.clause)
         return one.is_end and other.is_end and says_nothing_new and not set(one.evidence).isdisjoint(other.evidence)
     first, second = one.finding, other.finding
     are_of_tasks = {first.class_, second.class_} <= {"task_failure", "ha_failure", "ha_replication_mismatch"}

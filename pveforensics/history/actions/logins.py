@@ -9,12 +9,14 @@ from pveforensics.common.span_index import SpanIndex
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
 from pveforensics.model.actions import Login
-from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
+from pveforensics.timebase import DAY, MINUTE, SECOND
 
 _PID = LazyPattern(r"\[(\d+)\]: ")
+_LONGEST_COLLECTION_US = 10 * MINUTE
 _BEFORE_COLLECTION_US = 30 * SECOND
 """The collection begins within this time of its own login."""
 
@@ -47,13 +49,22 @@ def _logins_of_node(view: TimelineIndex, node: str) -> list[Login]:
         for listed in _listed_sessions(view, node)
         if not any(login.user == listed.user for login in logged.around(listed.start, MINUTE))
     )
-    for began in filter(None, (manifest.at for manifest in view.snapshots_of(node, "collect_manifest"))):
-        logins = [login for login in logins if not _is_of_collection(login, began)]
-    return logins
+    return [login for login in logins if not _is_of_collection(view, login)]
 
 
-def _is_of_collection(login: Login, began: Instant) -> bool:
-    return abs(began.us - login.start.us) <= _BEFORE_COLLECTION_US and login.end.us >= began.us
+def _is_of_collection(view: TimelineIndex, login: Login) -> bool:
+    """Return whether a collection began right after a login that did not last."""
+    last_us = min(login.end.us, login.start.us + _BEFORE_COLLECTION_US)
+    is_short = login.end.us - login.start.us <= _LONGEST_COLLECTION_US
+    return is_short and _starts_of_collections(view, login.node).any_between(login.start.us - SECOND, last_us)
+
+
+@remembered
+def _starts_of_collections(view: TimelineIndex, node: str) -> SortedTimes:
+    """Return when collections began. An earlier one shows in the service that its call of `timedatectl` starts."""
+    stated = (manifest.at for manifest in view.snapshots_of(node, "collect_manifest") if manifest.at)
+    earlier = (at for at, _ in view.events_with(node, "unit", "systemd-timedated", "service.started"))
+    return SortedTimes.build((*stated, *earlier))
 
 
 def _logged_sessions(view: TimelineIndex, node: str) -> Iterator[Login]:

@@ -43,15 +43,22 @@ def find_tasks(view: TimelineIndex) -> Iterator[Action]:
         if form and form.kind is ResourceKind.GUEST and not _repeats_update(view, request):
             for guest in request.guest.split():
                 action = _action_of(request, request.at, form, guest_resource(guest))
-                if request.program == "pve-guests":
-                    action = replace(action, actor=START_AT_BOOT if form.verb is Verb.START else SYSTEMD)
-                yield action
+                yield replace(action, actor=_requester(view, request, form.verb))
     for task in (task for node in view.nodes for task in tasks_of_node(view, node)):
         form = _FORMS.get(task.type)
         if form and form.kind is not ResourceKind.GUEST and task.start:
             # The ID of a task on a volume is `VMID@STORAGE`.
             name = task.tid.rpartition("@")[2] if form.name is None else form.name
             yield _action_of(task, task.start, form, resource_on(task.node, form.kind, name))
+
+
+def _requester(view: TimelineIndex, request: GuestRequest, verb: Verb) -> str:
+    """Return who asked for a task. Without the system log, root@pam may be HA, a job or the start at boot."""
+    if request.program == "pve-guests":
+        return START_AT_BOOT if verb is Verb.START else SYSTEMD
+    can_be_automatic = request.actor == "root@pam" and verb in (Verb.START, Verb.MIGRATE, Verb.BACK_UP)
+    is_logged = bool(request.program) or view.covered(request.node, request.at, request.at)
+    return "" if can_be_automatic and not is_logged else request.actor
 
 
 def _action_of(task: GuestRequest | NodeTask, at: Instant, form: _TaskForm, resource: Resource) -> Action:

@@ -102,7 +102,7 @@ def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[State
 def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
     """Yield what the logs leave open about the cause, and what would settle it."""
     root = incident.cause.finding
-    if root.headline.because or root.headline.detail or root.headline.known:
+    if root.headline.because or root.headline.detail or root.headline.known or incident.revealing_edit:
         return
     texts = list(_describe_open_reason(logs, incident))
     deciding = describe_deciding_evidence(incident.view.head, root)

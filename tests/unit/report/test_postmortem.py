@@ -108,7 +108,7 @@ def test_a_recorded_outage_is_told_without_the_one_before_it(switch_outage):
 def test_the_collection_does_not_date_the_return_of_quorum(switch_outage):
     sections = split_sections(switch_outage)
     assert re.findall(r"(?m)^\| (\S+) \|.*(?:quorum again|regained quorum)", sections["Timeline"]) == ["10:01:47"]
-    assert "10:05:58: VM 104 was started" in sections["Resolution"]
+    assert "started VM 104 on hv03. It was running again at 10:05:58" in sections["Resolution"]
 
 
 def test_the_repair_of_another_problem_keeps_its_caution_and_protects_data():

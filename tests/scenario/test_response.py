@@ -1,0 +1,167 @@
+"""The report says how an outage was detected and repaired, and credits no unrelated work."""
+
+import json
+import random
+
+import pytest
+from cluster_simulation import write_tree
+from command_line import run
+from repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
+from repaired_recordings import recorded_case
+
+from pveforensics.case.document import make_document
+from pveforensics.fleet.rows import rows_of_document
+
+
+def leading(case):
+    return next(incident for incident in case.summary.incidents if incident.incident == case.summary.incident)
+
+
+def results(incident):
+    return [(step.at.seconds_since(START), step.result) for step in incident.response]
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_failed_attempts_and_unrelated_work_change_no_credit(seed):
+    chance = random.Random(seed)
+    log = failed_start()
+    unrelated = (
+        lambda second: log.update(second, 101, "-memory 512"),
+        lambda second: log.update(second, 100, "-tags web"),
+        lambda second: log.task(second, "qmstart", 102),
+        lambda second: log.task(second, "qmdelsnapshot", 103),
+        lambda second: log.task(second, "qmsnapshot", 100),
+        lambda second: log.restart(second, chance.choice(["pvestatd", "chrony", "pve-firewall"])),
+        lambda second: log.sudo(second, chance.choice(["ifreload -a", "cp a /etc/hosts", "qm unlock 104", "tool"])),
+    )
+    attempts = chance.sample(range(280, 880, 80), chance.randint(1, 3))
+    for second in attempts:
+        log.task(second, "qmstart", 100, "cy@pve", TOO_MANY_CORES)
+    for second in (*chance.sample(range(205, 1100, 10), 6), *chance.sample(range(903, 958, 5), 3)):
+        chance.choice(unrelated)(second)
+    found = results(leading(log.analyze()))
+    assert [(second, result) for second, result in found if result.is_credited] == [(900, "prepared"), (960, "ended")]
+    assert {(second, "no_effect") for second in attempts} <= set(found)
+
+
+def test_an_edit_before_a_failed_attempt_had_no_effect_and_the_last_one_reveals_the_cause():
+    log = failed_start()
+    log.update(150, 100, "-memory 512", "cy@pve")
+    log.update(400, 100, "-memory 1024")
+    log.task(420, "qmstart", 100, status=TOO_MANY_CORES)
+    case = log.analyze()
+    assert results(leading(case)) == [(400, "no_effect"), (420, "no_effect"), (900, "prepared"), (960, "ended")]
+    assert [(change.key, change.actor) for change in case.history.changes if change.role] == [("cores", "bo@pve")]
+
+
+def test_an_edit_with_which_the_guest_started_is_not_blamed():
+    log = failed_start()
+    log.task(120, "qmstop", 100)
+    log.task(140, "qmstart", 100)
+    assert not any(change.role == "cause" for change in log.analyze().history.changes)
+
+
+def test_nobody_had_to_act_if_systemd_restarted_the_service():
+    log = RepairLog()
+    log.say(700, "systemd[1]: pvestatd.service: Main process exited, code=killed, status=11/SEGV")
+    log.say(700, "systemd[1]: pvestatd.service: Failed with result 'signal'.")
+    log.say(700, "systemd[1]: pvestatd.service: Scheduled restart job, restart counter is at 1.")
+    log.say(703, "systemd[1]: Started pvestatd.service - PVE Status Daemon.")
+    (incident,) = log.analyze().summary.incidents
+    assert incident.resolution.startswith("Nobody had to act, because systemd restarted pvestatd.")
+    assert incident.milestones.first_action is None
+
+
+SENT = "pvescheduler[800]: notified via target `mail-to-root`"
+DEFERRED = "postfix/smtp[90]: 4B: to=<a@example.com>, relay=none, dsn=4.4.1, status=deferred (Connection timed out)"
+
+
+@pytest.mark.parametrize(
+    ("lines", "statement", "is_notified"),
+    [
+        ({501: SENT}, "sent a notification", True),
+        ({501: SENT, 531: DEFERRED}, "deferred or bounced", False),
+        ({1500: SENT}, "No notification is logged", False),
+    ],
+)
+def test_a_notification_counts_if_it_follows_the_failure_and_its_mail_is_not_stuck(lines, statement, is_notified):
+    log = RepairLog()
+    log.say(500, "pvescheduler[800]: ERROR: Backup of VM 100 failed - No space left on device")
+    log.task(500, "vzdump", 100, "root@pam", "job errors", "pvescheduler")
+    for second, line in lines.items():
+        log.say(second, line)
+    incident = leading(log.analyze())
+    assert statement in incident.detection
+    assert bool(incident.milestones.notified) == is_notified
+
+
+def test_the_starts_of_400_guests_are_one_step():
+    log = RepairLog()
+    for number in range(400):
+        log.task(100 + number, "qmstart", 100 + number)
+        log.task(1200 + 2 * number, "qmstart", 100 + number)
+    log.say(900, "watchdog-mux[500]: client watchdog expired - disable watchdog updates")
+    log.say(1000, "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC")
+    (step,) = (step for step in leading(log.analyze()).response if step.actor)
+    assert step.text.startswith("ada@pve started 400 guests on alpha. All were running again")
+
+
+@pytest.mark.parametrize(
+    ("recording", "beginning", "result"),
+    [
+        ("network-edit", "jlee restarted corosync and pve-cluster", "no_effect"),
+        ("network-edit", "Quorum was forced on pmx-a by lowering the expected votes while root", "ended"),
+        ("network-edit", "jlee unlocked CT 300", "prepared"),
+        ("network-edit", "The configuration of CT 301 was moved to pmx-b", "prepared"),
+        ("network-edit", "jlee changed /etc/pve/nodes/pmx-b/pveproxy-ssl.key", "prepared"),
+        ("network-edit", "jlee restarted pve-firewall", "unknown"),
+        ("network-edit", "jlee attached VM 110 and VM 120", "ended"),
+        ("idmap-not-delegated", "/etc/subuid was changed", "no_effect"),
+        ("idmap-not-delegated", "The configuration of CT 201 was changed", "prepared"),
+        ("shutdown-holds-lock", "root@pam stopped VM 100", "prepared"),
+        ("config-db-duplicate", "pve1 was rebooted", "ended"),
+    ],
+)
+def test_recorded_repairs(recording, beginning, result):
+    steps = (step for incident in recorded_case(recording).summary.incidents for step in incident.response)
+    assert {step.result for step in steps if step.text.startswith(beginning)} == {result}
+
+
+def test_a_repair_without_a_trace_is_not_invented():
+    resolution = leading(recorded_case("access-log-owned-by-root")).resolution
+    assert "do not show whether anything was changed" in resolution
+    assert "root was logged in from 10.170.0.1" in resolution
+
+
+def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
+    log = failed_start()
+    log.login(300, 400, "wilhelmina", "198.18.7.9")
+    log.restart(310, "pvedaemon")
+    log.sudo(500, "cp /root/tulip /etc/hosts", "bartholomew")
+    log.update(910, 100, "-hookscript zanzibar:snippets/quixote.sh")
+    log.update(930, 100, "-net0 virtio,bridge=xylophone")
+    write_tree({path: text.encode() for path, text in log.files().items()}, tmp_path / "bundle")
+
+    def outputs(*arguments):
+        files = {"-o": "r.html", "--postmortem": "p.md", "--markdown": "t.md", "--jira": "t.txt"}
+        result = run(*arguments, *(part for pair in files.items() for part in pair), cwd=tmp_path)
+        assert result.returncode == 0, result.stderr
+        return [" ".join(result.stdout.split()), *((tmp_path / name).read_text() for name in files.values())]
+
+    direct = outputs("analyze", "bundle", "--json", "r.json")
+    assert all("set the cores option of" in text and "wilhelmina" in text and "tulip" not in text for text in direct)
+    assert '<circle class="act-ended"' in direct[1]
+    assert direct[2].count("TODO") == 4
+    assert "First sign, at 02:03:2" in direct[2]
+    assert outputs("render", "r.json")[1:] == direct[1:]
+    private = ("wilhelmina", "bartholomew", "198.18.7.9", "zanzibar", "quixote", "xylophone")
+    for text in (*outputs("analyze", "bundle", "--redact"), *outputs("render", "r.json", "--redact")):
+        assert "set the cores option of" in text
+        assert [name for name in private if name in text] == []
+    milestones = json.loads((tmp_path / "r.json").read_text())["summary"]["incidents"][0]["milestones"]
+    assert (milestones["first_action"], milestones["restored"]) == (START.plus(310).iso(), START.plus(961).iso())
+
+
+def test_the_fleet_counts_both_times_once_for_an_incident():
+    rows = rows_of_document(make_document(failed_start().analyze())).findings
+    assert [(row.first_action_s, row.recovery_s) for row in rows if row.recovery_s] == [(700, 761)]
