@@ -23,10 +23,13 @@ def view_undated_errors(index: CaseIndex, others: Sequence[IncidentView]) -> lis
     """Return a view of each kind of configuration error that was logged without a time, and so may be the newest."""
     viewed = {finding.id for view in others for finding in view.findings}
     remaining = (finding for finding in index.case.counted_findings if finding.id not in viewed)
-    undated = (finding for finding in remaining if not finding.start and not finding.end)
-    logged = (finding for finding in undated if finding.kind is FindingKind.EVENT and index.is_from_logs(finding))
-    errors = (finding for finding in logged if finding.class_ == "misconfiguration" and _is_notable(finding))
+    errors = (finding for finding in remaining if _is_undated_error(finding) and index.is_from_logs(finding))
     return [_view_equals(equals) for equals in group_by_key((error.rule, error) for error in errors).values()]
+
+
+def _is_undated_error(finding: Finding) -> bool:
+    is_error = finding.class_ == "misconfiguration" and finding.kind is FindingKind.EVENT
+    return is_error and not finding.start and not finding.end and _is_notable(finding)
 
 
 def view_notable_finding(index: CaseIndex) -> IncidentView | None:

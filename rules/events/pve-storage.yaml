@@ -1482,6 +1482,8 @@
   severity: err
   samples:
     - line: 'Mar  4 02:14:31 alpha ceph-mon[912]: rocksdb: Corruption: bad record length'
+      fields:
+        what: 'rocksdb: Corruption'
   not:
     - 'rocksdb: Corruption: bad record length'
 - id: ceph-database-corrupt

@@ -121,6 +121,7 @@
 - kinds: [storage.ceph_osd_damaged, storage.ceph_database_corrupt]
   verdict: trouble
   diagnose: [ceph, osds]
+  rules: [ceph-osd-store-unusable]
 - kinds: [storage.ceph_mon_no_space]
   verdict: trouble
   diagnose: [space, ceph]

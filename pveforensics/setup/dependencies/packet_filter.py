@@ -136,9 +136,7 @@ class _ChainEvaluation:
     def _evaluate(self, chain: _ChainId, depth: int) -> _ChainResult:
         may_have_returned = False
         for rule in self._chains[chain][1:]:
-            # Older collectors gave no target to a verdict map for the states of connections that are not new.
-            is_map_of_replies = rule["states"] == "vmap" and self._packet.state != "new"
-            target = rule["target"] or ("VMAP" if is_map_of_replies else "")
+            target = _target_of(rule, self._packet)
             applies = _matches(rule, self._packet)
             if applies is False or target in _WITHOUT_VERDICT:
                 continue
@@ -152,6 +150,12 @@ class _ChainEvaluation:
             if result.may_accept or (result.drop and applies and not may_have_returned):
                 return result
         return _ChainResult()
+
+
+def _target_of(rule: ListedRow, packet: FirstPacket) -> str:
+    """Return the target of a rule. Older collectors gave none to a verdict map that has no entry for new connections."""
+    is_map_of_replies = rule["states"] == "vmap" and packet.state != "new"
+    return rule["target"] or ("VMAP" if is_map_of_replies else "")
 
 
 def _is_beyond_model(rule: ListedRow) -> bool:

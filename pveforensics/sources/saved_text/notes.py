@@ -65,7 +65,7 @@ def _reduce_line(line: str, *, has_blocks: bool) -> str:
         return line
     text = _ITEM_MARK.sub("", line).rstrip()
     if LOG_LINE.match(text):
-        return text
+        return _ITEM_MARK.sub("", line)
     quoted = _QUOTED_LINE.match(text)
     is_item = text != line.rstrip()
     if quoted and (is_item or text.startswith("`")) and not _is_mere_name(quoted["code"]):

@@ -55,15 +55,19 @@ def find_consequences(logs: LogContext, incident: AssessedIncident, covered: Col
     by_jobs = group_by_key((finding.jobs, finding) for finding in view.findings if finding.jobs)
     candidates = []
     for finding in filter(is_failure, view.findings):
-        is_serious_effect = finding.id in effects and finding.criticality.rank >= Criticality.HIGH.rank
-        # Without times, nothing shows that a failure is a mere side effect of another.
-        is_undated = not (finding.start or finding.end or incident.at) and finding.criticality is not Criticality.LOW
-        matters = is_serious_effect or is_undated or finding.id in logs.ongoing or finding is later
+        matters = _is_worth_telling(incident, finding, effects) or finding.id in logs.ongoing or finding is later
         if matters and not _adds_nothing(view, finding, by_jobs[finding.jobs], with_old_data):
             candidates.append(finding)
     candidates.sort(key=lambda finding: (finding is not later, finding.id not in logs.ongoing, -weigh_finding(finding)))
     chosen = _choose_distinct(view, candidates, covered, _MOST_CONSEQUENCES)
     return [group for group in chosen if not _began_earlier(logs, view, group)]
+
+
+def _is_worth_telling(incident: AssessedIncident, failure: Finding, effects: Collection[str]) -> bool:
+    """Return whether a failure is a serious effect. Without times, nothing shows that it is only a side effect."""
+    if not (failure.start or failure.end or incident.at):
+        return failure.criticality.rank >= Criticality.MEDIUM.rank
+    return failure.id in effects and failure.criticality.rank >= Criticality.HIGH.rank
 
 
 def _errors_that_reveal_fence(view: IncidentView) -> set[str]:

@@ -704,3 +704,26 @@ def test_a_setting_beyond_the_model_neither_fails_nor_passes(tmp_path, changes, 
 def test_a_setup_that_resembles_a_valid_one_is_repaired(tmp_path, changes, correction):
     (repair,) = report_on(tmp_path, changes).repairs
     assert any(correction in f"{step.text} {step.command}" for step in repair.steps)
+
+
+def renumbered_member(link_address):
+    """Return a member whose address changed from the one in /etc/hosts to 10.0.0.21."""
+    members = {"oak": link_address, "elm": "10.0.0.12"}
+    nodes = "".join(
+        f"node {{\nname: {name}\nnodeid: {number}\nring0_addr: {address}\n}}\n"
+        for number, (name, address) in enumerate(members.items(), 1)
+    )
+    addresses = "inet 10.0.0.21/24 scope global\n    inet 10.7.0.1/24"
+    files = network(EDITED + STATIC.replace(".11", ".21"), addresses) | LOCAL_CLIENTS
+    return files | {"etc/pve/corosync.conf": f"nodelist {{\n{nodes}}}\ntotem {{\ncluster_name: lab\n}}\n"}
+
+
+def test_an_address_that_corosync_uses_is_not_changed_back(tmp_path):
+    (repair,) = report_on(tmp_path, renumbered_member("10.0.0.21")).repairs
+    assert repair.procedure == "hosts-entry"
+
+
+def test_the_links_are_checked_before_another_address_of_a_member_is_changed_back(tmp_path):
+    repairs = report_on(tmp_path, renumbered_member("10.7.0.1")).repairs
+    commands = [step.command for repair in repairs for step in repair.steps]
+    assert commands.index("corosync-cfgtool -s") < commands.index("ifreload -a")
