@@ -150,6 +150,16 @@ def test_a_logged_addition_gives_the_earlier_votes():
     assert total_votes(cluster.analyze(rules=False)) == {"3"}
 
 
+@pytest.mark.parametrize(("version", "votes"), [(3, "3"), (4, "")])
+def test_a_file_with_one_version_for_each_node_had_the_default_votes(version, votes):
+    cluster = fenced_cluster()
+    written = f"[dcdb] notice: wrote new corosync config '/etc/corosync/corosync.conf' (version = {version})"
+    cluster.say("alpha", 5, "pmxcfs", written)
+    add_qdevice(cluster, is_logged=False)
+
+    assert total_votes(cluster.analyze(rules=False)) == {votes}
+
+
 def test_a_storage_outage_keeps_the_guests_of_its_time():
     cluster = ChangingCluster()
     cluster.say("beta", FAULT, "kernel", "nfs: server 192.0.2.5 not responding, still trying")

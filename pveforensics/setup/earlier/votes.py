@@ -30,7 +30,12 @@ def votes_at(view: TimelineIndex, at: Instant | None) -> Dated[Cluster]:
     if since.us - _LAG_US <= at.us:
         return Dated(view.cluster, Basis.SHOWN, view.cluster.evidence)
     version = _version_at(view, at)
-    cluster = _copy_of_version(view, version) or _by_status(view, version, at) or _by_node_changes(view, version, at)
+    cluster = (
+        _copy_of_version(view, version)
+        or _by_status(view, version, at)
+        or _by_node_changes(view, version, at)
+        or _by_joins(view, version, at)
+    )
     if cluster is None:
         return Dated(None, Basis.UNKNOWN, rewritten=since)
     return Dated(cluster, Basis.SHOWN, cluster.evidence, since)
@@ -112,6 +117,15 @@ def _by_node_changes(view: TimelineIndex, version: int | None, at: Instant) -> C
     lines = tuple(line for change in changes for line in change.evidence[:1])
     earlier = replace(cluster, members=_undo(view, changes), config_version=version, evidence=lines)
     return with_votes_counted(replace(earlier, expected_votes=None, quorum=None))
+
+
+def _by_joins(view: TimelineIndex, version: int | None, at: Instant) -> Cluster | None:
+    """Return the default votes if the file had one version for each member, which leaves none for any other edit."""
+    members = earlier_members(view, at)
+    were_all_seen = all(member.name in _last_rings_before_edit(view) for member in members)
+    if version != len(members) or not were_all_seen or any(member.votes != 1 for member in members):
+        return None
+    return with_votes_counted(Cluster(view.cluster.name, members, config_version=version))
 
 
 @remembered
