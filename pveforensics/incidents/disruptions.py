@@ -1,6 +1,7 @@
 """The outages and guest downtimes of an incident in the one form against which actions are judged."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -63,12 +64,7 @@ def find_disruptions(
     for downtime in _downtimes(impact, first_sign):
         start_us = min(part.start_us for part in (downtime, *by_resource.pop(downtime.resource, ())))
         downtimes.append(replace(downtime, start_us=start_us, last_failure_us=start_us))
-    alike = group_by_key(
-        ((other.resource, other.aspect if other.is_of_job else None), other)
-        for own in by_resource.values()
-        for other in own
-    )
-    every = [*(joined for own in alike.values() for joined in _without_overlaps(own)), *downtimes]
+    every = [*_join_alike(chain.from_iterable(by_resource.values())), *downtimes]
     if all(disruption.is_of_job for disruption in every):
         return every or list(_of_unknown_function(failures[0], first_sign))
     return [replace(disruption, is_side_effect=disruption.is_of_job) for disruption in every]
@@ -97,6 +93,12 @@ def _of_outage(outage: Outage, reporter: Finding | None) -> Iterator[Disruption]
     aspect = outage.capability.aspect
     for resource in _resources_of(reporter) if reporter and aspect is Aspect.OTHER else [outage.resource]:
         yield Disruption(resource, aspect, outage.start_us, max(signs_us), end, is_watched)
+
+
+def _join_alike(disruptions: Iterable[Disruption]) -> Iterator[Disruption]:
+    """Yield the disruptions without overlaps for each resource. Its jobs fail and recover independently."""
+    alike = group_by_key(((one.resource, one.aspect if one.is_of_job else None), one) for one in disruptions)
+    return chain.from_iterable(map(_without_overlaps, alike.values()))
 
 
 def _without_overlaps(disruptions: Sequence[Disruption]) -> Iterator[Disruption]:

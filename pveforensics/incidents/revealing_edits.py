@@ -77,17 +77,17 @@ def confirm_changes(
     """Return the relevant changes of an incident. One that the repair undid is its cause, and clears the others."""
     if edit is None or edit.origin is None or any(known.role is ChangeRole.CAUSE for known in candidates):
         return candidates
-    origin = edit.origin
-    same = (
-        known.change
-        for known in candidates
-        if known.change == origin.change or (known.change.key and known.at == origin.at)
-    )
-    what = describe_edit(origin)
-    subject = f"{origin.resource.kind}:{origin.resource.name}" if origin.resource else ""
-    recorded = Change(origin.at, origin.node, what, "config", origin.evidence, guest=origin.guest, subject=subject)
-    change = next(same, origin.change or recorded)
-    if origin.actor and not origin.login and not change.actor:
-        change = replace(recorded, actor=origin.actor)
+    change = _change_of(edit.origin, [known.change for known in candidates])
     others = (known for known in candidates if known.role is ChangeRole.KEEPS_DOWN)
-    return [CandidateChange(origin.at, change, root, ChangeRole.CAUSE), *others]
+    return [CandidateChange(edit.origin.at, change, root, ChangeRole.CAUSE), *others]
+
+
+def _change_of(origin: Action, known: Sequence[Change]) -> Change:
+    """Return the record of an edit. It is a new one if only the action shows the edit or its author."""
+    recorded = next((change for change in known if change.key and change.at == origin.at), origin.change)
+    author = None if origin.login else origin.actor or None
+    if recorded and (recorded.actor or not author):
+        return recorded
+    subject = f"{origin.resource.kind}:{origin.resource.name}" if origin.resource else ""
+    change = Change(origin.at, origin.node, describe_edit(origin), "config", origin.evidence)
+    return replace(change, guest=origin.guest, subject=subject, actor=author)

@@ -306,7 +306,6 @@ def postmortem_template(report: ReportContent) -> Fold:
     causes = [fact for fact in summary.facts if fact.topic == "root_cause"]
     guests = [impact_sentence(row) for row in report.lead_impact[:_MOST_GUESTS]]
     nodes = sort_names(node for each in report.look_up(summary.findings) for node in each.nodes if node != UNKNOWN_NODE)
-    repair = [step.text for step in lead.response if is_credited(step)]
     rows = [
         Row("Date:", as_sentence(report.clock.day_line)),
         Row("Summary:", summary.headline),
@@ -317,12 +316,20 @@ def postmortem_template(report: ReportContent) -> Fold:
         Row("Impact:", summary.impact, items=guests),
         *(Row("Root cause:", f"{each.answer} {each.detail}", near=report.near(each.findings)) for each in causes),
         _trigger(report),
-        Row("Detection:", lead.detection or "To be completed."),
-        Row("Resolution:", lead.resolution or ("" if repair else "To be completed."), items=repair),
+        *_response_rows(lead),
         Row("Action items:", "" if report.urgent_work else "To be completed.", items=report.urgent_work),
         Row("Lessons learned:", "To be completed."),
     ]
     return fold._replace(rows=rows)
+
+
+def _response_rows(incident: schema.IncidentSummary) -> list[Row]:
+    repair = [step.text for step in incident.response if is_credited(step)]
+    resolution = incident.resolution or ("" if repair else "To be completed.")
+    return [
+        Row("Detection:", incident.detection or "To be completed."),
+        Row("Resolution:", resolution, items=repair, near=time_us(incident.milestones.restored or incident.start)),
+    ]
 
 
 def _trigger(report: ReportContent) -> Row:

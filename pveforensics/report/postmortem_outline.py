@@ -1,6 +1,9 @@
 """Selects what the post-mortem covers: one incident with its timeline, findings, steps and evidence."""
 
 from collections.abc import Sequence
+from functools import cached_property
+from itertools import filterfalse
+from operator import attrgetter
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
@@ -32,19 +35,29 @@ class Outline:
         self.failure = report.lead if report.lead and _needs_explanation(report.lead) else None
         self.has_outage = any(incident.category == IncidentCategory.OUTAGE for incident in self.failures)
         self.other_outages = sorted(report.other_outages, key=lambda outage: _time_order(outage.start or outage.end))
-        rows = [row for row in self._select_rows() if not row.repeat]
-        self._response = self.failure.response if self.failure else []
+        rows = filterfalse(attrgetter("repeat"), self._select_rows())
         self.timeline = sorted(rows, key=lambda row: _time_order(row.at))
-        times = [row.at for row in rows] + [note.at for note in report.doc.annotations]
-        times += (step.at for step in self._response)
-        self.needs_dates = any(map(report.clock.date_if_different, known_times(*times)))
         self.cards = self._cards_of(self.failure) if self.failure else self._cards_without_failure()
-        self._finding_ids = {key for card in self.cards for key in card.ids}
-        if report.lead_id in report.incidents:
-            self._finding_ids.update(report.incidents[report.lead_id].findings)
         self.repairs = [repair for repair in report.repairs if self.has_steps_of(repair)]
         self.other_repairs = [repair for repair in report.repairs if not self.has_steps_of(repair)]
         self.references = {key: f"E{number}" for number, key in enumerate(self._cited_lines(), 1)}
+
+    @property
+    def _response(self) -> Sequence[schema.ResponseStep]:
+        return self.failure.response if self.failure else ()
+
+    @cached_property
+    def needs_dates(self) -> bool:
+        """Whether a row of the tables is from another day than the report."""
+        times = [row.at for row in self.timeline]
+        times += (note.at for note in self._report.doc.annotations)
+        times += (step.at for step in self._response)
+        return any(map(self._report.clock.date_if_different, known_times(*times)))
+
+    @cached_property
+    def _finding_ids(self) -> set[str]:
+        incident = self._report.incidents.get(self._report.lead_id)
+        return {key for card in self.cards for key in card.ids}.union(incident.findings if incident else ())
 
     def _select_rows(self) -> Sequence[schema.StoryRow]:
         report = self._report

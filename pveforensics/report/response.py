@@ -31,8 +31,7 @@ def response_section(incident: schema.IncidentSummary | None, most: int = FIRST_
     """Return the section with at most `most` steps, or None if it would only say that nothing has been done yet."""
     if incident is None or incident.long_standing or incident.category == IncidentCategory.PLANNED:
         return None
-    has_repair = incident.status != Status.ONGOING and any(map(is_credited, incident.response))
-    is_repaired = has_repair or incident.status == Status.RECOVERED
+    is_repaired = _is_repaired(incident)
     has_manual_steps = any(not step.automatic for step in incident.response)
     is_past_outage = is_repaired and incident.category == IncidentCategory.OUTAGE
     if not has_manual_steps and not (is_past_outage and incident.resolution):
@@ -45,6 +44,11 @@ def response_section(incident: schema.IncidentSummary | None, most: int = FIRST_
         closing = f"{closing} The full report lists {count_words(omitted, 'more action')}.".lstrip()
     title = "How it was repaired" if is_repaired else "Actions so far"
     return ResponseSection(title, incident.detection, [step for step in steps if step in shown], closing)
+
+
+def _is_repaired(incident: schema.IncidentSummary) -> bool:
+    has_repair = incident.status != Status.ONGOING and any(map(is_credited, incident.response))
+    return has_repair or incident.status == Status.RECOVERED
 
 
 def is_credited(step: schema.ResponseStep) -> bool:

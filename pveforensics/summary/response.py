@@ -6,11 +6,12 @@ from msgspec.structs import replace
 
 from pveforensics.common.marks import WITHHELD
 from pveforensics.incidents.action_reach import Bearing
+from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.disruptions import Disruption
-from pveforensics.incidents.response import IncidentResponse, JudgedAction, UnloggedRepair
+from pveforensics.incidents.response import IncidentResponse, UnloggedRepair
 from pveforensics.model import IncidentSummary, join_names
 from pveforensics.model.action_wording import describe_actions, describe_login, name_resource
-from pveforensics.model.actions import HA, START_AT_BOOT, ActionTrace, Delivery, Notification, Verb
+from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Notification, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
@@ -104,13 +105,7 @@ def _wording_key(judged: JudgedAction) -> Hashable:
 def _write_step(group: _Group) -> ResponseStep:
     first = group[0].action
     actions = [judged.action for judged in group]
-    sentence = describe_actions(actions)
-    commands = {action.command for action in actions}
-    says_more = (
-        first.verb is not Verb.RUN and WITHHELD not in first.command and not first.command.startswith("systemctl")
-    )
-    if len(commands) == 1 and first.command and says_more:
-        sentence += f" (`{first.command}`)"
+    sentence = describe_actions(actions) + _name_command(actions)
     if len(group) > 1 and len({(action.resource, action.node) for action in actions}) == 1:
         times = "twice" if len(group) == 2 else f"{len(group):,} times"
         sentence += f" ({times}, last at {_time_after(first.at, actions[-1].at)})"
@@ -137,20 +132,35 @@ def _what_followed(group: _Group) -> str:
     if first.result is ActionResult.UNKNOWN:
         return "No effect on this failure is known." if first.bearing is Bearing.NEARBY else ""
     end = max((judged.disruption.end for judged in group if judged.disruption.end), default=None)
-    if first.result is ActionResult.PREPARED or end is None:
+    return _describe_recovery(group, end) if end and first.result is ActionResult.ENDED else ""
+
+
+def _describe_recovery(group: _Group, end: Instant) -> str:
+    action = group[0].action
+    disruption = group[0].disruption
+    count = len({judged.disruption.resource for judged in group})
+    time = _time_after(action.at, end)
+    is_own = action.resource == disruption.resource
+    if disruption.is_of_job:
+        return "It succeeded." if is_own and action.has_succeeded else f"The next run had succeeded by {time}."
+    if count > 1:
+        return f"{'Both' if count == 2 else 'All'} were {_state_of(disruption)} by {time}."
+    if disruption.aspect is Aspect.OTHER and not disruption.guest:
+        return f"The failure had ended by {time}."
+    subject = "It" if is_own and not action.part else _name_disrupted(disruption, starts_sentence=True)
+    return (
+        f"{subject} was {_state_of(disruption)} {'at' if disruption.is_watched or end == action.end else 'by'} {time}."
+    )
+
+
+def _name_command(actions: Sequence[Action]) -> str:
+    """Return the command of a step in parentheses, or only its program, unless the sentence already says as much."""
+    first = actions[0]
+    program = first.command.partition(" ")[0]
+    if first.verb is Verb.RUN or program in ("", "systemctl"):
         return ""
-    disruptions = list({judged.disruption.resource: judged.disruption for judged in group}.values())
-    is_own = first.action.resource == first.disruption.resource
-    is_exact = len(disruptions) == 1 and (first.disruption.is_watched or end == first.action.end)
-    when = f"{'at' if is_exact else 'by'} {_time_after(first.action.at, end)}"
-    if first.disruption.is_of_job:
-        return "It succeeded." if is_own and first.action.has_succeeded else f"The next run had succeeded {when}."
-    if len(disruptions) > 1:
-        return f"{'Both' if len(disruptions) == 2 else 'All'} were {_state_of(first.disruption)} {when}."
-    if first.disruption.aspect is Aspect.OTHER and not first.disruption.guest:
-        return f"The failure had ended {when}."
-    subject = "It" if is_own and not first.action.part else _name_disrupted(first.disruption, starts_sentence=True)
-    return f"{subject} was {_state_of(first.disruption)} {when}."
+    is_whole = WITHHELD not in first.command and all(action.command == first.command for action in actions)
+    return f" (`{first.command}`)" if is_whole else f" (with `{program}`)"
 
 
 def _time_after(step: Instant, at: Instant) -> str:
@@ -219,21 +229,12 @@ def _onset_us(response: IncidentResponse, first_sign: Instant) -> int:
 
 
 def _describe_automatic_recovery(response: IncidentResponse) -> Iterator[str]:
-    """Yield that nobody had to act, if automation alone brought back every guest, or else every service."""
-    credited = [judged for judged in response.actions if judged.result.is_credited]
-    endings = [judged for judged in credited if judged.result is ActionResult.ENDED]
-    needed = [disruption for disruption in response.disruptions if disruption.is_downtime] or response.disruptions
-    is_complete = {judged.disruption.resource for judged in endings} >= {disruption.resource for disruption in needed}
-    is_restart = all(judged.action.verb in (Verb.START, Verb.RESTART) for judged in endings)
-    if not (endings and is_complete and is_restart and all(judged.action.is_automatic for judged in credited)):
-        return
-    actors = sorted({judged.action.actor for judged in endings})
-    if START_AT_BOOT in actors and response.unlogged:
-        return  # These guests waited for their node, which somebody may have repaired.
-    guests = {judged.action.guest for judged in endings} - {""}
-    restarted = list_guests(guests) or join_names(sorted({judged.disruption.resource.name for judged in endings}))
-    means = join_names([_AUTOMATIC_ACTORS.get(actor, actor) for actor in actors])
-    yield f"Nobody had to act, because {means} restarted {restarted}."
+    restarts = response.automatic_restarts
+    if restarts:
+        guests = {restart.guest for restart in restarts} - {""}
+        services = sorted({restart.resource.name for restart in restarts if restart.resource})
+        means = sorted({_AUTOMATIC_ACTORS.get(restart.actor, restart.actor) for restart in restarts})
+        yield f"Nobody had to act, because {join_names(means)} restarted {list_guests(guests) or join_names(services)}."
 
 
 def _describe_unlogged(repair: UnloggedRepair) -> Iterator[str]:

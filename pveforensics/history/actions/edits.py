@@ -9,7 +9,7 @@ from pveforensics.common.marks import WITHHELD
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
 from pveforensics.history.changes.edits import LABEL_KEYS
-from pveforensics.history.trackers.guest.tasks import tasks_of_node
+from pveforensics.history.trackers.guest.tasks import NodeTask, tasks_of_node
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, join_names
@@ -64,9 +64,7 @@ def _with_options(update: Action, options: str) -> Action:
 
 def find_saved_guest_files(view: TimelineIndex) -> Iterator[Action]:
     """Yield the last write of each guest's configuration, unless a backup job or an HA recovery can have made it."""
-    tasks = (task for node in view.nodes for task in tasks_of_node(view, node))
-    jobs = (task for task in tasks if task.type == "vzdump" and not task.tid)
-    backups = SpanIndex(jobs, lambda job: span_of_times(job.start, job.end or view.last_sign(job.node)))
+    backups = _backup_jobs(view)
     seen = set()
     for manifest in manifests_with_times(view):
         for row in manifest.rows:
@@ -86,6 +84,13 @@ def find_saved_guest_files(view: TimelineIndex) -> Iterator[Action]:
                 )
 
 
+def _backup_jobs(view: TimelineIndex) -> SpanIndex[NodeTask]:
+    """Return the backups of several guests, each of which they lock and unlock."""
+    tasks = (task for node in view.nodes for task in tasks_of_node(view, node))
+    jobs = (task for task in tasks if task.type == "vzdump" and not task.tid)
+    return SpanIndex(jobs, lambda job: span_of_times(job.start, job.end or view.last_sign(job.node)))
+
+
 def _was_moved_then(view: TimelineIndex, guest: str, at: Instant) -> bool:
     """Return whether HA moved the file of a guest, or noticed a move, within one of its rounds."""
     moves = view.events_of_all_with("sid", guest, "ha_service_recovered", "ha_service_location_updated")
@@ -99,19 +104,22 @@ def actions_of_changes(changes: Iterable[Change]) -> Iterator[Action]:
         name = change.name
         if kind is None and change.file:
             kind, name = ResourceKind.FILE, change.file
-        is_logged_update = bool(change.guest and change.key and change.actor)
-        if change.at is None or kind is None or change.kind == "task" or is_logged_update or name.endswith(":reload"):
+        if change.at is None or kind is None or not _is_only_trace(change):
             continue
-        if change.guest and not change.is_time_exact:
-            continue  # Proxmox VE rewrites these files itself, so the edit may be much older.
-        if change.actor and name == _HA_RESOURCES:
-            continue  # The request itself names the guest.
         trace = ActionTrace.REQUEST if change.actor else ActionTrace.FILE_TIME
         action = Action(
             change.at, change.node, Verb.CHANGE, resource_on(change.node, kind, name), trace, change.evidence
         )
         action = replace(action, actor=change.actor or "", change=change, is_routine=change.topic == "routine")
         yield _with_values(action, change)
+
+
+def _is_only_trace(change: Change) -> bool:
+    """Return whether a change dates an action that no task or `update VM` line shows."""
+    if change.kind == "task" or change.subject.endswith(":reload"):
+        return False
+    # Proxmox VE rewrites the file of a guest itself, so an edit may be much older than that file.
+    return not change.guest or (change.is_time_exact and not (change.key and change.actor))
 
 
 def _with_values(action: Action, change: Change) -> Action:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.report.drawing.canvas import Canvas
 from pveforensics.report.phrases import time_us
-from pveforensics.report.response import RESULTS
+from pveforensics.report.response import RESULTS, response_section
 
 LANE_NAME = "Actions"
 LANE_HEIGHT = 34.0
@@ -22,9 +22,10 @@ class ActionMark(NamedTuple):
     result: str
 
 
-def find_marks(steps: Sequence[schema.ResponseStep]) -> list[ActionMark]:
-    """Return the marks of the steps that have a time."""
-    numbered = enumerate(steps, 1)
+def find_marks(incident: schema.IncidentSummary | None) -> list[ActionMark]:
+    """Return the marks of the steps that the page lists."""
+    section = response_section(incident)
+    numbered = enumerate(incident.response if incident and section and section.steps else (), 1)
     return [ActionMark(us, number, style_of(step)) for number, step in numbered if (us := time_us(step.at)) is not None]
 
 

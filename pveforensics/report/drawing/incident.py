@@ -13,7 +13,6 @@ from pveforensics.report.drawing.lanes import Bar, Lane, find_lanes, guest_spans
 from pveforensics.report.drawing.time_breaks import plan_axis
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.response import response_section
 
 _LANE_HEIGHT = 25.0
 _BAR_HEIGHT = 19.0
@@ -43,8 +42,7 @@ def draw_incident(report: ReportContent, rows: Sequence[schema.StoryRow]) -> Cha
     events = _labeled_events(rows)
     if not events:
         return None
-    section = response_section(report.lead)
-    marks = action_marks.find_marks(report.lead.response if report.lead and section and section.steps else ())
+    marks = action_marks.find_marks(report.lead)
     times = _times_to_show(report, [*(us for us, _ in events), *(mark.us for mark in marks)])
     axis = plan_axis(times, report.end_of_logs or 0)
     lanes, left_out = find_lanes(report, axis.window, axis.to_scale_us)

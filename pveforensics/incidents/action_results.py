@@ -1,0 +1,205 @@
+"""Decides which action ended an outage, which prepared that, and which had no effect.
+
+Only the order of events decides. An action is credited only if it concerns what failed or something that this needs.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.incidents.action_reach import VERBS_OF_JOBS, ActionReach, Bearing
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.disruptions import Disruption
+from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Verb
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.outages import Aspect
+from pveforensics.model.response import ActionResult
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
+
+ATTEMPTS = frozenset(
+    {Verb.START, Verb.RESTART, Verb.RELOAD, Verb.REBOOT, Verb.RESET, Verb.RESUME, Verb.BOOT, Verb.FORCE, Verb.ATTACH}
+)
+"""After one of these, the resource should work. An edit may have to wait for one."""
+STOPS = (Verb.STOP, Verb.SHUT_DOWN)
+ROUNDING_US = 2 * SECOND
+_START_REPORT_US = 5 * SECOND
+_LONGEST_BOOT_US = 10 * MINUTE
+_LONGEST_RESTART_US = 15 * SECOND
+_LONGEST_REACTION_US = 2 * MINUTE
+"""What is watched recovers within this time of its repair. NFS retries once a minute."""
+_SAME_SITTING_US = HOUR
+"""Actions that are further apart are not taken for one piece of work."""
+
+
+class JudgedAction(Struct, frozen=True):
+    """An action with its result for one disruption."""
+
+    action: Action
+    result: ActionResult
+    disruption: Disruption
+    bearing: Bearing = Bearing.DIRECT
+
+    @property
+    def is_by_person(self) -> bool:
+        """Whether somebody must have asked for it. A node also boots when its power returns."""
+        is_anonymous_task = self.action.trace is ActionTrace.TASK and not self.action.actor
+        return not (self.action.is_automatic or self.action.verb is Verb.BOOT or is_anonymous_task)
+
+
+class ActionJudge:
+    """Gives the actions during the disruptions of one incident their results."""
+
+    def __init__(self, index: CaseIndex, reach: ActionReach, first_sign: Instant, *, is_ongoing: bool) -> None:
+        self._index = index
+        self._reach = reach
+        self._first_sign = first_sign
+        self._is_ongoing = is_ongoing
+
+    def judge(self, disruption: Disruption) -> list[JudgedAction]:
+        """Return the actions that bear on a disruption, in order of time."""
+        during = self._actions_during(disruption)
+        related = [judged.action for judged in during if judged.bearing >= Bearing.NEEDED]
+        attempts = [action for action in related if _is_attempt(disruption, action)]
+        failed_us = (
+            attempt.at.us
+            for attempt in attempts
+            if attempt.has_succeeded is False and attempt.resource == disruption.resource
+        )
+        last_failure_us = max(disruption.last_failure_us, max(failed_us, default=0))
+        ending = _find_ending(disruption, related, last_failure_us)
+        vain = (attempt for attempt in attempts if _was_in_vain(disruption, attempt, ending, last_failure_us))
+        tried_until_us = max((attempt.at.us for attempt in vain), default=0)
+        results: list[JudgedAction] = []
+        for judged in during:
+            if judged.action is ending:
+                return [*results, *self._with_following_start(judged)]
+            results.append(replace(judged, result=_result_before(ending, judged, tried_until_us, last_failure_us)))
+        return results
+
+    def _actions_during(self, disruption: Disruption) -> list[JudgedAction]:
+        first_us = max(self._first_sign.us, disruption.start_us)
+        last_us = self._end_of_response_us(disruption)
+        # A daemon can be at work before systemd reports its start.
+        lag_us = _START_REPORT_US if disruption.resource.kind is ResourceKind.SERVICE else 0
+        own = self._index.actions.on_resource(disruption.resource, first_us, last_us + lag_us)
+        others = self._index.actions.on_resource(None, first_us, last_us)
+        during = []
+        for action in sorted(dict.fromkeys((*others, *own)), key=lambda action: action.at.us):
+            # The action that brought the failure to light is no response to it.
+            is_onset = action.at.us == self._first_sign.us and not action.is_automatic
+            if is_onset or is_first_failure(action, self._first_sign) or self._is_boot_after_reset(action):
+                continue
+            bearing = self._reach.bearing_on(disruption, action)
+            is_in_sitting = min(action.at.us - first_us, last_us - action.at.us) <= _SAME_SITTING_US
+            if bearing >= Bearing.NEEDED or (bearing is Bearing.NEARBY and is_in_sitting):
+                during.append(JudgedAction(action, ActionResult.UNKNOWN, disruption, bearing))
+        return during
+
+    def _end_of_response_us(self, disruption: Disruption) -> int:
+        """Return the time after which nothing counts. If the end is unknown, the work of later days does not."""
+        if disruption.end is None and self._is_ongoing:
+            return FOREVER_US
+        if disruption.end and (disruption.is_downtime or disruption.end.meaning is not Meaning.OUTPUT):
+            return disruption.end.us + disruption.end.error_us
+        # Errors that were logged continually stop with the repair.
+        is_continual = (
+            not (disruption.guest or disruption.is_of_job) and disruption.last_failure_us > disruption.start_us
+        )
+        reach_us = _LONGEST_REACTION_US if is_continual else _SAME_SITTING_US
+        return min(disruption.end_us, disruption.last_failure_us + reach_us)
+
+    def _is_boot_after_reset(self, action: Action) -> bool:
+        """Return whether a node booted by itself after its watchdog or a panic had reset it."""
+        if action.verb is not Verb.BOOT:
+            return False
+        resets = (boot for boot in self._index.actions.resets.around(action.at, MINUTE) if boot.node == action.node)
+        return any(boot.end and action.at.us - boot.end.us <= _LONGEST_BOOT_US for boot in resets)
+
+    def _with_following_start(self, ending: JudgedAction) -> Iterator[JudgedAction]:
+        """Yield the action that ended a disruption. The stop of a stuck guest only prepares its next start."""
+        stop = ending.action
+        later = self._index.actions.on_resource(stop.resource, stop.at.us + 1, stop.last_us + _LONGEST_BOOT_US)
+        start = next((action for action in later if action.verb is Verb.START and action.has_succeeded), None)
+        if stop.verb in STOPS and stop.guest and start:
+            yield replace(ending, result=ActionResult.PREPARED)
+            running = replace(ending.disruption, aspect=Aspect.RUNNING, end=start.end)
+            yield JudgedAction(start, ActionResult.ENDED, running)
+        else:
+            yield replace(ending, result=ActionResult.ENDED)
+
+
+def _result_before(
+    ending: Action | None, judged: JudgedAction, tried_until_us: int, last_failure_us: int
+) -> ActionResult:
+    """Return the result of an action that did not end a disruption. Errors can continue between an edit and a restart."""
+    action = judged.action
+    can_prepare = ending is not None and judged.bearing >= Bearing.NEEDED
+    is_outlasted = action.at.us <= tried_until_us or (
+        not can_prepare and action.last_us + ROUNDING_US < last_failure_us
+    )
+    # Forced votes are known only from their effect, so they always had one.
+    if action.has_succeeded is False or (is_outlasted and action.verb is not Verb.FORCE):
+        return ActionResult.NO_EFFECT
+    if can_prepare and ending and ending.at.us - action.last_us <= _SAME_SITTING_US:
+        return ActionResult.PREPARED
+    return ActionResult.UNKNOWN
+
+
+def is_first_failure(action: Action, first_sign: Instant) -> bool:
+    """Return whether an action failed, and was in progress at the first sign of an incident."""
+    return action.has_succeeded is False and action.at.us - ROUNDING_US <= first_sign.us <= action.last_us + SECOND
+
+
+def _is_attempt(disruption: Disruption, action: Action) -> bool:
+    """Return whether the resource should have worked after an action. Only its own start makes a guest run."""
+    if disruption.guest and disruption.aspect in VERBS_OF_JOBS:
+        return action.guest == disruption.guest and action.verb in VERBS_OF_JOBS[disruption.aspect]
+    if disruption.aspect is Aspect.OPERABLE and action.verb in STOPS:
+        return action.guest == disruption.guest
+    return action.verb in ATTEMPTS and (disruption.aspect is not Aspect.RUNNING or action.guest == disruption.guest)
+
+
+def _find_ending(disruption: Disruption, related: Sequence[Action], last_failure_us: int) -> Action | None:
+    """Return the action after which the resource worked again, or None if there is none or several are possible."""
+    possible = [action for action in related if _can_have_ended(disruption, action, last_failure_us)]
+    attempts = [action for action in possible if _is_attempt(disruption, action)]
+    own = [attempt for attempt in attempts if attempt.resource == disruption.resource]
+    if attempts:
+        return (own or attempts)[-1 if disruption.is_watched or disruption.is_downtime else 0]
+    is_unambiguous = disruption.is_watched or len({action.resource for action in possible}) == 1
+    return possible[-1] if possible and is_unambiguous else None
+
+
+def _can_have_ended(disruption: Disruption, action: Action, last_failure_us: int) -> bool:
+    if disruption.end is None or action.has_succeeded is False or action.last_us + ROUNDING_US < last_failure_us:
+        return False
+    if disruption.is_watched and disruption.end.us > _takes_effect_by_us(action):
+        return False
+    # No edit of its own configuration makes a guest run or continue.
+    needs_attempt = disruption.aspect is Aspect.RUNNING or (
+        disruption.aspect is Aspect.UNPAUSED and action.guest == disruption.guest
+    )
+    return not needs_attempt or _is_attempt(disruption, action)
+
+
+def _takes_effect_by_us(action: Action) -> int:
+    resource = action.resource
+    if resource and resource.kind is ResourceKind.NODE:
+        return action.last_us + _LONGEST_BOOT_US
+    is_daemon = resource is not None and resource.kind is ResourceKind.SERVICE and resource.name != NETWORKING
+    is_immediate = (is_daemon and action.end is not None) or action.verb is Verb.FORCE
+    return action.last_us + (_LONGEST_RESTART_US if is_immediate else _LONGEST_REACTION_US)
+
+
+def _was_in_vain(disruption: Disruption, attempt: Action, ending: Action | None, last_failure_us: int) -> bool:
+    """Return whether the failure outlasted an attempt."""
+    if ending and attempt.at.us >= ending.at.us:
+        return False
+    if attempt.has_succeeded is False:
+        return attempt.resource == disruption.resource
+    has_lasted = disruption.is_watched and disruption.end_us > _takes_effect_by_us(attempt)
+    was_repeated = ending is not None and (attempt.verb, attempt.resource) == (ending.verb, ending.resource)
+    # The restart of a guest that went down a second time had worked.
+    is_restart = disruption.aspect is Aspect.RUNNING
+    return not is_restart and (has_lasted or was_repeated or attempt.last_us + ROUNDING_US < last_failure_us)
