@@ -17,7 +17,7 @@ from pveforensics.incidents.failures import failure_time, is_failed_start, is_fa
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import LIKELY, NODE_ENDING_CLASSES, CauseBasis, Finding
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Login, Verb
-from pveforensics.model.changes import ChangeRole
+from pveforensics.model.changes import REWRITTEN_FILES, ChangeRole
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.rulepack.alarms import TROUBLE
 from pveforensics.setup.service_table import unit_of_process
@@ -66,6 +66,8 @@ def has_open_cause(incident: AssessedIncident) -> bool:
 
 def is_deliberate(action: Action) -> bool:
     """Return whether somebody chose to do something that can break or repair anything."""
+    if action.change is not None and action.change.subject in REWRITTEN_FILES:
+        return False
     return not action.is_routine and not action.is_automatic and action.verb is not Verb.BOOT
 
 
@@ -112,7 +114,9 @@ class LeadFinder:
         outages = self._index.outages.of_findings([fault])
         # A success can still follow the action that ends it, for as long as that takes effect.
         worked_us = [outage.last_worked.at.us - MINUTE for outage in outages if outage.last_worked]
-        since_us = max(at.us - HOUR, min(starts_us.values() or worked_us, default=0))
+        # pvestatd asks each storage every ten seconds, so one that it did not report was still working.
+        is_polled = fault.class_ == "storage_failure" and at.meaning is Meaning.DETECTED
+        since_us = max(at.us - (_SHORTLY_US if is_polled else HOUR), min(starts_us.values() or worked_us, default=0))
         return _Onset(fault, at, nodes, since_us, starts_us | dict(self._previous_boots(fault, at, since_us)))
 
     def _actions_before(self, onset: _Onset) -> list[Action]:

@@ -66,6 +66,8 @@ def is_anything_checked(index: CaseIndex) -> bool:
     has_log = any(source.format and (source.recognized or source.first) for source in case.sources)
     if has_log or case.events or index.working or case.history.scope.working or index.nodes_with_task_logs():
         return True
+    if any(source.kind in ("ha_status", "quorum_status") for source in case.sources):
+        return True  # Even a part of such a status shows the state of the nodes or guests in it.
     completed = (check for check in case.checks if check.outcome in (Outcome.CLEAR, Outcome.FOUND))
     return any(check.class_ not in (*HARMLESS_CLASSES, "ha_replication_mismatch") for check in completed)
 

@@ -75,5 +75,8 @@ class Change(Struct, frozen=True):
         return self.subject.partition(":")[2]
 
 
+REWRITTEN_FILES = ("file:/etc/pve/ha/resources.cfg", "file:/etc/pve/replication.cfg")
+"""Starts, stops and migrations rewrite these files."""
+
 SECTION_KEY = "type"
 """The key whose change means that a whole section, such as a storage or an interface, was added or removed."""

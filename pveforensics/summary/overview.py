@@ -218,7 +218,7 @@ def count_outages_in_headline(
     if not is_countable or not _is_most_recent(lead, outages) or index.ongoing or is_grave:
         return ()
     span_us = lead.start_us - outages[0].start_us
-    if (span_us < DAY and not _is_outranked(lead, outages)) or doubt_about(lead.view.head):
+    if span_us < DAY or doubt_about(lead.view.head):
         return ()
     count = Phrase(f"{len(outages)} outages in {_period_words(span_us)}.", strong=True)
     if omitted := _count_omitted(outages):  # The period of those is unknown.
@@ -235,12 +235,6 @@ def _is_most_recent(lead: AssessedIncident, outages: Sequence[AssessedIncident])
     """Return whether no other outage began later, or took a guest down later."""
     others = (row for outage in outages[:-1] for row in outage_rows(outage.impact))
     return lead is outages[-1] and not any(row.start and row.start.us > lead.start_us for row in others)
-
-
-def _is_outranked(lead: AssessedIncident, outages: Sequence[AssessedIncident]) -> bool:
-    """Return whether an earlier outage of the day is worth the words that the stated reason of the newest would need."""
-    is_worse = max(outages, key=_harm).rating.level.rank > max(lead.rating.level.rank, ImpactLevel.MINOR.rank)
-    return is_worse and not lead.view.head.headline.because
 
 
 def count_times(repeats: Sequence[AssessedIncident]) -> str:

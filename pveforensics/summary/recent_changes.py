@@ -15,7 +15,7 @@ from pveforensics.incidents.relevant_changes import list_relevant_changes
 from pveforensics.model import Case, Change, KeyFact, Phrase, join_names
 from pveforensics.model.action_wording import name_object
 from pveforensics.model.change_wording import name_subject, word_edit
-from pveforensics.model.changes import SECTION_KEY, ChangeRole, ValueSource
+from pveforensics.model.changes import REWRITTEN_FILES, SECTION_KEY, ChangeRole, ValueSource
 from pveforensics.model.wording import guest_label, list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.times import Sentence, TimePhrases
@@ -25,8 +25,6 @@ _PENDING = "It is not in effect yet."
 _MOST_SHOWN = 3
 _RECENT_US = 7 * DAY
 _LONGEST_HEADLINE_VALUES = 70
-_REWRITTEN_FILES = ("file:/etc/pve/ha/resources.cfg", "file:/etc/pve/replication.cfg")
-"""Starts, stops and migrations rewrite these files."""
 _SOURCES = {
     ValueSource.BASELINE: "the baseline",
     ValueSource.SNAPSHOT: "the guest's snapshot",
@@ -75,7 +73,7 @@ def describe_last_changes(index: CaseIndex) -> KeyFact | None:
 def _could_matter(change: Change) -> bool:
     if change.old_source is ValueSource.SNAPSHOT and not change.is_time_exact:
         return change.is_pending  # It may be as old as the snapshot.
-    return change.subject not in ("", *_REWRITTEN_FILES) and change.topic != "routine" and not change.reverted_at
+    return change.subject not in ("", *REWRITTEN_FILES) and change.topic != "routine" and not change.reverted_at
 
 
 def _as_fact(logs: LogContext, shown: Sequence[Sequence[_Dated]], remark: str) -> KeyFact:

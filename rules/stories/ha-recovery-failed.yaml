@@ -12,7 +12,7 @@ sentences:
     when: [rule=started-without-its-disk, moved]
   - role: effect
     text:
-      - {text: "The start on {start_failed} failed {start_failed.at}[[ with {start_error}]].", when: moved}
+      - {text: "The start of {guests} on {start_failed} failed {start_failed.at}[[ with {start_error}]].", when: moved}
       - "{start_failed.at}, HA failed to start {guests} on {start_failed}[[ with the error {start_error}]]."
     link: failed
   - role: effect

@@ -67,6 +67,8 @@ def _is_worth_telling(incident: AssessedIncident, failure: Finding, effects: Col
     """Return whether a failure is a serious effect. Without times, nothing shows that it is only a side effect."""
     if not (failure.start or failure.end or incident.at):
         return failure.criticality.rank >= Criticality.MEDIUM.rank
+    if failure.class_ == "network_failure" and failure.headline.about == "guests":
+        return not set(failure.guests).issubset(incident.view.head.guests)  # Nothing else names these guests.
     return failure.id in effects and failure.criticality.rank >= Criticality.HIGH.rank
 
 

@@ -180,6 +180,9 @@ class _Narration:
         back = {step.node for step in steps if step.finding.id in self._with_recovery}
         if returns := [step for step in steps if step.finding.id in pending and step.node not in back]:
             return [describe_return(self._index, returns)]
+        restarted = {row.guest for row in self._incident.impact if row.effect == "down" and row.end}
+        if view.head.class_ in ("task_failure", "stuck_lock") and restarted and restarted.issuperset(view.head.guests):
+            return []  # The restart of its guests says more.
         end = describe_end(self._index, view.group) if view.head.id in pending else None
         return [end] if end else []
 

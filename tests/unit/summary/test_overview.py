@@ -124,10 +124,11 @@ def test_a_serious_risk_leads_only_over_a_minor_outage_that_is_old(day, is_risk_
     assert ("Impact: none. This is a risk, not a failure. Risk: high." in text) == is_risk_leading
 
 
-def test_the_headline_counts_the_outages_of_one_day_if_an_earlier_one_sets_the_impact():
+def test_a_worse_outage_of_the_same_day_is_named_below_the_headline():
     guest = downtime("vm:104", 600, 4 * 3600, node_before="beta")
     case = weeks(reset("beta", 600, 4 * 3600), *resets(6 * 3600), intervals=guest)
-    assert case.summary.headline.startswith("2 outages in 6 hours. Most recently, alpha was reset")
+    assert case.summary.headline.startswith("alpha was reset")
+    assert "(impact: major), beta was reset" in case.summary.worse_outage
 
 
 @pytest.mark.parametrize("second_start", [800, 2000])
