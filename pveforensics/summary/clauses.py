@@ -12,7 +12,7 @@ Tense = Literal["past", "perfect", "present", "recovered"]
 
 _COMMON_START = re.compile(
     r"(?:the|an?|its?|this|one|two|another|all|no|some|several|both|too|at|large"
-    r"|power|quorum|storage|disks?|packets|nodes|memory|replication|processes|backups"
+    r"|power|quorum|storage|interface|disks?|packets|nodes|memory|replication|processes|backups"
     r"|hook|datastore|source|volume|snapshot|bridge|only|stop|thin|guest|node) "
 )
 _CAPITALIZED_WORD = re.compile(r"[A-Z][a-z]*")

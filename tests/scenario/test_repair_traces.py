@@ -1,7 +1,9 @@
 """The actions that only the traces of `collect` show."""
 
+import pytest
 from edited_node import START, EditedNode, stamp
 from query_outputs import query_output
+from repaired_recordings import recorded_case
 
 from pveforensics.model import Options
 from pveforensics.model.action_wording import describe_actions
@@ -66,3 +68,25 @@ def test_each_trace_becomes_one_action_and_routine_work_becomes_none(tmp_path):
         "bo@pve changed the configuration of VM 300",
         "bo@pve set the cores option of VM 103 to 2",
     ]
+
+
+@pytest.mark.parametrize(
+    ("recording", "actor", "phrase"),
+    [
+        ("pct-set", "root@pam", "changed the configuration of CT 201"),
+        ("chown-and-ifreload", "root", "vmbr1 was added"),
+        ("chown-and-ifreload", "root", "network was reloaded"),
+        ("chown-and-ifreload", "root", "owner www-data"),
+        ("access-log-owned-by-root", "root", "owner or mode of /var/log/pveproxy/access.log"),
+    ],
+)
+def test_a_repair_that_left_no_log_line_is_told(recording, actor, phrase):
+    steps = [step for incident in recorded_case(recording).summary.incidents for step in incident.response]
+    assert [(step.actor, step.result) for step in steps if phrase in step.text] == [(actor, "prepared")]
+
+
+def test_the_copies_of_ifupdown_show_an_edit_that_was_undone():
+    changes = recorded_case("chown-and-ifreload").history.changes
+    (cause,) = (change for change in changes if change.role == "cause" and change.subject == "interface:vmbr1")
+    assert (cause.at.iso()[11:19], cause.reverted_at.iso()[11:19]) == ("03:44:05", "03:44:20")
+    assert cause.old_source == "ifupdown_copy"

@@ -25,6 +25,7 @@ SOURCES: tuple[Callable[[TimelineIndex], Iterable[Action]], ...] = (
     nodes.find_power_actions,
     collected.find_changed_files,
     collected.find_changed_paths,
+    collected.find_granted_permissions,
     collected.find_network_runs,
     collected.find_storage_commands,
     collected.find_web_requests,
@@ -88,7 +89,7 @@ def _join_traces(traces: Iterable[Action]) -> Iterator[Action]:
 
 def _is_part_of(task: Action, trace: Action) -> bool:
     """Return whether a running migration or backup started, stopped or resumed its guest."""
-    is_step = trace.verb in (Verb.START, Verb.STOP, Verb.SHUT_DOWN, Verb.RESUME) and trace.actor == "root@pam"
+    is_step = trace.verb in (Verb.START, Verb.STOP, Verb.SHUT_DOWN, Verb.RESUME) and trace.actor in ("", "root@pam")
     is_running = task.verb in (Verb.MIGRATE, Verb.BACK_UP) and trace.at.us <= task.last_us
     return is_step and is_running and trace.has_succeeded is True
 

@@ -18,13 +18,16 @@ from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import web_requests
-from pveforensics.model import Evidence
+from pveforensics.model import Event, Evidence
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _LONGEST_COMMAND = 200
 _SAME_LINE_US = 2 * SECOND
+_DENIED = "Permission denied"
+_PROXY_RETRY_US = 10 * SECOND
+"""pveproxy replaces failed workers every 5 seconds, so a denial that persists is logged again within this time."""
 _WRITTEN_BY_PMXCFS = "/etc/corosync/corosync.conf"
 _GUEST_VOLUME = LazyPattern(r"(?<![a-z])(?:vm|base|subvol)-(?P<vmid>\d+)-")
 _GUEST_UPDATE = LazyPattern(r"update (?P<type>VM|CT) (?P<vmid>\d+):")
@@ -65,7 +68,9 @@ def find_changed_files(view: TimelineIndex) -> Iterator[Action]:
         for node in view.nodes
     }
     # Older times may merely be those of the installation.
-    logs_begin_us = {boot.node: boot.start.us for boot in reversed(view.boots) if boot.start}
+    logs_begin_us = {
+        node: min((log.start.us for log in view.coverage_of(node)), default=FOREVER_US) for node in view.nodes
+    }
     compared = {(edit.node, edit.file, edit.at.us) for edit in find_edits(view) if edit.at}
     for listed in _dated_rows(view, "changed_files", "changed"):
         at, node, row, _ = listed
@@ -83,6 +88,38 @@ def find_changed_paths(view: TimelineIndex) -> Iterator[Action]:
         is_script = row["type"] == "file" and (":snippets/" in row["volume"] or not row["volume"])
         if not row["path"].startswith("/dev/") and (is_script or not _was_written(row)):
             yield _file_action(listed, ResourceKind.PATH)
+
+
+def find_granted_permissions(view: TimelineIndex) -> Iterator[Action]:
+    """Yield a change of each file that was denied to pveproxy and no longer is. Its next write erased the time."""
+    for node in view.nodes:
+        denials = _last_denials(view, node)
+        for dump in view.snapshots_of(node, "proxy_paths")[-1:]:
+            for row in (row for row in dump.rows if row["path"] in denials and "w" in row["access"]):
+                denial = denials[row["path"]]
+                at = denial.last or denial.at
+                if (
+                    at
+                    and dump.at
+                    and at.us < dump.at.us - _PROXY_RETRY_US
+                    and not _has_later_change(view, node, row["path"], at)
+                ):
+                    file = resource_on(node, ResourceKind.FILE, row["path"])
+                    lines = (*lines_of_rows(dump, row), *denial.evidence[-1:])
+                    action = Action(at, node, Verb.CHANGE, file, ActionTrace.FILE_TIME, lines, is_inferred=True)
+                    yield replace(action, part="the owner or mode", detail="after this time")
+
+
+def _last_denials(view: TimelineIndex, node: str) -> dict[str, Event]:
+    errors = (error for _, error in view.dated_events(node, "service.proxy_error") if _DENIED in error.fields.values())
+    return {error.fields.get("file", ""): error for error in errors}
+
+
+def _has_later_change(view: TimelineIndex, node: str, path: str, since: Instant) -> bool:
+    """Return whether a change of a file or its directory is listed with its time."""
+    paths = (path, path.rpartition("/")[0])
+    rows = (row for dump in view.snapshots_of(node, "changed_files") for row in dump.rows if row["path"] in paths)
+    return any(at and at.us >= since.us - SECOND for at in (row_time(view, node, row["changed"]) for row in rows))
 
 
 def _was_written(row: Mapping[str, str]) -> bool:
@@ -108,7 +145,7 @@ def find_network_runs(view: TimelineIndex) -> Iterator[Action]:
         if row["program"] == "ifreload" or row["interfaces"] not in ("", "lo"):
             command = f"{row['program']} {row['interfaces'] or '-a'}"[:_LONGEST_COMMAND]
             action = Action(at, node, Verb.RUN, None, ActionTrace.EFFECT, lines, command=command)
-            yield from interpret_command(view, replace(action, has_succeeded=True if row["exit"] == "0" else None))
+            yield from interpret_command(view, replace(action, has_succeeded=row["exit"] == "0" or None))
 
 
 def find_storage_commands(view: TimelineIndex) -> Iterator[Action]:

@@ -118,6 +118,8 @@ def _is_only_trace(change: Change) -> bool:
     """Return whether a change dates an action that no task or `update VM` line shows."""
     if change.kind == "task" or change.subject.endswith(":reload"):
         return False
+    if change.actor and change.name == _HA_RESOURCES:
+        return False  # The request itself names the guest.
     # Proxmox VE rewrites the file of a guest itself, so an edit may be much older than that file.
     return not change.guest or (change.is_time_exact and not (change.key and change.actor))
 

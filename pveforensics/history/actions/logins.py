@@ -5,7 +5,8 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.common.span_index import SpanIndex
+from pveforensics.common.span_index import SpanIndex, span_of_times
+from pveforensics.history.trackers.guest.tasks import tasks_of_node
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
@@ -16,6 +17,7 @@ from pveforensics.model.actions import Login
 from pveforensics.timebase import DAY, MINUTE, SECOND
 
 _PID = LazyPattern(r"\[(\d+)\]: ")
+_TASKS_THAT_CALL_TIMEDATECTL = ("vzstart", "vzreboot", "vzcreate", "vzrestore")
 _LONGEST_COLLECTION_US = 10 * MINUTE
 _BEFORE_COLLECTION_US = 30 * SECOND
 """The collection begins within this time of its own login."""
@@ -63,7 +65,10 @@ def _is_of_collection(view: TimelineIndex, login: Login) -> bool:
 def _starts_of_collections(view: TimelineIndex, node: str) -> SortedTimes:
     """Return when collections began. An earlier one shows in the service that its call of `timedatectl` starts."""
     stated = (manifest.at for manifest in view.snapshots_of(node, "collect_manifest") if manifest.at)
-    earlier = (at for at, _ in view.events_with(node, "unit", "systemd-timedated", "service.started"))
+    calls = (at for at, _ in view.events_with(node, "unit", "systemd-timedated", "service.started"))
+    tasks = (task for task in tasks_of_node(view, node) if task.type in _TASKS_THAT_CALL_TIMEDATECTL)
+    setups = SpanIndex(tasks, lambda task: span_of_times(task.start, task.end))
+    earlier = (at for at in calls if not setups.around(at, SECOND))
     return SortedTimes.build((*stated, *earlier))
 
 

@@ -5,6 +5,10 @@ from collections.abc import Iterator, Sequence
 from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
+from pveforensics.timebase import SECOND
+
+_LOGGED_LATE_US = 2 * SECOND
+"""If the start is refused at once, the task ends before systemd logs the stop of the container."""
 
 
 def find_failed_restarts(_: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
@@ -15,5 +19,5 @@ def find_failed_restarts(_: TimelineIndex, intervals: Sequence[Interval]) -> Ite
         if task.state != "failed" or task.fields.get("type") != "vzreboot" or task.start is None or task.end is None:
             continue
         own = stops.get(f"guest:{task.fields['guest']}")
-        if own is not None and own.any_between(task.start.us, task.end.us):
+        if own is not None and own.any_between(task.start.us, task.end.us + _LOGGED_LATE_US):
             yield position, {"how": "start"}
