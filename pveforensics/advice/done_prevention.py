@@ -61,10 +61,10 @@ def _second_link(context: StateContext, finding: Finding) -> str:
 
 
 def _disks_on_all_targets(context: StateContext, finding: Finding) -> str:
-    verdicts = context.placement_verdicts
-    if not finding.guests or any(set(verdicts.get(guest, ())) != {"ok"} for guest in finding.guests):
+    verdicts = {verdict for guest in finding.guests for verdict in context.placement_verdicts.get(guest) or ["unknown"]}
+    if not verdicts or not verdicts <= {"ok", "stale"}:
         return ""
-    return f"Every node on which HA may start {list_guests(finding.guests, _MOST_NAMED)} has the disks."
+    return f"Every node on which HA may start {list_guests(finding.guests, _MOST_NAMED)} has the disks or a replica."
 
 
 def _backup_jobs(context: StateContext) -> list[ListedRow]:

@@ -24,8 +24,7 @@ def choose_prevention(
     """
     if lead is None or not lead.is_outage:
         return tuple(steps)
-    is_bonded = any((measure.incident, measure.goal) == (lead.id, BONDED_UPLINK) for measure in done)
-    if lead.lost_uplinks and not is_bonded:
+    if _needs_bond(lead, done):
         bond, steps = _bond_uplink(steps, lead)
         return _show_only(steps, [bond])
     contributors = {finding.id for finding in (*lead.faults, *filter(lead.has_contributed, lead.risks))}
@@ -40,6 +39,11 @@ def choose_prevention(
     chosen = [step for step in measures if step.immediate]
     standalone = [step for step in measures if step.remedy.step == "later" and not step.remedy.follows_check]
     return _show_only(steps, chosen or standalone[:1])
+
+
+def _needs_bond(lead: AssessedIncident, done: Sequence[DoneMeasure]) -> bool:
+    is_bonded = any((measure.incident, measure.goal) == (lead.id, BONDED_UPLINK) for measure in done)
+    return bool(lead.lost_uplinks) and not is_bonded
 
 
 def _has_failed_path(lead: AssessedIncident) -> bool:

@@ -418,16 +418,16 @@ class ReportContent:
     @property
     def without_actions(self) -> str:
         """Return what replaces the steps for now if there are none. Only evidence of a good state justifies "nothing"."""
+        if self.summary.status == "recovered" and not self.first_repairs.whole:
+            has_steps = any(action.purpose == Purpose.NOW and not action.is_caution for action in self.actions)
+            scope = " for this incident" if has_steps or self.repairs else ""
+            return f"Nothing{scope}. {self._describe_recovery()}"
         if self.repairs:
-            is_only_for_others = self.summary.status == "recovered" and not self.first_repairs.whole
-            return f"Nothing for this incident. {self._describe_recovery()}" if is_only_for_others else ""
+            return ""
         if any(fact.topic == "collect" for fact in self.summary.facts):
             return "Collect the logs and the state, because these files cannot show a failure."
         if self.doc.summary.status == "no_failure" and not self.actions:
             return "No action required."
-        has_steps = any(action.purpose == Purpose.NOW and not action.is_caution for action in self.actions)
-        if self.summary.status == "recovered" and not has_steps:
-            return f"Nothing. {self._describe_recovery()}"
         if self.summary.status in ("ongoing", "unknown") and self.lead is not None:
             return "Check the current state of the affected nodes and guests, because the logs show no full recovery."
         return "No immediate action was identified."

@@ -52,8 +52,7 @@ class IncidentPart:
             self.impact = _list_guests(impact, self.guest_groups)[:_MOST_GUESTS]
         self.rows = _listed_rows(_without_restarts(timeline, impact) if self.guest_groups else timeline)
         self.rows_left_out = len(timeline) - len(self.rows)
-        notes = (note for note in report.doc.annotations if incident in (note.incident, report.lead_id))
-        self.rows = with_notes(self.rows, notes)
+        self.rows = with_notes(self.rows, _notes_of(report, incident))
         self.needs_caption = _needs_caption(report, impact, has_story=bool(self.paragraphs))
         self.guests_left_out = len(impact) - len(self.impact)
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
@@ -65,6 +64,11 @@ class IncidentPart:
         shows_title = report.doc.repairs is None and report.doc.guest_story is None
         self.chain_title = record.title if record and shows_title else ""
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
+
+
+def _notes_of(report: ReportContent, incident: str) -> list[schema.Annotation]:
+    """Return the notes for the timeline of an incident. The leading one has all of them."""
+    return [note for note in report.doc.annotations if incident in (note.incident, report.lead_id)]
 
 
 def _list_guests(impact: Sequence[schema.ImpactRow], groups: Sequence[GuestGroup]) -> list[ImpactCells]:

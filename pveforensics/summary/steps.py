@@ -8,7 +8,7 @@ from pveforensics.advice.guest_owners import follow_moved_guests
 from pveforensics.advice.repair_selection import merge_with_repairs
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import AdvisedStep, Case, Finding, Status
+from pveforensics.model import NODE_ENDING_CLASSES, AdvisedStep, Case, Finding, Status
 
 
 def arrange_steps(
@@ -20,6 +20,9 @@ def arrange_steps(
     """Return the steps with their purposes, given the findings and the status of what leads the report."""
     steps = [step for step in case.steps if not step.repair]
     cited = _cited_failures(case, leading)
+    if status is Status.RECOVERED:
+        # An earlier outage of a node shares only the line of a boot with this one.
+        cited = [failure for failure in cited if failure.class_ not in NODE_ENDING_CLASSES]
     addressed = {finding.id for finding in (*leading, *cited)}
     faults = [finding.id for finding in (*lead.faults, *cited)] if lead else []
     others = order_actions(steps, case.findings, addressed, case.at_end, status, faults=faults, repairs=case.repairs)

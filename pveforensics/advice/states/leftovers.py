@@ -1,5 +1,6 @@
 """Finds what was switched off or overridden during a failure, and still is at the end of the logs."""
 
+import functools
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
@@ -23,6 +24,7 @@ from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Instant
 _AFTER_RECOVERY_US = 5 * MINUTE
 """A failure is dated by its last error, which precedes the switch that silenced it."""
 _CEPH_FLAG = LazyPattern(r"\b(no(?:out|rebalance|backfill|recover|down|scrub|deep-scrub))\b(?=[\w,-]* flag\(s\) set)")
+_WHOLE_CLUSTER = "*"
 _FORCED_VOTES = "leftover-votes"
 _UNITS_WITH_OWN_REPAIR = ("corosync", "pve-cluster", "pve-guests", "networking", "watchdog-mux")
 """Starting these reconnects a node or starts guests."""
@@ -35,27 +37,37 @@ class _Override(NamedTuple):
     subject: str
     at: Instant | None
     facts: RepairFacts
-    names: Sequence[str] = ()
+    names: Sequence[str] = (_WHOLE_CLUSTER,)
     findings: Sequence[Finding] = ()
     """The risks that report the same state."""
 
 
 def find_leftovers(context: StateContext, needs: Sequence[Need]) -> Iterator[Need]:
     """Yield the way back from each override, unless its failure persists or one of the `needs` is about the same thing."""
-    failures = [incident for incident in context.incidents if incident.has_failed and incident.view.start]
-    periods = SpanIndex(failures, _period_of_repair)
     in_repair = {name for need in needs for name in (need.subject, *need.guests, *need.settles, *need.nodes)}
-    for override in (override for finder in _FINDERS for override in finder(context)) if failures else ():
-        concurrent = periods.touching(override.at.us, override.at.us) if override.at else ()
-        related = [incident for incident in concurrent if _concerns(incident, override.names)]
+    for at, override, related in _overrides_during_failures(context):
         is_still_needed = any(incident.status is Status.ONGOING for incident in related)
         is_premature = is_still_needed or not in_repair.isdisjoint((override.subject, *override.names))
         # The way back from forced votes changes nothing, and they last only while nodes are missing.
-        if override.at and related and (override.procedure == _FORCED_VOTES or not is_premature):
+        if override.procedure == _FORCED_VOTES or not is_premature:
             head = min(related, key=lambda incident: incident.rank).view.head
-            facts = {**override.facts, "at": override.at.utc_words()}
+            facts = {**override.facts, "at": at.utc_words()}
             guests = [override.subject] if override.subject in context.configuration.guests else []
             yield Need(override.procedure, override.subject, facts, (head, *override.findings), guests)
+
+
+def _overrides_during_failures(context: StateContext) -> Iterator[tuple[Instant, _Override, list[AssessedIncident]]]:
+    """Yield each override with its time and the failures that account for it."""
+    failures = [incident for incident in context.incidents if incident.has_failed and incident.view.start]
+    if not failures:
+        return
+    periods = SpanIndex(failures, _period_of_repair)
+    involved = functools.cache(_names_in)
+    for override in (override for finder in _FINDERS for override in finder(context)):
+        if at := override.at:
+            concurrent = periods.touching(at.us, at.us)
+            if related := [incident for incident in concurrent if not involved(incident).isdisjoint(override.names)]:
+                yield at, override, related
 
 
 def _period_of_repair(incident: AssessedIncident) -> tuple[int, int]:
@@ -65,14 +77,14 @@ def _period_of_repair(incident: AssessedIncident) -> tuple[int, int]:
     return start_us, max(start_us, incident.end.us if incident.end else 0) + _AFTER_RECOVERY_US
 
 
-def _concerns(incident: AssessedIncident, names: Sequence[str]) -> bool:
-    """Return whether an incident involves one of the names. An override of the whole cluster has none."""
-    if not names:
-        return incident.is_outage or incident.view.head.class_ != "task_failure"
+def _names_in(incident: AssessedIncident) -> set[str]:
+    """Return what an incident involves. Nobody switches off a part of the whole cluster for a mere failed task."""
     involved = {row.guest for row in incident.impact}
     for problem in incident.view.problems:
         involved.update(problem.guests, problem.nodes, problem.storages, problem.jobs)
-    return not involved.isdisjoint(names)
+    if incident.is_outage or incident.view.head.class_ != "task_failure":
+        involved.add(_WHOLE_CLUSTER)
+    return involved
 
 
 def _last_actions(context: StateContext, kind: ResourceKind, *verbs: Verb) -> Iterable[tuple[str, Action]]:

@@ -36,11 +36,11 @@ def split_note(note: str, date: Callable[[str], Instant | None]) -> tuple[Instan
     """
     if len(note) > LONGEST_NOTE:
         raise UsageError(f"--note is longer than {LONGEST_NOTE:,} characters. Split it into several notes.")
-    words = note.split()
-    at, length = _leading_time(words, date)
-    if not length and _MEANT_AS_TIME.match(" ".join(words)):
+    tokens = note.split()
+    at, length = _leading_time(tokens, date)
+    if not length and _MEANT_AS_TIME.match(" ".join(tokens)):
         raise UsageError("--note begins with an invalid time. Use a form such as '01:05 Replaced the cable'.")
-    text = words[length:]
+    text = tokens[length:]
     if text and not text[0].strip(_SEPARATORS):
         text = text[1:]
     if not text:
@@ -48,10 +48,10 @@ def split_note(note: str, date: Callable[[str], Instant | None]) -> tuple[Instan
     return at, " ".join(text)
 
 
-def _leading_time(words: list[str], date: Callable[[str], Instant | None]) -> tuple[Instant | None, int]:
+def _leading_time(tokens: list[str], date: Callable[[str], Instant | None]) -> tuple[Instant | None, int]:
     """Return the longest time at the beginning of a note, and the number of its words."""
-    for length in range(min(len(words), _MOST_WORDS_OF_TIME), 0, -1):
-        time = " ".join(words[:length]).rstrip(_SEPARATORS)
+    for length in range(min(len(tokens), _MOST_WORDS_OF_TIME), 0, -1):
+        time = " ".join(tokens[:length]).rstrip(_SEPARATORS)
         has_zone = _ZONE_AT_END.search(time)
         if not (has_zone or _END_OF_TIME.search(time)) or (seconds_back(time) is None and not read_time(time)):
             continue

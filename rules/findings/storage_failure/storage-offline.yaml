@@ -63,6 +63,7 @@ diagnose:
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
     expect: "the status of the storage is `active`."
+    while: lasting
 avoid:
   - text: "Do not write to the mount point while the storage is unmounted, because the data would fill the root file system of {node}"
 fix: []

@@ -1,0 +1,95 @@
+"""What a report still asks for once the outage is over. The examples in rules/repairs cover each kind of leftover."""
+
+import os
+import re
+import tarfile
+from pathlib import Path
+
+import pytest
+from edited_node import EditedNode
+from invariants import find_contradictions
+from query_outputs import query_output
+from repaired_recordings import recorded_case
+
+from pveforensics.case.document import make_document
+from pveforensics.pipeline import analyze
+from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.terminal import terminal_answer
+from pveforensics.rulepack import load_pack
+from pveforensics.summary.migration import lead_with_time
+
+DRILLS = Path(__file__).parents[1] / "fixtures/drills"
+
+
+def outage_with_disabled_backups(folder, *, is_repaired=True, is_disabled_earlier=False):
+    node = EditedNode()
+    job = ("etc/pve/jobs.cfg", "vzdump: nightly\n\tschedule 21:00\n\tall 1\n\tenabled 0\n\tstorage ssd\n")
+    node.write(*job)
+    node.now += 600
+    node.start(101, fails=True)
+    node.now += 300
+    if not is_disabled_earlier:
+        node.write(*job)
+    if is_repaired:
+        node.start(101)
+    return analyze([node.collect(folder)], load_pack(examples=False))
+
+
+def test_a_job_that_was_disabled_during_the_outage_has_its_way_back(tmp_path):
+    case = outage_with_disabled_backups(tmp_path)
+    assert case.summary.status == "recovered"
+    assert not list(find_contradictions(case))
+    for output in (terminal_answer(make_document(case)), postmortem_markdown(make_document(case))):
+        assert "Left over from the repair: Enable backup job nightly again." in output
+        assert "pvesh set /cluster/backup/nightly --enabled 1" in output
+
+
+@pytest.mark.parametrize("variant", [{"is_repaired": False}, {"is_disabled_earlier": True}], ids=str)
+def test_nothing_is_left_over_before_the_recovery_or_from_before_the_failure(tmp_path, variant):
+    assert "leftovers" not in [repair.stage for repair in outage_with_disabled_backups(tmp_path, **variant).repairs]
+
+
+def test_a_stated_cause_is_neither_searched_for_nor_repaired_again():
+    assert {step.purpose for step in recorded_case("config-db-duplicate").steps} <= {"prevent"}
+
+
+def test_prevention_that_is_in_place_is_shown_as_done_and_other_incidents_wait():
+    document = lead_with_time(make_document(recorded_case("network-edit")), "2026-12-29T01:24:00Z")
+    items = postmortem_markdown(document).partition("## Action items")[2].partition("\n## ")[0]
+    assert "CT 301 has the disks or a replica (already done)" in items
+    assert "Add a redundant corosync link" in items
+    assert [text for text in ("Restrict CT 301", "VM 112", "earlier incident", "retry") if text in items] == []
+    assert any("Check VM 112 for missing data" in step.remedy.text for step in document.steps)
+
+
+def with_second_link(text):
+    return re.sub(r"( +)ring0_addr: \S+\.(\d+)\n", r"\g<0>\1ring1_addr: 10.99.0.\2\n", text)
+
+
+def with_link_file(_):
+    row = {"path": "/etc/systemd/network/10-nic0.link", "modified": 1798520000}
+    return query_output("pve1", "file_times", [row], began="2026-12-29T06:00:00+0100")
+
+
+def with_stop_mode(_):
+    return "vzdump: nightly\n\tschedule 21:00\n\tall 1\n\tmode stop\n\tstorage backup\n"
+
+
+@pytest.mark.parametrize(
+    ("drill", "name", "edit", "done", "advice"),
+    [
+        ("corosync-switch-rebooted", "corosync.conf", with_second_link, "2 links", "redundant corosync link"),
+        ("wrong-bridge-port-corrected", "file-times.txt", with_link_file, "link files", "Pin the NIC names"),
+        ("backup-deadlock-stopped", "jobs.cfg", with_stop_mode, "use stop mode", "in stop mode"),
+    ],
+)
+def test_a_measure_that_was_taken_before_the_collection_is_not_asked_for(tmp_path, drill, name, edit, done, advice):
+    with tarfile.open(DRILLS / f"{drill}.tar.xz") as archive:
+        archive.extractall(tmp_path, members=(member for member in archive if member.isfile()))
+    edited = min(path.stat().st_mtime for path in tmp_path.rglob("processes.txt")) - 15
+    for path in tmp_path.rglob(name):
+        path.write_text(edit(path.read_text()))
+        os.utime(path, (edited, edited))
+    case = analyze([str(tmp_path)], load_pack(examples=False))
+    assert any(done in measure.text for measure in case.prevention_done)
+    assert [step.remedy.text for step in case.steps if advice in step.remedy.text] == []
