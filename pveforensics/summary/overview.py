@@ -39,15 +39,17 @@ def add_overview(
     summary = replace(summary, overview=_write_overview(index, failures))
     if summary.selection:  # The user asked about one incident.
         return summary
-    worst = max(counted or _recent_outages(index, failures), key=_harm, default=None)
+    worst = max(counted or _recent_outages(failures, summary), key=_harm, default=None)
     if worst is None or worst.id == summary.incident or not _is_worse(worst, summary):
         return _with_other_downtime(summary, failures)
     return replace(summary, worse_outage=_introduce(index, worst))
 
 
-def _recent_outages(index: CaseIndex, failures: Sequence[AssessedIncident]) -> list[AssessedIncident]:
-    """Return the outages that ended on the last day. Those that are ongoing are listed below the headline."""
-    since_us = index.end.us - DAY if index.end else 0
+def _recent_outages(failures: Sequence[AssessedIncident], summary: Summary) -> list[AssessedIncident]:
+    """Return the outages that ended at most a day before the headline's time. Ongoing ones are listed below it."""
+    if summary.at is None:
+        return []
+    since_us = summary.at.us - DAY
     past = (outage for outage in _dated_outages(failures) if not outage.ongoing)
     return [outage for outage in past if outage.end and outage.end.us >= since_us]
 

@@ -192,12 +192,12 @@
         state: 'forwarding'
   not:
     - 'Mar 14 02:13:01 alpha kernel: vmbr0: port 4(tap310i0) entered forwarding state'
-- id: kernel.bridge_stp
+- id: kernel.bridge_guest_port
   kind: bridge_port_state
-  timeline: true
-  says: The state of a bridge port changed.
+  routine: true
+  says: The bridge port of a guest began or ceased to forward traffic.
   program: [kernel]
-  match: '(?P<bridge>\w+): port (?P<n>\d+)\((?P<ifname>[^)]+)\) entered (?P<state>disabled|blocking|listening|learning|forwarding) state'
+  match: '(?P<bridge>vmbr\w+): port (?P<n>\d+)\((?P<ifname>(?:tap|veth|fwpr)[0-9]+[ip][0-9]+)\) entered (?P<state>disabled|forwarding) state'
   versions: all
   source: 'torvalds/linux:net/bridge/br_stp.c'
   severity: info
@@ -208,6 +208,24 @@
         n: '4'
         ifname: 'tap310i0'
         state: 'disabled'
+  not:
+    - 'Mar 14 02:13:01 alpha kernel: fwbr310i0: port 2(tap310i0) entered disabled state'
+- id: kernel.bridge_stp
+  kind: bridge_port_state
+  timeline: true
+  says: The state of a bridge port changed.
+  program: [kernel]
+  match: '(?P<bridge>\w+): port (?P<n>\d+)\((?P<ifname>[^)]+)\) entered (?P<state>disabled|blocking|listening|learning|forwarding) state'
+  versions: all
+  source: 'torvalds/linux:net/bridge/br_stp.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:13:01 alpha kernel: vmbr0: port 4(tap310i0) entered blocking state'
+      fields:
+        bridge: 'vmbr0'
+        n: '4'
+        ifname: 'tap310i0'
+        state: 'blocking'
   not:
     - 'Mar 14 02:13:01 alpha kernel: bond0: (slave enp59s0f0): link status definitely down, disabling slave'
 - id: kernel.netdev_watchdog

@@ -140,3 +140,20 @@ def test_running_guests_are_cut_off_when_their_bridge_is_removed():
 )
 def test_only_the_verbs_of_a_state_change_their_tense(present, past):
     assert in_past_tense(present) == past
+
+
+def test_a_long_kernel_log_shows_how_long_a_guest_was_off_its_bridge(tmp_path):
+    def line(second, text):
+        return f"2026-03-14T{second // 3600:02}:{second // 60 % 60:02}:{second % 60:02}+00:00 alpha kernel: {text}\n"
+
+    routine = [line(second, "vmbr1: port 2(tap900i0) entered forwarding state") for second in range(0, 36_000, 20)]
+    outage = [
+        line(40_000, "vmbr0: port 2(tap100i0) entered disabled state"),
+        line(40_000, "vmbr0: port 1(eno1) entered disabled state"),
+        line(40_003, "vmbr0: port 1(eno1) entered forwarding state"),
+        line(50_800, "vmbr0: port 2(tap100i0) entered forwarding state"),
+        line(60_000, "vmbr1: port 2(tap900i0) entered forwarding state"),
+    ]
+    (tmp_path / "syslog").write_text("".join(routine + outage))
+    case = analyze([str(tmp_path)], PACK)
+    assert [(row.guest, row.effect, row.duration_s) for row in case.impact] == [("vm:100", "unreachable", 10_800)]

@@ -141,9 +141,7 @@ def test_stops_of_services_alone_do_not_show_a_plan(report):
 @pytest.mark.parametrize(
     "later",
     [
-        pytest.param(
-            ["02:12:05 pvestatd[58]: starting server", "02:12:05 pvedaemon[17]: restarting server"], id="restart"
-        ),
+        pytest.param(["02:12:01 pvedaemon[17]: server shutdown (restart)"], id="restart"),
         pytest.param(["02:17:01 CRON[71]: (root) CMD (true)"], id="five more minutes of the log"),
     ],
 )

@@ -123,9 +123,12 @@ def _stays_stopped(view: TimelineIndex, life: NodeLife, at: Instant, event: Even
     """Return whether a stopped daemon logged no restart before the next boot."""
     next_us = life.next_at.us if life.next_at is not None else FOREVER_US
     last_us = min(next_us - 1, life.end.us if life.end is not None else FOREVER_US)
-    starts = view.events_between(life.node, at.us, last_us, *_UNDONE_BY[event.kind].split())
+    starts = view.events_between(life.node, at.us, last_us, _UNDONE_BY[event.kind])
     is_back = any(start.program == event.program for _, start in starts)
-    return not is_back and "restart" not in event.fields.get("what", "")
+    # A reload logs `server closing` like a stop, and only its next line says that it is a restart.
+    stops = (stop for _, stop in view.events_between(life.node, at.us, at.us + 5 * SECOND, DAEMON_STOP))
+    is_reload = any("restart" in stop.fields.get("what", "") for stop in stops if stop.program == event.program)
+    return not is_back and not is_reload
 
 
 def weigh_marks(clean_marks: Iterable[tuple[Instant, Event]]) -> float:

@@ -31,6 +31,8 @@ ABOUT = frozenset({"lock.guest_locked", "guest.cleanup"})
 """Events whose analysis needs every action on their guest, on any node and at any time."""
 
 _LAST_TIME_SOURCES = 20
+_LAST_TEARDOWNS = 20
+_PORT_LINES = 500
 _INFREQUENT_KINDS = frozenset({"service.started", "service.stopped", "storage.zed_event"})
 _UNIT = re.compile(rb"(?:: (?:Started|Stopping|Stopped) | class=)([^@.]+)")
 """The unit or its description without an instance name, or the class of a ZFS event with its pool."""
@@ -71,6 +73,7 @@ def select_routine_lines(
         # With a gap between the updates of a guest, an outdated value would pass for the previous one.
         chosen.difference_update(find_updates(log, index).tolist())
         chosen |= places[number]
+        chosen.update(_ports_after_teardowns(scans[number], log, index))
         counted = count_by_hour(log, index, np.array(sorted(chosen), np.int64), news[number].are_near(log))
         records = sorted((*scans[number].records, *_records(log, counted, index)), key=lambda record: record.line)
         completed[number] = replace(
@@ -168,6 +171,15 @@ def _lines_about_guests(log: RoutineLog, guests: set[bytes]) -> Iterator[int]:
         for position, found in log.find_all(pattern):
             if found["vmid"] is None or found["vmid"] in guests:
                 yield position
+
+
+def _ports_after_teardowns(scan: ScannedLog, log: RoutineLog, index: SignatureIndex) -> Iterator[int]:
+    """Yield the changes of guest ports after a bridge was taken down, which show when each guest was attached again."""
+    teardowns = [record.line for record in scan.records if record.kind == "bridge_port_down"][-_LAST_TEARDOWNS:]
+    ports = log.places_of(index, lambda signature: signature.kind == "bridge_port_state")
+    lines = log.columns.line[ports]
+    for line in teardowns:
+        yield from ports[lines > line][:_PORT_LINES].tolist()
 
 
 def _rare_lines(log: RoutineLog, index: SignatureIndex) -> Iterator[int]:
