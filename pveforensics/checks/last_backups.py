@@ -5,8 +5,9 @@ from collections.abc import Iterator, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.backups.good_backups import good_backups_of
 from pveforensics.history.backups.guest_lives import created_us, first_sign_on_node
-from pveforensics.history.backups.runs import runs_of_node, start_of_task_index
+from pveforensics.history.backups.runs import runs_of_node
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.finished_tasks import start_of_task_index
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import GoodBackup, Interval
 from pveforensics.model.backups import BackupState, GuestBackup

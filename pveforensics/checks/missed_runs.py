@@ -6,10 +6,11 @@ from itertools import islice, takewhile
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.backups.good_backups import good_backups_of
 from pveforensics.history.backups.guest_lives import first_sign_on_node
-from pveforensics.history.backups.runs import START_DELAY_S, BackupRun, due_times, runs_of_node, start_of_task_index
+from pveforensics.history.backups.runs import START_DELAY_S, BackupRun, due_times, runs_of_node
 from pveforensics.history.trackers.guest.guest_changes import name_guest
 from pveforensics.history.trackers.guest.task_ends import why_ended
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.finished_tasks import start_of_task_index
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import GoodBackup, Interval, NodeClock
 from pveforensics.setup.backup_scopes import BackupJob, BackupScope, scope_of_command

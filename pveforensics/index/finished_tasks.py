@@ -50,3 +50,12 @@ def _mentions(
 
 def _time_of_hex(view: TimelineIndex, node: str, digits: str | None) -> Instant | None:
     return row_time(view, node, str(int(digits, 16))) if digits else None
+
+
+@remembered
+def start_of_task_index(view: TimelineIndex, node: str) -> Instant | None:
+    """Return since when the node's own list has every finished task, or None if the bundle lacks that list."""
+    lists = (dump for dump in view.snapshots_of(node, "task_list") if dump.rows and "is_cut" not in dump.fields)
+    ends = {dump.evidence[0].path.rpartition("/tasks/")[2]: dump.rows[0].get("end") for dump in lists if dump.evidence}
+    first_end = ends.get("index") and (ends.get("index.1") or ends["index"])
+    return row_time(view, node, str(int(first_end, 16))) if first_end else None

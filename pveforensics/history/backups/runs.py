@@ -7,7 +7,6 @@ from functools import cached_property
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.trackers.guest.tasks import NodeTask, lines_of_backup, tasks_of_node
 from pveforensics.index.by_node import remembered
-from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, NodeClock
 from pveforensics.setup.backup_scopes import BackupJob, BackupScope, scope_of_command
@@ -93,12 +92,3 @@ def runs_of_node(view: TimelineIndex, node: str) -> Sequence[BackupRun]:
     """Return the backup tasks of a node, oldest first."""
     tasks = (task for task in tasks_of_node(view, node) if task.type == "vzdump" and task.upid)
     return sorted((BackupRun(view, task, task.start) for task in tasks if task.start), key=lambda run: run.start.us)
-
-
-@remembered
-def start_of_task_index(view: TimelineIndex, node: str) -> Instant | None:
-    """Return since when the node's own list has every finished task, or None if the bundle lacks that list."""
-    lists = (dump for dump in view.snapshots_of(node, "task_list") if dump.rows and "is_cut" not in dump.fields)
-    ends = {dump.evidence[0].path.rpartition("/tasks/")[2]: dump.rows[0].get("end") for dump in lists if dump.evidence}
-    first_end = ends.get("index") and (ends.get("index.1") or ends["index"])
-    return row_time(view, node, str(int(first_end, 16))) if first_end else None

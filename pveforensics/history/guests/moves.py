@@ -17,9 +17,10 @@ from pveforensics.history.trackers.guest.guest_changes import (
     GuestChangeKind,
     changes_by_guest,
 )
-from pveforensics.index.by_node import remembered
-from pveforensics.index.finished_tasks import FinishedTask, finished_tasks
-from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.history.trackers.guest.tasks import tasks_of_node
+from pveforensics.index.by_node import remembered, sort_times_by_name
+from pveforensics.index.finished_tasks import FinishedTask, finished_tasks, start_of_task_index
+from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Evidence, Interval
 from pveforensics.setup.basis import Dated
@@ -31,6 +32,9 @@ _MOVING_STATES = ("migrate", "relocate")
 _MIGRATION_OUTCOMES = (GuestChangeKind.MOVED, GuestChangeKind.MOVE_ABORTED)
 _STOPPING_STATES = ("request_stop", "stopped")
 _ENDED_BOOTS = (BootManner.CLEAN, BootManner.UNCLEAN)
+_MIGRATION_TASKS = ("qmigrate", "vzmigrate")
+_TASK_END_S = 60
+"""A migration task has ended this long after its guest began to run on the target."""
 _FILE_MOVE_S = 5
 """A recovery has rewritten the file of its guest this long after it was logged."""
 
@@ -243,7 +247,7 @@ class GuestMoves:
         """Yield the logged migrations, and those that only their task shows."""
         yield from logged
         by_time = TimeSequence(logged, lambda move: move.at)
-        for task in finished_tasks(self._view, "qmigrate", "vzmigrate").get(self._guest.partition(":")[2], ()):
+        for task in finished_tasks(self._view, *_MIGRATION_TASKS).get(self._guest.partition(":")[2], ()):
             if all(move.source != task.node for move in by_time.between(task.start.us, task.end.us + MINUTE)):
                 yield Move(self._guest, MoveKind.MIGRATION, task.node, self._target_of(task), task.end, task.evidence)
 
@@ -299,7 +303,18 @@ class GuestMoves:
             return True
         if step is not None and step.what is GuestChangeKind.MOVE_ABORTED and step.at > start:
             return False
-        return self._was_source_unobserved(down, source, start, end)
+        return self._was_source_unobserved(down, source, start, end) and not self._lists_no_migration(
+            source, start, end
+        )
+
+    def _lists_no_migration(self, source: str, start: Instant, end: Instant) -> bool:
+        """Return whether the task list of a node, which outlives its journal, covers a period and has no attempt."""
+        listed_from = start_of_task_index(self._view, source)
+        last_sign = self._view.last_sign(source)
+        if listed_from is None or last_sign is None or listed_from > start or last_sign < end.plus(_TASK_END_S):
+            return False
+        attempts = _migration_attempts(self._view, source).get(self._guest)
+        return attempts is None or not attempts.any_between(start.us - ORDER_HOLDS_US["move"], end.us)
 
     def _was_source_unobserved(self, down: Interval, source: str, start: Instant, end: Instant) -> bool:
         """Return whether the source may have been up at a time of the downtime that its log does not cover."""
@@ -331,6 +346,12 @@ class GuestMoves:
         lost = when_node_was_lost(self._view, move.source, noticed) if noticed else None
         nodes = (move.source, move.target)
         return replace(move, replica=setup_of(self._view).replica(self._guest, nodes, lost, move.at.plus(_FILE_MOVE_S)))
+
+
+@remembered
+def _migration_attempts(view: TimelineIndex, node: str) -> dict[str, SortedTimes]:
+    tasks = (task for task in tasks_of_node(view, node) if task.type in _MIGRATION_TASKS)
+    return sort_times_by_name((task.guest, task.start) for task in tasks if task.start)
 
 
 def _logged_migrations(guest: str, changes: Sequence[GuestChange]) -> Iterator[Move]:
