@@ -73,12 +73,7 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
     has_gaps = len(outages) > 1 and row.end is not None
     first = outages[0] if has_gaps else last
     row = replace(row, presumed=first.presumed and not _has_failed_over(index, first.interval))
-    if first.unplanned_from:
-        row = replace(row, start=first.unplanned_from)
-    elif row.ongoing and first.presumed:
-        row = _with_presumed_start(index, row, first.interval)
-    else:
-        row = _with_start(index.look_up(first.ended_by), row, first.interval, has_gaps=has_gaps)
+    row = _with_start_of(index, row, first, has_gaps=has_gaps)
     row = _with_bound(row, has_gaps=has_gaps)
     if has_gaps and row.start is not None:
         row = replace(row, uptime_s=uptime_between([row_of_outages(index, [outage]) for outage in outages]))
@@ -86,6 +81,14 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
         return replace(row, text=_describe_unseen_restart(last.interval))
     row = replace(row, text=_describe_effect(row, outages, first))
     return _with_network_loss(index, row, last) if len(outages) == 1 and not last.planned else row
+
+
+def _with_start_of(index: CaseIndex, row: ImpactRow, first: GuestOutage, *, has_gaps: bool) -> ImpactRow:
+    if first.unplanned_from:
+        return replace(row, start=first.unplanned_from)
+    if row.ongoing and first.presumed:
+        return _with_presumed_start(index, row, first.interval)
+    return _with_start(index.look_up(first.ended_by), row, first.interval, has_gaps=has_gaps)
 
 
 def _restarted_by(outage: GuestOutage) -> str:

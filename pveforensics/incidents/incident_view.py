@@ -62,7 +62,7 @@ class IncidentView:
         self.causes_of = group_by_key((link.effect, link.cause) for link in incident.links)
         self.weights = {finding.id: self._weigh(finding) for finding in self.problems}
         heaviest = max(self.problems, key=lambda each: (self.weights[each.id], each.confidence, -start_us(each)))
-        self.head = self._explained_run(heaviest) or self._first_failed_start(heaviest) or heaviest
+        self.head = self._main_failure(heaviest)
         self.group = [each for each in self.problems if is_same_failure(self.head, each)]
         is_guest_missing = any(guest.down_to is None for guest in self.guests)
         self.weight = self.weights[heaviest.id] + _WITHOUT_END * is_guest_missing
@@ -82,6 +82,9 @@ class IncidentView:
     def look_up(self, ids: Iterable[str]) -> list[Finding]:
         """Return those findings with these ids that the view includes."""
         return [self._by_id[key] for key in ids if key in self._by_id]
+
+    def _main_failure(self, heaviest: Finding) -> Finding:
+        return self._explained_run(heaviest) or self._first_failed_start(heaviest) or heaviest
 
     def _explained_run(self, status: Finding) -> Finding | None:
         """Return the logged failure behind the status of a job if it has a cause. The status often has only an exit code."""

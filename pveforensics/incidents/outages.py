@@ -29,7 +29,7 @@ class OutageLength(NamedTuple):
 
 def outages_of_incident(index: CaseIndex, view: IncidentView) -> list[Outage]:
     """Return the outages that the failures of an incident report and those of its guests, in order of time."""
-    outages = index.outages.of_findings(filter(is_failure, view.findings))
+    outages = index.outages.of_findings(finding for finding in view.findings if is_failure(finding))
     for down in view.guests:
         last_us = down.down_to.us - 1 if down.down_to else FOREVER_US
         outage = index.outages.latest(Capability(Aspect.RUNNING, down.guest), last_us)

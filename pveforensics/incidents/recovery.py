@@ -41,7 +41,7 @@ def is_over(finding: Finding, outages: Outages, at_end: AtEnd, dated_at: Instant
     failed_at = finding.start or finding.end or dated_at
     if failed_at is None or not finding.nodes:
         return False
-    return all(_has_returned(nodes.get(name) or NodeAtEnd(name), failed_at, outages) for name in finding.nodes)
+    return all(_has_returned(nodes.get(name, NodeAtEnd(name)), failed_at, outages) for name in finding.nodes)
 
 
 def _has_returned(node: NodeAtEnd, failed_at: Instant, outages: Outages) -> bool:

@@ -45,14 +45,11 @@ class RequestedStops:
             blocker = _late_failed_start(stop, naming)
             repaired = _hang_before(stop, naming)
         else:
-            blocker = self._missing_quorum(stop, shutdown) or _failed_start_after_boot(self._index, stop, naming)
-            blocker = blocker or self._failed_boot(stop, shutdown)
+            blocker = self._blocker_after_boot(stop, shutdown, naming)
             repaired = self._failure_before_reboot(shutdown) if stop.down_to else None
         if blocker := blocker or self._failed_autostart(stop):
-            since = failure_time(blocker)
             was_planned = (stop.planned or shutdown is not None) and repaired is None
-            is_dated = since is not None and not since.meaning.is_latest and _is_within(stop, since.us)
-            return replace(unplanned, unplanned_from=since if was_planned and is_dated else None), blocker
+            return _split_at(blocker, unplanned) if was_planned else unplanned, blocker
         return (replace(unplanned, is_repair=True), repaired) if repaired and stop.planned else (stop, None)
 
     def without_plan(self, finding: Finding) -> Finding:
@@ -68,6 +65,13 @@ class RequestedStops:
         )
         headline = replace(headline, reason_elsewhere=f"{finding.nodes[0]} was {clause}")
         return replace(finding, headline=headline, severity_reason="the restart was requested")
+
+    def _blocker_after_boot(self, stop: GuestOutage, shutdown: Finding, naming: SpanIndex[Finding]) -> Finding | None:
+        return (
+            self._missing_quorum(stop, shutdown)
+            or _failed_start_after_boot(self._index, stop, naming)
+            or self._failed_boot(stop, shutdown)
+        )
 
     def _missing_quorum(self, stop: GuestOutage, shutdown: Finding) -> Finding | None:
         """Return the loss of quorum that a guest waited for. One that began long after the boot is not the reason."""
@@ -120,6 +124,14 @@ def _prevents_start_at_boot(failure: Finding) -> bool:
 def _calls_for_reboot(failure: Finding) -> bool:
     """Return whether a failure is serious enough that a reboot during it is taken for its repair."""
     return failure.class_ in _REPAIRED_BY_REBOOTS and (is_loss(failure) or failure.traits.interrupts == "cluster")
+
+
+def _split_at(blocker: Finding, stop: GuestOutage) -> GuestOutage:
+    """Return a downtime that is unplanned from a failure on, or as a whole if that failure has no exact time."""
+    since = failure_time(blocker)
+    if since is None or since.meaning.is_latest or not _is_within(stop, since.us):
+        return stop
+    return replace(stop, unplanned_from=since)
 
 
 def _is_within(stop: GuestOutage, at_us: int) -> bool:

@@ -63,12 +63,20 @@ def _on_full_storage(
             lines = (cite_sample(full.last_free, Quantity.DISK_USED),)
             yield replace(pause, at=full.last_free.at.meant_as(Meaning.LAST_LINE), evidence=lines)
         yield pause
-        is_repeated = (
-            following is not None and following.type != "qmpause" and following.at.seconds_since(resume.at) < _REPAIR_S
-        )
-        if following and is_repeated and full.persists:
-            if following.type == "qmstart":
-                yield _of_task(following, None)
-        elif following or resume.guest not in paused_guests(view):
+        yield from _end_of_pause(view, resume, following, is_still_full=full.persists)
+        return
+
+
+def _end_of_pause(
+    view: TimelineIndex, resume: GuestRequest, following: GuestRequest | None, *, is_still_full: bool
+) -> Iterator[Observation]:
+    """Yield the task after which a VM kept running. On a storage that is still full, it pauses again at once."""
+    if following is None:
+        if resume.guest not in paused_guests(view):
             yield _of_task(resume, None)
         return
+    is_next_attempt = following.type != "qmpause" and following.at.seconds_since(resume.at) < _REPAIR_S
+    if not (is_still_full and is_next_attempt):
+        yield _of_task(resume, None)
+    elif following.type == "qmstart":
+        yield _of_task(following, None)

@@ -66,9 +66,8 @@ def _ends_of_hangs(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
         if failure.impact.effect == "hung":
             hangs.update(dict.fromkeys(failure.guests, failure))
             continue
-        is_stop = failure.rule == "guest-process-ended" or any(
-            need.startswith("operable:") for need in failure.needs_working
-        )
+        is_failed_stop = any(need.startswith("operable:") for need in failure.needs_working)
+        is_stop = is_failed_stop or failure.rule == "guest-process-ended"
         hang = hangs.get(failure.guests[0]) if is_stop and len(failure.guests) == 1 else None
         over = (hang.end or hang.recovered_by) if hang else None
         if hang and (over is None or start_us(failure) <= over.us + MINUTE):
