@@ -351,6 +351,10 @@ def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[P
         source = "an older replica" if len(rows) == 1 else "older replicas"
         yield Phrase(f" {list_guests(row.guest for row in rows)} restarted from {source}.", strong=True)
     yield from _slight_loss_in_brief(rows)
+    yield from _downtime_in_brief(rows)
+
+
+def _downtime_in_brief(rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
     if len(rows) > 1 and all(row.effect == "down" and row.end and not row.data_age_s for row in rows):
         yield Phrase(f" {len(rows):,} guests were down.", strong=True)
 

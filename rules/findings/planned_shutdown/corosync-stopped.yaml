@@ -18,7 +18,11 @@ find:
   - {as: stop, state: service.down, where: {unit: corosync, ended: clean}, on: same}
   - {as: alone, absence: {state: node.ended, where: {manner: clean}, on: same, between: [stop.start - 2m, stop.start + 10m]}, coverage: best_effort}
   - {as: not_told, absence: {event: corosync_killed_by_peer, on: same, between: [stop.start - 5s, stop.start + 5s]}, coverage: best_effort}
-  # A stop on a node that has been without quorum is an attempt at a repair.
+  # A restart on a node that has been without quorum is an attempt at a repair, which the response lists.
+  - as: no_repair
+    any:
+      - {absence: {state: node.inquorate, on: same, between: [stop.start - 10s, stop.start - 10s]}, coverage: best_effort}
+      - {absence: {state: service.running, where: {unit: corosync}, on: same, between: [stop.start + 30s, stop.start + 1m]}, coverage: best_effort}
   - {as: outside, state: node.inquorate, on: same, between: [stop.start - 10s, stop.start - 10s], optional: true}
 start: stop.start
 end: stop.end
@@ -58,6 +62,17 @@ examples:
         Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
         Mar 14 02:13:07 alpha corosync[1532]:   [CFG   ] Killed by node 2 : Killed by corosync-cfgtool
         Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine exiting with status -1 at cfg.c:624.
+        Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: false}
+  - name: restarted on a node without quorum
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:25 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:08:00 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:12:00 alpha corosync[1532]:   [SERV  ] Unloading all Corosync service engines.
+        Mar 14 02:12:01 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine exiting normally
+        Mar 14 02:12:02 alpha corosync[2532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
         Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: false}
   - name: the node vanished
