@@ -1349,12 +1349,12 @@
 - causes: service_failure
   effects: service_failure
   cause_rules: perl-modules
-  effect_rules: reload-
+  effect_rules: [reload-, daemon-start-limit, daemon-crashed]
   shared: same
   within: 10s
   logged_late: 2s
   only_related: true
-  because: a daemon cannot reload while its Perl modules fail to compile
+  because: a daemon cannot start or reload while its Perl modules fail to compile
 
 - causes: task_failure
   effects: task_failure

@@ -221,6 +221,7 @@ def write_headline(
     if find_threats_to_data(incident.ongoing) and not _has_old_data(impact):
         urgent += on_remainder
     extras = [*_next_obstacle(view), *_failed_start(logs, view), *_ha_failure(logs, view), *_sibling_daemons(view)]
+    extras += () if repeats else _downtime_in_brief(impact)
     extras += _other_second_sentences(view, incident.cause.reason, repeats, most_words - count_headline_words(full))
     extras += _failed_operation(logs, incident)
     extras += _guests_on_storage(incident)
@@ -351,7 +352,6 @@ def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[P
         source = "an older replica" if len(rows) == 1 else "older replicas"
         yield Phrase(f" {list_guests(row.guest for row in rows)} restarted from {source}.", strong=True)
     yield from _slight_loss_in_brief(rows)
-    yield from _downtime_in_brief(rows)
 
 
 def _downtime_in_brief(rows: Sequence[ImpactRow]) -> Iterator[Phrase]:

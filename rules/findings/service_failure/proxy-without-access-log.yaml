@@ -27,9 +27,7 @@ diagnose:
     while: lasting
 avoid: []
 fix:
-  - text: "Give the log directory to www-data and restart pveproxy"
-    on: "{node}"
-    command: "mkdir -p /var/log/pveproxy && chown -R www-data:www-data /var/log/pveproxy && systemctl restart pveproxy"
+  - text: "Restore /var/log/pveproxy with www-data as the owner of the directory and its files, then restart pveproxy"
     where: {reason2: [Permission denied, No such file or directory]}
     while: lasting
 prevent:
