@@ -83,7 +83,11 @@ class ActionJudge:
         # A daemon can be at work before systemd reports its start.
         lag_us = _START_REPORT_US if disruption.resource.kind is ResourceKind.SERVICE else 0
         own = self._index.actions.on_resource(disruption.resource, first_us, last_us + lag_us)
-        others = self._index.actions.on_resource(None, first_us, last_us)
+        others = (
+            action
+            for action in self._index.actions.on_resource(None, first_us, last_us + lag_us)
+            if action.at.us <= last_us or action.verb is Verb.START
+        )
         during = []
         for action in sorted(dict.fromkeys((*others, *own)), key=lambda action: action.at.us):
             # The action that brought the failure to light is no response to it.

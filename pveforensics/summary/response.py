@@ -139,7 +139,8 @@ def _describe_recovery(group: _Group, end: Instant) -> str:
     action = group[0].action
     disruption = group[0].disruption
     count = len({judged.disruption.resource for judged in group})
-    time = _time_after(action.at, end)
+    # A daemon can be at work before the line that dates its start.
+    time = _time_after(action.at, max(end, action.at))
     is_own = action.resource == disruption.resource
     if disruption.is_of_job:
         return "It succeeded." if is_own and action.has_succeeded else f"The next run had succeeded by {time}."
