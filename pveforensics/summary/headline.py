@@ -220,6 +220,8 @@ def write_headline(
     # Data that can still be saved matters more than a downtime that is over.
     if find_threats_to_data(incident.ongoing) and not _has_old_data(impact):
         urgent += on_remainder
+    elif urgent:
+        urgent += _slight_loss_in_brief(_rows_that_add_news(view, impact))
     extras = [*_next_obstacle(view), *_failed_start(logs, view), *_ha_failure(logs, view), *_sibling_daemons(view)]
     extras += () if repeats else _downtime_in_brief(impact)
     extras += _other_second_sentences(view, incident.cause.reason, repeats, most_words - count_headline_words(full))
@@ -351,7 +353,6 @@ def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[P
     if rows and is_slightly_old:
         source = "an older replica" if len(rows) == 1 else "older replicas"
         yield Phrase(f" {list_guests(row.guest for row in rows)} restarted from {source}.", strong=True)
-    yield from _slight_loss_in_brief(rows)
 
 
 def _downtime_in_brief(rows: Sequence[ImpactRow]) -> Iterator[Phrase]:
