@@ -89,7 +89,9 @@ def _course_of(finding: Finding, match: FactMatch, last: Observation) -> Iterato
         yield Observation(last.capability, start, Effect.DOWN, last.evidence)
     elif finding.end and has_logged_recovery(finding) and not finding.jobs:
         yield replace(last, at=start, until_us=finding.end.us - 1)
-        yield Observation(last.capability, finding.end, None, finding.evidence[-1:], SeenIn.STATE)
+        is_listed = match.fields.get("closed_by") == ClosedBy.DUMP
+        end = finding.end.meant_as(Meaning.OUTPUT) if is_listed else finding.end
+        yield Observation(last.capability, end, None, finding.evidence[-1:], SeenIn.STATE)
     else:
         yield replace(last, at=start)
         if last.at != start and finding.ending is not Ending.INTERRUPTED:

@@ -104,7 +104,7 @@ class ActionJudge:
         """Return the time after which nothing counts. If the end is unknown, the work of later days does not."""
         if disruption.end is None and self._is_ongoing:
             return FOREVER_US
-        if disruption.end and (disruption.is_downtime or disruption.end.meaning is not Meaning.OUTPUT):
+        if disruption.end and (disruption.is_lasting or disruption.end.meaning is not Meaning.OUTPUT):
             return disruption.end.us + disruption.end.error_us
         # Errors that were logged continually stop with the repair.
         is_continual = (
@@ -170,7 +170,7 @@ def _find_ending(disruption: Disruption, related: Sequence[Action], last_failure
     attempts = [action for action in possible if _is_attempt(disruption, action)]
     own = [attempt for attempt in attempts if attempt.resource == disruption.resource]
     if attempts:
-        return (own or attempts)[-1 if disruption.is_watched or disruption.is_downtime else 0]
+        return (own or attempts)[-1 if disruption.is_lasting else 0]
     is_unambiguous = disruption.is_watched or len({action.resource for action in possible}) == 1
     return possible[-1] if possible and is_unambiguous else None
 

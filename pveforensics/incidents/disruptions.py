@@ -29,6 +29,8 @@ class Disruption(Struct, frozen=True, eq=False):
     """Whether its end was noticed when it happened, and not only at the next use."""
     down_from_us: int | None = None
     """The start of its row in the downtime table, if it has one."""
+    is_lasting: bool = False
+    """Whether it is a state that can have lasted until `end` without any further error."""
     is_side_effect: bool = False
     """Whether it is a job that failed because something else was out."""
 
@@ -77,7 +79,7 @@ def _downtimes(impact: Sequence[ImpactRow], first_sign: Instant) -> Iterator[Dis
             start_us = (row.start or first_sign).us
             end = None if row.ongoing else row.end
             is_watched = end is not None and row.end_bound != "latest"
-            yield Disruption(guest, aspect, start_us, start_us, end, is_watched, down_from_us=start_us)
+            yield Disruption(guest, aspect, start_us, start_us, end, is_watched, down_from_us=start_us, is_lasting=True)
 
 
 def _of_outage(outage: Outage, reporter: Finding | None) -> Iterator[Disruption]:
@@ -92,7 +94,7 @@ def _of_outage(outage: Outage, reporter: Finding | None) -> Iterator[Disruption]
     is_watched = is_tracked and end is not None and not end.meaning.is_latest
     aspect = outage.capability.aspect
     for resource in _resources_of(reporter) if reporter and aspect is Aspect.OTHER else [outage.resource]:
-        yield Disruption(resource, aspect, outage.start_us, max(signs_us), end, is_watched)
+        yield Disruption(resource, aspect, outage.start_us, max(signs_us), end, is_watched, is_lasting=is_tracked)
 
 
 def _join_alike(disruptions: Iterable[Disruption]) -> Iterator[Disruption]:

@@ -38,9 +38,13 @@ def find_unit_actions(view: TimelineIndex) -> Iterator[Action]:
             first_at, first = own[0]
             is_started_by_boot = first.kind != "service.stopped" and first_at.us <= booted_us
             for action in _actions_on_unit(boot.node, unit, own[1:] if is_started_by_boot else own):
-                # Each unit that needs a failed one tries to start it again.
-                is_retry = action.verb is Verb.START and is_started_by_boot and action.at.us - first_at.us < MINUTE
-                yield replace(action, actor=SYSTEMD) if is_retry and not action.has_succeeded else action
+                # A boot can report a start twice, and each unit that needs a failed one tries to start it again.
+                is_early = action.verb is Verb.START and is_started_by_boot and action.at.us - first_at.us < MINUTE
+                is_repair = action.has_succeeded and first.kind == "service.start_failed"
+                if not is_early or is_repair:
+                    yield action
+                elif not action.has_succeeded:
+                    yield replace(action, actor=SYSTEMD)
 
 
 def _unit_named_by(event: Event) -> str:

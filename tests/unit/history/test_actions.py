@@ -65,6 +65,13 @@ def test_only_a_single_open_login_gives_the_actor(logins, ending):
     assert sentences(log) == [f"pveproxy was restarted{ending}"]
 
 
+def test_a_start_that_the_boot_reports_twice_is_no_action():
+    log = RepairLog()
+    for second in (0, 3):
+        log.say(second, "systemd[1]: Started systemd-journald.service - Journal Service.")
+    assert sentences(log) == []
+
+
 def test_the_login_of_a_collection_does_not_count():
     log = RepairLog()
     log.login(90, 130)
