@@ -7,6 +7,7 @@ from invariants import SUMMARY_CHECKS
 from msgspec.structs import replace
 from small_cases import NIC_HANG, NO_QUORUM, NODES, account, chain, downtime, fact, finding, line, node, rebooted, reset
 
+from pveforensics.incidents.downtime_rows import add_downtimes
 from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline, Reason
 from pveforensics.summary.headline import quote_error
 from pveforensics.timebase import Meaning
@@ -116,7 +117,7 @@ def test_the_second_sentence_states_the_impact(intervals, expected):
 def test_every_combination_is_well_formed_and_agrees_in_number(size, span, has_cause, guests):
     findings = [nic_hang()] * has_cause + [finding(name, *span) for name in NODES[:size]]
     intervals = [each for number in range(guests) for each in downtime(f"vm:{100 + number}", 600, 681)]
-    case = account(*findings, intervals=intervals)
+    case = add_downtimes(account(*findings, intervals=intervals))
     assert [fault for check in SUMMARY_CHECKS for fault in check(case)] == []
     if span == (600, None):
         assert (" have had " if size > 1 else " has had ") in case.summary.headline
