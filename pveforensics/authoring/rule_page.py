@@ -164,6 +164,7 @@ def _traits(traits: RuleTraits) -> Iterator[str]:
         "Interrupts": traits.interrupts,
         "Also weighed as the cause": ", ".join(traits.weighed_as),
         "Predicted harm": traits.predicts,
+        "Also accepted as": ", ".join(traits.split_from),
     }
     return (f"- {label}: `{value}`" for label, value in labeled.items() if value)
 

@@ -30,8 +30,9 @@ def load_entries(options: Options, pack: RulePack) -> tuple[AcceptEntry, ...]:
     if options.accept is None:
         return ()
     data = _read_file(options.accept) if options.accept_text is None else options.accept_text.encode()
+    rules = frozenset(name for rule in pack.rules for name in (rule.id, *rule.traits.split_from))
     try:
-        entries = _parse_entries(data, options.accept, frozenset(rule.id for rule in pack.rules))
+        entries = _parse_entries(data, options.accept, rules)
     except RulePackError as error:  # The parsers are those of rule files, but this file is an option.
         raise UsageError(str(error)) from error
     # Both `now` and `expires` begin with an ISO date in UTC, so they compare as text.

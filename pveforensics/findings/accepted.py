@@ -31,7 +31,8 @@ def accept_findings(case: Case, entries: Sequence[AcceptEntry], in_outage: Conta
     findings: list[Finding] = []
     refused: list[AcceptEntry] = []
     for finding in case.findings:
-        covering = _covering_entries(finding, by_rule.get(finding.rule, ()))
+        candidates = [entry for rule in _rule_ids(finding) for entry in by_rule.get(rule, ())]
+        covering = _covering_entries(finding, candidates)
         if covering and not is_acceptable(finding, in_outage):
             refused.append(covering[0])
             covering = []
@@ -43,10 +44,16 @@ def accept_findings(case: Case, entries: Sequence[AcceptEntry], in_outage: Conta
         )
         warnings.warn(AcceptWarning(message, key=f"outage {entry.rule} {entry.subjects}"), stacklevel=2)
     nodes = {node.name.lower() for node in case.nodes}
-    for rule, rule_findings in group_by_key((finding.rule, finding) for finding in findings).items():
+    findings_by_rule = group_by_key((rule, finding) for finding in findings for rule in _rule_ids(finding))
+    for rule, rule_findings in findings_by_rule.items():
         for entry in by_rule.get(rule, ()):
             _warn_about_unknown_subject(entry, rule_findings, nodes)
     return replace(case, findings=tuple(findings))
+
+
+def _rule_ids(finding: Finding) -> tuple[str, ...]:
+    """Return the rules under which this or an earlier release reports a finding."""
+    return finding.rule, *finding.traits.split_from
 
 
 def _warn_about_unknown_subject(entry: AcceptEntry, findings: Sequence[Finding], nodes: Container[str]) -> None:

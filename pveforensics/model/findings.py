@@ -149,6 +149,8 @@ class RuleTraits(Struct, frozen=True):
     """The causes under which other findings weigh this one, besides those of its class."""
     predicts: str = ""
     """The harm in a `whatif` scenario that only restates this risk."""
+    split_from: tuple[str, ...] = ()
+    """The rules that reported these findings in earlier releases, and whose accept entries still cover them."""
 
 
 class Acceptance(Struct, frozen=True):

@@ -528,6 +528,7 @@ _RULE: Table = {
     "severity_reason": fields.parse_sentence,
     "impact": _impact,
     "weighed_as": fields.parse_one_or_more(fields.parse_one_of(vocabulary().causes)),
+    "split_from": fields.parse_one_or_more(fields.parse_identifier),
     "predicts": fields.parse_one_of(PREDICTIONS),
     "proof": fields.parse_one_or_more(fields.parse_text),
     "check": _check,
@@ -560,6 +561,7 @@ def parse_rule(data: Any, origin: YamlPlace) -> Rule:
         harm=impact.pop("harm", None),
         interrupts=impact.pop("interrupts", ""),
         weighed_as=values.pop("weighed_as", ()),
+        split_from=values.pop("split_from", ()),
         predicts=values.pop("predicts", ""),
     )
     return Rule(

@@ -1,4 +1,5 @@
 id: empty-crs-setting
+split_from: rounds-fail
 class: ha_failure
 title: "The HA master[[ on {node}]] failed, likely on an empty `crs:` line in datacenter.cfg"
 summary: "The HA master[[ on {node}]] failed on an empty value[[, first at {fails.start}]]. The likely cause is a `crs:` line without a value in /etc/pve/datacenter.cfg. HA does not start, migrate or recover any guest while the master fails."

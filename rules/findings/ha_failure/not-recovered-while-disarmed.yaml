@@ -1,4 +1,5 @@
 id: not-recovered-while-disarmed
+split_from: stuck-in-freeze
 class: ha_failure
 title: "HA {stuck.fields.waiting} disarmed and did not recover {guests} from {node}"
 summary: "{node} {stuck.fields.missing}, and HA {stuck.fields.waiting} disarmed[[ in the resource mode {stuck.fields.mode}]]. In that state, HA does not fence {node} or start {guests} on another node."

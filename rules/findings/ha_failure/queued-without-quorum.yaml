@@ -1,4 +1,5 @@
 id: queued-without-quorum
+split_from: stuck-in-queue
 class: ha_failure
 title: "{guests} stayed queued in HA on a node without quorum"
 summary: "`ha-manager status` shows no quorum and lists {guests} as queued. HA does not start or manage any guest on a node without quorum."

@@ -1,4 +1,5 @@
 id: newer-data-set-aside
+split_from: [came-back-with-old-data, newer-data-was-overwritten]
 class: ha_replication_mismatch
 title: "The data that {back.fields.guest}[[ ({back.fields.name})]] last wrote on {back.fields.node_before} is {back.fields.saved} in {back.fields.saved_in}"
 summary: "HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}, with {back.fields.data}. The data written after the last sync[[ at {back.fields.last}]] is {back.fields.saved} in {back.fields.saved_in} on {back.fields.node_before}. The disks that the guest uses now do not contain that data."

@@ -1,4 +1,5 @@
 id: guest-firewall-closed
+split_from: guest-disconnected
 class: misconfiguration
 check: {name: "Guest firewalls without a rule for incoming connections", fallback: true}
 title: "The firewall of {guests} drops all incoming connections"

@@ -1,4 +1,5 @@
 id: powered-off
+split_from: [node-cut-off, one-end-unknown]
 class: node_lost
 check: "Nodes that their BMC shows as powered off"
 component: cluster

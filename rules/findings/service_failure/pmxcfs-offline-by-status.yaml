@@ -1,4 +1,5 @@
 id: pmxcfs-offline-by-status
+split_from: offline-by-status
 class: service_failure
 title: "pmxcfs (/etc/pve)[[ on {node}]] is not connected to the cluster"
 summary: "Corosync lists {node} as a member, but pmxcfs on the other nodes does not. The node is running, and its pve-cluster service is stopped, cannot write its database or has lost its cluster connection."

@@ -1,4 +1,5 @@
 id: pmxcfs-stopped
+split_from: unit-in-bad-state
 class: service_failure
 title: "pve-cluster was stopped[[ on {node}]]"
 summary: "pve-cluster, which provides pmxcfs (/etc/pve), was stopped[[ on {node}]][[ at {stop.start}]] while the node kept running. {stop.fields.closed_by}"

@@ -1,4 +1,5 @@
 id: proxy-without-access-log
+split_from: daemon-reports-error
 class: service_failure
 title: "pveproxy[[ on {node}]] could not open its access log"
 summary: "The workers of pveproxy[[ on {node}]] could not open {error.fields.file}[[ at {error.start}]]: “{error.fields.reason2}”. They exit without it, so the web interface and API cannot accept connections."

@@ -1,4 +1,5 @@
 id: ceph-osd-store-unusable
+split_from: unrecognized-storage-error
 class: storage_failure
 title: "A Ceph OSD[[ on {node}]] could not open its object store"
 summary: "A Ceph OSD[[ ({named.fields.osd})]][[ on {node}]] could not start[[ at {store.start}]]: “{store.quote}”.[[ Its database reported “{database.quote}”.]]"

@@ -1,4 +1,5 @@
 id: ceph-osd-unheard-peers
+split_from: ceph-osd-unheard
 class: storage_failure
 title: "Ceph osd.{osd.fields.by} could not reach OSDs on several hosts"
 summary: "osd.{osd.fields.by} reported[[ at {osd.start}]] that it had received no heartbeat reply from several peers. They include osd.{osd.fields.osd} ({osd.fields.addr}) and osd.{other.fields.osd} ({other.fields.addr})."

@@ -1,4 +1,5 @@
 id: pool-hang-recorded
+split_from: pool-errors-recorded
 class: storage_failure
 title: "ZFS pool {reports.fields.pool}[[ on {node}]] {reports.fields.worst}"
 summary: "`zpool events`[[ on {node}]] shows that pool {reports.fields.pool} {reports.fields.worst}.[[ The reports name {reports.fields.devices}.]] They can date from any time since the last boot."

@@ -1,4 +1,5 @@
 id: backup-task-aborted
+split_from: backup-task-failed
 class: task_failure
 title: "A backup job[[ on {node}]] was interrupted[[ and skipped {run.fields.skipped_count}]]"
 summary: "A backup job[[ on {node}]] {run.fields.how} {run.when}.[[ The backup of {run.fields.interrupted} was not completed.]][[ The job did not reach {run.fields.skipped}.]]"

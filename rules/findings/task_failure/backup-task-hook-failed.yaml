@@ -1,4 +1,5 @@
 id: backup-task-hook-failed
+split_from: backup-task-failed
 class: task_failure
 title: "A hook script failed after the backup[[ of {guests}]][[ on {node}]]"
 summary: "The backup[[ of {guests}]] was written, but the hook script failed afterward[[: “{task.fields.reason}”]]. vzdump reports this as a failed backup."

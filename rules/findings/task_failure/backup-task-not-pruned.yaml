@@ -1,4 +1,5 @@
 id: backup-task-not-pruned
+split_from: [backup-task-failed, storage-refuses-login]
 class: task_failure
 title: "Old backups of {guests}[[ on {task.fields.target}]] were not pruned"
 summary: "The backup of {guests} was written, but the older ones[[ on {task.fields.target}]] could not be pruned. vzdump reports this as a failed backup."

@@ -1,4 +1,5 @@
 id: container-mount-failed
+split_from: guest-locked
 class: task_failure
 title: "A volume of ct:{mount.fields.vmid} could not be mounted[[ on {node}]]"
 summary: "A volume of ct:{mount.fields.vmid} could not be mounted[[ on {node}]][[ at {mount.start}]]: “{mount.fields.reason}”.[[ An action was also refused with “{lock.quote}”.]]"

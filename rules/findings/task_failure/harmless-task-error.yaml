@@ -1,4 +1,5 @@
 id: harmless-task-error
+split_from: [guest-start-failed, migration-failed, task-failed]
 class: task_failure
 title: "The task `{task.fields.type}`[[ for {task.fields.guest}]][[ on {node}]] {task.fields.ordinary}"
 summary: "The task `{task.fields.type}`[[ for {task.fields.guest}]][[ on {node}]] {task.fields.ordinary}. The error was “{task.fields.told}”."
