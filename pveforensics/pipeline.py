@@ -324,7 +324,7 @@ def _find_incidents(given: _DatedInput, history: History, pack: RulePack, option
     """Return the case with its findings and incidents, but without advice and summary."""
     sources, names, timeline, alarms, cut_paths, _ = given
     facts = facts_of(names, timeline, history, pack.signatures)
-    verdicts = report_unknown_names(apply_rules(pack.rules, pack.questions, facts, pack.benign), pack)
+    verdicts = report_unknown_names(apply_rules(pack.rules, pack.questions, facts, pack.benign, pack.signatures), pack)
     verdicts = replace(verdicts, findings=add_fence_timing(SharedIds(pack).mark_findings(verdicts.findings), facts))
     alarms = drop_lines_of_successful_tasks(alarms, timeline.snapshots)
     line_count = sum(log.lines for log in sources.logs)

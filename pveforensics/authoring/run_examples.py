@@ -11,7 +11,8 @@ from msgspec.structs import replace
 from pveforensics.authoring.taken_lines import describe_taken_lines
 from pveforensics.errors import InputError, RulePackError
 from pveforensics.findings.error_series import reads_unrecognized_errors
-from pveforensics.model import BundleInfo, Case, Check, Finding, NotRead, Options, Outcome, Repair
+from pveforensics.findings.logged_fields import find_logged_fields
+from pveforensics.model import BundleInfo, Case, Check, Evidence, Finding, NotRead, Options, Outcome, Repair
 from pveforensics.pipeline import make_case
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.clauses import BenignRule, CheckConditions, Example, Rule
@@ -246,14 +247,21 @@ def _difference_from_expected(finding: Finding, example: Example) -> str:
     return ""
 
 
+def _wrong_fields(expected: Mapping[str, str], record: MatchedLine, signature: Signature) -> dict[str, str | None]:
+    """Return the fields of a sample that have the expected value neither as they are shown nor as they were logged."""
+    shown = record.fields
+    logged = find_logged_fields(shown, [Evidence("", record.line, "", record.text, match=record.match)], signature)
+    return {
+        name: shown.get(name) for name, value in expected.items() if value not in (shown.get(name), logged.get(name))
+    }
+
+
 def _test_samples(signature: Signature, index: SignatureIndex, matcher: Matcher) -> Iterator[ExampleResult]:
     """Yield a result for each sample, which must match with its fields, and for each line that must not match."""
     for sample in signature.samples:
         records = _read_sample(sample.line, index, matcher)
         record = next((each for each in records if each.signature == signature.id), None)
-        wrong = record and {
-            name: record.fields.get(name) for name, value in sample.fields.items() if record.fields.get(name) != value
-        }
+        wrong = record and _wrong_fields(sample.fields, record, signature)
         if record is None:
             message = f"expected {signature.kind}; got {', '.join(each.signature for each in records) or 'nothing'}"
         else:

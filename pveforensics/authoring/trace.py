@@ -26,6 +26,7 @@ from pveforensics.reconstruction import reconstruct
 from pveforensics.rulepack import RulePack, clauses
 from pveforensics.rulepack.clauses import BenignRule, Clause, Question, Rule
 from pveforensics.rulepack.errors import using_errors
+from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.members import ReadableBundle
 from pveforensics.sources.read import read_sources
@@ -99,7 +100,7 @@ def _explain_attempts(rule: Explained, pack: RulePack, facts: Facts, title: str)
         return
     if isinstance(rule, BenignRule):  # A benign rule is traced as a rule with one step.
         traced = Rule(rule.id, "", rule.text, rule.why, Criticality.INFO, (rule.step,), confidence=0.5)
-    trials = trace_rule(rule if isinstance(rule, Rule) else traced, pack.questions, facts)
+    trials = trace_rule(rule if isinstance(rule, Rule) else traced, pack.questions, facts, pack.signatures)
     for trial in trials:
         yield from _describe_attempt(trial, rule)
     if not trials:
@@ -123,7 +124,7 @@ def _describe_attempt(trial: RuleAttempt, rule: Rule | BenignRule) -> Iterator[s
 
 def _weighings(question: Question, pack: RulePack, facts: Facts) -> Iterator[str]:
     """Yield each answer to a question, with the evidence for and against every hypothesis."""
-    asked = trace_questions(question, pack.questions, facts)
+    asked = trace_questions(question, pack.questions, facts, pack.signatures)
     for where, answer in asked:
         yield f"  {where}"
         for row in answer:
@@ -174,9 +175,11 @@ class RuleAttempt(Struct, frozen=True):
         return "unknown" if "unknown" in answers else "found"
 
 
-def trace_rule(rule: Rule, questions: Sequence[Question], facts: Facts) -> tuple[RuleAttempt, ...]:
+def trace_rule(
+    rule: Rule, questions: Sequence[Question], facts: Facts, signatures: Sequence[Signature] = ()
+) -> tuple[RuleAttempt, ...]:
     """Return every attempt of a rule. If its first step has no match, return the reason for each node."""
-    run = RuleRun(FactIndex(facts), tuple(questions))
+    run = RuleRun(FactIndex(facts, signatures), tuple(questions))
     if rule.applies and isinstance(evaluate(rule.applies.clause, run.context("", {})), DoesNotHold):
         return (
             RuleAttempt(
@@ -307,10 +310,12 @@ def _why_matches_do_not_suffice(clause: Placed, both: tuple[FactMatch, ...]) -> 
 def _describe_wrong_fields(clause: Placed, match: FactMatch, context: RuleContext) -> str:
     """Describe each field of a fact that fails the clause's test, with its actual and its required value."""
     wrong = []
-    for name, test in fill_tests(clause.where, context.sentence_words):
-        if check_fields(((name, test),), match.fields) is not Passes.YES:
+    # A filled test could quote what is withheld from an earlier step.
+    has_withheld_text = any(step.logged for step in context.bound.values())
+    for (name, written), (_, test) in zip(clause.where, fill_tests(clause.where, context.sentence_words), strict=True):
+        if check_fields(((name, test),), match.fields, match.logged) is not Passes.YES:
             expected = (
-                f"required: a value that {describe_field_test(test)}"
+                f"required: a value that {describe_field_test(written if has_withheld_text else test)}"
                 if test.values
                 else "the expected value is unknown"
             )
@@ -389,8 +394,8 @@ def _describe_matches(matches: tuple[FactMatch, ...]) -> str:
 
 
 def trace_questions(
-    question: Question, questions: Sequence[Question], facts: Facts
+    question: Question, questions: Sequence[Question], facts: Facts, signatures: Sequence[Signature] = ()
 ) -> tuple[tuple[str, QuestionAnswer], ...]:
     """Return each answer to a question, with the node and time that it is about."""
-    run = RuleRun(FactIndex(facts), tuple(questions))
+    run = RuleRun(FactIndex(facts, signatures), tuple(questions))
     return tuple((_describe_matches((match,)), answer) for match, answer in run.answers(question.id))

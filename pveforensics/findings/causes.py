@@ -92,7 +92,7 @@ def weigh_hypotheses(hypotheses: Sequence[Hypothesis], context: RuleContext) -> 
 
 def _applicable(hypotheses: Sequence[Hypothesis], context: RuleContext) -> Iterator[Hypothesis]:
     """Yield the hypotheses whose `where` fits the match in question, which is the first one that was bound."""
-    fields = next((match.fields for match in context.bound.values()), NO_FIELDS)
+    fields = next((match.whole_fields for match in context.bound.values()), NO_FIELDS)
     return (hypothesis for hypothesis in hypotheses if check_fields(hypothesis.where, fields) is not Passes.NO)
 
 

@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.sentences import SentenceWords
+from pveforensics.model import NO_FIELDS
 from pveforensics.rulepack.clauses import FieldTest, Where
 from pveforensics.rulepack.package_versions import compare, is_version
 
@@ -26,7 +27,7 @@ def fill_tests(where: Where, sentence_words: Callable[[], SentenceWords]) -> Whe
     """Return the tests with their placeholders filled in. An unknown value is dropped, so that nothing equals it."""
     if not where or not any("{" in "".join(test.values) for _, test in where):
         return where
-    value_of = sentence_words().value
+    value_of = sentence_words().as_logged().value
     return tuple((name, _fill_test(test, value_of)) for name, test in where)
 
 
@@ -35,8 +36,10 @@ def _fill_test(test: FieldTest, value_of: Callable[[str], str | None]) -> FieldT
     return FieldTest(test.op, tuple(value for value in filled if value is not None))
 
 
-def check_fields(where: Where, fields: Mapping[str, str], *, doubtful: bool = False) -> Passes:
-    """Return whether the fields pass all tests.
+def check_fields(
+    where: Where, fields: Mapping[str, str], logged: Mapping[str, str] = NO_FIELDS, *, doubtful: bool = False
+) -> Passes:
+    """Return whether the fields pass all tests. `logged` has the whole values of those that are withheld in part.
 
     With `doubtful`, the value `unknown` gives `MAYBE`, unless the test names that value.
     """
@@ -47,9 +50,15 @@ def check_fields(where: Where, fields: Mapping[str, str], *, doubtful: bool = Fa
             continue
         if doubtful and value == UNKNOWN and test.op in ("in", "not") and UNKNOWN not in test.values:
             answer = Passes.MAYBE
-        elif not _passes(test, value):
+        elif not (_passes_withheld(test, value, logged[name]) if name in logged else _passes(test, value)):
             return Passes.NO
     return answer
+
+
+def _passes_withheld(test: FieldTest, shown: str, logged: str) -> bool:
+    """Return whether a withheld value passes one test. A rule may quote either the log or a report."""
+    results = (_passes(test, shown), _passes(test, logged))
+    return all(results) if test.op in ("not", "lacks") else any(results)
 
 
 def _passes(test: FieldTest, value: str) -> bool:

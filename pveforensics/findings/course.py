@@ -145,7 +145,7 @@ def ending_of_state(subject: str, state: str, closed_by: str, *, has_length: boo
 
 def is_intermittent(rule: Rule, primary: FactMatch) -> bool:
     """Return whether the finding's span holds several occurrences instead of one continuous outage."""
-    return rule.intermittent is not None and check_fields(rule.intermittent, primary.fields) is Passes.YES
+    return rule.intermittent is not None and check_fields(rule.intermittent, primary.whole_fields) is Passes.YES
 
 
 def choose_proof(rule: Rule, found: Mapping[str, tuple[FactMatch, ...]]) -> tuple[Evidence, ...]:

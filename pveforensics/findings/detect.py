@@ -18,6 +18,7 @@ from pveforensics.findings.time_order import time_order
 from pveforensics.model import Benign, Check, Criticality, Facts, Finding, Outcome, Verdicts, join_names
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.rulepack.clauses import BenignRule, EventClause, Question, Rule
+from pveforensics.rulepack.signatures import Signature
 
 # If this environment variable is set, as in tests, a failing rule raises instead of leaving a note.
 STRICT = "PVEFORENSICS_STRICT"
@@ -26,10 +27,14 @@ FINDINGS_PER_RULE = 300
 
 
 def apply_rules(
-    rules: Sequence[Rule], questions: Sequence[Question], facts: Facts, benign: Sequence[BenignRule] = ()
+    rules: Sequence[Rule],
+    questions: Sequence[Question],
+    facts: Facts,
+    benign: Sequence[BenignRule] = (),
+    signatures: Sequence[Signature] = (),
 ) -> Verdicts:
     """Return the results of all rules. A rule that raises an exception gives a note and a `could_not_check` row."""
-    run = RuleRun(FactIndex(facts), tuple(questions))
+    run = RuleRun(FactIndex(facts, signatures), tuple(questions))
     by_rule: list[Verdicts] = []
     every: tuple[Rule | BenignRule, ...] = (*rules, *benign)
     for rule in every:

@@ -151,7 +151,7 @@ def _find_events(
     where = fill_tests(clause.where, context.sentence_words)
 
     def passing(match: FactMatch) -> bool:
-        return check_fields(where, match.fields) is Passes.YES and not (
+        return check_fields(where, match.fields, match.logged) is Passes.YES and not (
             clause.dependency and _is_unrelated(match, context)
         )
 
@@ -307,7 +307,7 @@ def _evaluate_state(clause: clauses.StateClause, window: TimeWindow, context: Ru
 
 def _state_answer(clause: clauses.StateClause, where: Where, match: FactMatch, index: FactIndex) -> Result:
     """Return whether an interval passes the field tests and the duration limits of a state clause."""
-    fields_result = check_fields(where, match.fields, doubtful=True)
+    fields_result = check_fields(where, match.fields, match.logged, doubtful=True)
     duration_result = _lasts_long_enough(clause, match, index) if fields_result is not Passes.NO else CLEAR
     if fields_result is Passes.MAYBE and not isinstance(duration_result, DoesNotHold):
         return CannotTell(match.doubt or "the log does not contain enough detail", match.node)
@@ -370,7 +370,7 @@ def _evaluate_threshold(clause: clauses.ThresholdClause, window: TimeWindow, con
     """Return Holds with one match for each series of events on one node that reaches the threshold."""
     alike: dict[tuple[str, str], list[FactMatch]] = defaultdict(list)
     for match in _find_events(clause.inner, window, context):
-        alike[match.node, match.fields.get(clause.for_each, "")].append(match)
+        alike[match.node, match.whole_fields.get(clause.for_each, "")].append(match)
     runs = [run for matches in alike.values() for run in _find_runs(matches, clause, context.facts)]
     if runs:
         return Holds(tuple(sorted(runs, key=start_us)))
@@ -417,7 +417,7 @@ def _crowded_runs(matches: Sequence[FactMatch], clause: clauses.ThresholdClause)
     for position, match in enumerate(matches):
         lines += (_TimedLines(us, position, number) for us, number in _spread_lines(match))
     lines.sort()
-    values = [match.fields.get(clause.distinct, "") for match in matches]
+    values = [match.whole_fields.get(clause.distinct, "") for match in matches]
 
     runs: list[range] = []
     first = 0

@@ -12,9 +12,11 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.findings.logged_fields import find_logged_fields
 from pveforensics.findings.older_fields import OlderFields
 from pveforensics.findings.pve_versions import name_ha_restriction
 from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot
+from pveforensics.rulepack.signatures import Signature
 from pveforensics.rulepack.vocabulary import KINDS_WITH_PROGRAM
 from pveforensics.timebase import DAY, SECOND, Instant, merge_spans
 
@@ -45,12 +47,21 @@ class FactMatch(Struct, frozen=True, gc=False):
     """The reason why a field of a state is `unknown`, if the state gives one."""
     parts: tuple[FactMatch, ...] = ()
     """The events of a series."""
+    logged: Mapping[str, str] = NO_FIELDS
+    """The whole values of the fields that are withheld in part. They must not reach a sentence or a finding."""
+
+    @property
+    def whole_fields(self) -> Mapping[str, str]:
+        """All fields as they were logged, for comparisons."""
+        return {**self.fields, **self.logged} if self.logged else self.fields
 
     @classmethod
-    def of_event(cls, event: Event) -> FactMatch:
+    def of_event(cls, event: Event, signature: Signature | None = None) -> FactMatch:
         """Return an event as a match. A repeated message extends from its first line to its last."""
         fields = {"program": event.program, **event.fields} if event.kind in KINDS_WITH_PROGRAM else event.fields
-        return cls(event.node, event.at, event.last or event.at, fields, event.evidence, event.kind, count=event.count)
+        logged = find_logged_fields(fields, event.evidence, signature)
+        end = event.last or event.at
+        return cls(event.node, event.at, end, fields, event.evidence, event.kind, count=event.count, logged=logged)
 
     @classmethod
     def of_interval(cls, interval: Interval, older: Mapping[str, str] = NO_FIELDS) -> FactMatch:
@@ -68,6 +79,7 @@ class FactMatch(Struct, frozen=True, gc=False):
             interval.state,
             interval.subject,
             doubt=interval.fields.get("why", ""),
+            logged=find_logged_fields(fields, interval.evidence),
         )
 
     @classmethod
@@ -132,7 +144,9 @@ class NodeFacts:
                 by_value = self._by_value[name] = defaultdict(list)
                 for position, fact in enumerate(facts):
                     by_value[fact.fields.get(name, "")].append(position)
-            places = sorted(position for value in values for position in self._by_value[name].get(value, ()))
+                    if name in fact.logged:
+                        by_value[fact.logged[name]].append(position)
+            places = sorted({position for value in values for position in self._by_value[name].get(value, ())})
             self._with_values[name, values] = NodeFacts([facts[position] for position in places], moments=self._moments)
         return self._with_values[name, values]
 
@@ -191,15 +205,18 @@ class FactIndex:
     Events and command output are indexed by kind, intervals by a state such as `node.inquorate`, and settings by key.
     """
 
-    def __init__(self, facts: Facts) -> None:
+    def __init__(self, facts: Facts, signatures: Sequence[Signature] = ()) -> None:
         self.dependencies = facts.history.dependencies
         self.unevaluated = facts.history.scope.unevaluated
         intervals = facts.history.intervals
         states = ((f"{each.subject.partition(':')[0]}.{each.state}", each.node, each) for each in intervals)
         settings = (*facts.settings, *(each for each in intervals if each.subject.startswith("setting:")))
         keys = ((each.subject.partition("/")[2], each.node, each) for each in settings)
+        by_id = {signature.id: signature for signature in signatures}
         self.events = FactsByNode(
-            ((event.kind, event.node, event) for event in facts.events), FactMatch.of_event, moments=True
+            ((event.kind, event.node, event) for event in facts.events),
+            lambda event: FactMatch.of_event(event, by_id.get(event.signature)),
+            moments=True,
         )
         older = OlderFields(facts)
         self.states = FactsByNode(states, lambda each: FactMatch.of_interval(each, older.derive(each)), moments=False)

@@ -47,7 +47,7 @@ def find_known_fault(rule: Rule, trouble: FactMatch, context: RuleContext) -> Fo
     """Return the first of the rule's known faults whose symptom and version the bundle shows."""
     context = replace(context, bound={**context.bound, "trouble": trouble})
     for fault in rule.known_faults:
-        if check_fields(fault.where, trouble.fields) is not Passes.YES:
+        if check_fields(fault.where, trouble.whole_fields) is not Passes.YES:
             continue
         clause = _symptom_clause(fault)
         symptom = evaluate(clause, context) if clause is not None else Holds()

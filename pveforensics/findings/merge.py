@@ -162,7 +162,7 @@ def _merge_drafts(drafts: list[FindingDraft], rule: Rule, outages: Outages) -> l
     newest: dict[tuple[object, ...], _OpenGroups] = {}
     for draft in drafts:
         # What happened to two storages, disks, file systems, devices or HA rules is never one finding.
-        own_values = tuple(draft.bound[first].fields.get(name, "") for name in merge.by)
+        own_values = tuple(draft.bound[first].whole_fields.get(name, "") for name in merge.by)
         things = (frozenset(draft.finding.storages), draft.finding.devices, own_values)
         near = newest.setdefault((draft.bound[first].node if merge.on == "same" else "", *things), _OpenGroups())
         candidates = near.candidates(exclusive_thing(draft.finding) if merge.subjects == "same" else "")
@@ -377,7 +377,7 @@ def _finds_a_state(rule: Rule) -> bool:
 def _fields_by_step(draft: FindingDraft) -> dict[str, str]:
     """Return the fields of all matches under the names that sentences use for them, such as `lock.fields.pid`."""
     matches = draft.bound.items()
-    return {f"{step}.fields.{name}": value for step, match in matches for name, value in match.fields.items()}
+    return {f"{step}.fields.{name}": value for step, match in matches for name, value in match.whole_fields.items()}
 
 
 def _write_finding(rule: Rule, draft: FindingDraft, index: FactIndex) -> Finding:
@@ -404,7 +404,7 @@ def _write_finding(rule: Rule, draft: FindingDraft, index: FactIndex) -> Finding
             rule.remedies,
             error,
             SentenceWords(draft.bound, values, dated=True, without_zone=index.without_zone),
-            {**primary.fields, **_fields_by_step(draft)},
+            {**primary.whole_fields, **_fields_by_step(draft)},
             over=is_over,
         ),
         why="\n".join(filter(None, (wording.fill(rule.why), why_in_cluster, *draft.remarks))),

@@ -5,6 +5,8 @@ import re
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.raw_lines import shown_part
 from pveforensics.findings.index import FactMatch
@@ -146,6 +148,15 @@ class SentenceWords:
         self._phrases = phrases or {}
         self._without_zone = without_zone
 
+    def as_logged(self) -> "SentenceWords":
+        """Return the words with nothing withheld from the fields, which is only for comparisons."""
+        whole = {
+            name: replace(match, fields=match.whole_fields) for name, match in self._matches.items() if match.logged
+        }
+        if not whole:
+            return self
+        return SentenceWords({**self._matches, **whole}, self._values, dated=self._dated, phrases=self._phrases)
+
     def fill(self, template: str) -> str:
         """Return the sentence for a template. A part in `[[ ]]` is omitted if one of its placeholders is unknown."""
         return _as_sentence(self._rendered(template)[0]) if "{" in template else _fixed_sentence(template)
@@ -204,7 +215,9 @@ class SentenceWords:
         if match is None:
             return "unknown", False
         if part.startswith("fields."):
-            value = match.fields.get(part.removeprefix("fields."), "")
+            field = part.removeprefix("fields.")
+            has_phrase = field in match.logged and self._phrases.get(f"{name}.{part}", {}).get(match.logged[field])
+            value = match.logged[field] if has_phrase else match.fields.get(field, "")
             return self._field_in_words(f"{name}.{part}", value)
         if part == "quote":
             return (quote_line(match.evidence[0]), True) if match.evidence else ("unknown", False)

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.raw_lines import shown_fields
 from pveforensics.model import Event
 from pveforensics.rulepack.signatures import Signature
 
@@ -64,5 +65,6 @@ def _with_derived(event: Event, shadowed: Sequence[Signature]) -> Iterator[Event
         match = search_line(signature, event.evidence[0].text) if event.evidence else None
         if match and signature.kind != event.kind:
             fields = {name: value for name, value in match.groupdict().items() if value is not None}
-            yield replace(event, kind=signature.kind, signature=signature.id, fields=fields)
+            shown = shown_fields(fields, event.evidence[0].text)
+            yield replace(event, kind=signature.kind, signature=signature.id, fields=shown)
             return

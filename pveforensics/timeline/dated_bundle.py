@@ -40,7 +40,7 @@ class TimelineStream(NamedTuple, Generic[_Schema, _Batch]):
 
 
 class DatedBundle:
-    """The `events` of the requested kinds on the common clock, with the filters `chosen` and `guest` of a request."""
+    """The `events` of the requested kinds on the common clock, with the filter `chosen` of a request."""
 
     def __init__(
         self, intake: Sources, pack: RulePack, request: TimelineRequest, options: Options, redactor: Redactor | None
@@ -60,17 +60,16 @@ class DatedBundle:
             *(event.at for event in common.events if event.at is not None),
         )
         first = min((span.start for span in common.coverage), default=None)
-        self.chosen = make_selection(request, max(moments, default=None), self._names.nodes, self._zone, first)
-        self.guest = _rows_of_guest(intake, pack, options)
+        chosen = make_selection(request, max(moments, default=None), self._names.nodes, self._zone, first)
+        self.chosen = replace(chosen, guest=_rows_of_guest(intake, pack, options))
 
     def calendar(self) -> LineCalendar:
         """Return the calendar that dates all other lines in the same way as the events."""
         return LineCalendar(self._dated.clocks, self._names, self._dated.shifts, self._dated.common.events)
 
     def chosen_events(self) -> list[Event]:
-        """Return the events that pass all filters except `grep`, which applies to the masked message."""
-        events = filter(self.chosen.has_event, self.events)
-        return list(filter(self.guest.has_event, events) if self.guest else events)
+        """Return the events that pass all filters except `grep`, which applies to their rows."""
+        return list(filter(self.chosen.has_event, self.events))
 
     def stream(self, schema: _Schema, batches: Iterator[_Batch]) -> TimelineStream[_Schema, _Batch]:
         """Return the rows with the nodes and sources. A redactor must have learned the names in the rows before."""

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from pveforensics.findings.conditions import Passes, check_fields
+from pveforensics.findings.logged_fields import find_logged_fields
 from pveforensics.model import Event
 from pveforensics.rulepack import RulePack, rule_folders
 from pveforensics.rulepack.verdicts import LineVerdict, VerdictEntry, load_verdicts
@@ -33,5 +34,6 @@ def select_important(events: Sequence[Event], pack: RulePack, added_packs: Seque
 def _is_harmless(event: Event, entries: Iterable[VerdictEntry]) -> bool:
     """Return whether the first verdict that fits the event is harmless. An event without a verdict is not."""
     fields = {"program": event.program.lower(), **event.fields}
-    fitting = (entry.verdict for entry in entries if check_fields(entry.where, fields) is Passes.YES)
+    logged = find_logged_fields(fields, event.evidence)
+    fitting = (entry.verdict for entry in entries if check_fields(entry.where, fields, logged) is Passes.YES)
     return next(fitting, None) is LineVerdict.HARMLESS

@@ -20,8 +20,8 @@ from pveforensics.timeline.tables import (
     LINES,
     TIME,
     mask_messages,
-    rows_matching,
     secrets_in_messages,
+    select_rows,
     text_array,
     withhold_user_text,
 )
@@ -113,7 +113,7 @@ class LineMerger:
         for slices in self._windows():
             batch = self._merge(slices)
             if len(batch):
-                yield rows_matching(batch, self._chosen.grep)
+                yield batch
             self._lines.release()
             self._keys.release()
 
@@ -154,6 +154,7 @@ class LineMerger:
         key, basis, kind, program, pid = (rows[name].to_numpy() for name in ("key", "basis", "kind", "program", "pid"))
         undated = basis < 0
         programs = self._named("program", program, program == 0)
+        logged = rows["message"].combine_chunks()
         columns = {
             "time": pa.array(key, mask=undated).cast(TIME),
             "basis": self._named("basis", basis, undated),
@@ -162,11 +163,12 @@ class LineMerger:
             "kind": self._named("kind", kind, kind == len(self._names["kind"])),
             "program": programs,
             "pid": pa.array(pid, mask=pid == 0),
-            "message": withhold_user_text(programs, mask_messages(rows["message"].combine_chunks(), self._known)),
+            "message": withhold_user_text(programs, mask_messages(logged, self._known)),
             "path": self._named("path", rows["path"].to_numpy()),
             "line": rows["line"].combine_chunks(),
         }
-        return pa.RecordBatch.from_arrays([columns[name] for name in LINES.names], schema=LINES)
+        batch = pa.RecordBatch.from_arrays([columns[name] for name in LINES.names], schema=LINES)
+        return select_rows(batch, logged, self._chosen.grep, self._chosen.guest)
 
     def _named(self, column: str, numbers: Array, missing: Array | None = None) -> pa.DictionaryArray:
         """Return a dictionary column that maps numbers to their names. Rows marked as `missing` are null."""

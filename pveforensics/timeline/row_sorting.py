@@ -15,7 +15,7 @@ from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_parts import NumberedFile, WrittenLine, decode_lines
 from pveforensics.timeline.line_times import BASES, DATING_COLUMNS, Indexes, LineCalendar
-from pveforensics.timeline.rows import TimelineRow, encodable, kinds_by_line, mask_rows
+from pveforensics.timeline.rows import TimelineRow, encodable, kinds_by_line, shown_rows
 from pveforensics.timeline.selection import RowSelection
 
 _BLOCK_ROWS = 1 << 14
@@ -72,7 +72,7 @@ class LineDatabase:
         except sqlite3.OperationalError as error:
             raise _out_of_space(error) from error
         rows = self._rows(lines, calendar, events, chosen)
-        return (mask_rows(block, known) for block in _blocks(rows))
+        return (shown_rows(block, known, chosen) for block in _blocks(rows))
 
     def close(self) -> None:
         """Close the database, which frees its disk space."""

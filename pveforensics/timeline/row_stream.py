@@ -19,7 +19,7 @@ from pveforensics.timeline.row_files import writer_for
 from pveforensics.timeline.row_redaction import checked, redact_rows
 from pveforensics.timeline.row_sorting import LineDatabase
 from pveforensics.timeline.rows import EVENT_COLUMNS, LINE_COLUMNS, TimelineRow, event_rows
-from pveforensics.timeline.selection import GuestRows, TimelineRequest, make_selection
+from pveforensics.timeline.selection import TimelineRequest, make_selection
 
 
 @contextmanager
@@ -39,7 +39,7 @@ def open_timeline(
     Raises UsageError for an invalid request or a full disk, and InputError if nothing could be read.
     """
     make_selection(request, None, request.nodes)  # This rejects an invalid request before the slow part.
-    grep = _compile_pattern(request.grep)
+    _check_pattern(request.grep)
     with closing(LineDatabase()) as database:
         with open_bundles(paths, Limits(), by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle:
             sinks = database.open if request.every_line else None
@@ -47,32 +47,24 @@ def open_timeline(
         dated = DatedBundle(intake, pack, request, options, redactor)
         columns = LINE_COLUMNS if request.every_line else EVENT_COLUMNS
         if request.every_line:
-            guest = dated.guest
-            lines = database.sort(dated.calendar(), dated.events, dated.chosen)
-            batches = (_rows_about(batch, guest) for batch in lines) if guest else lines
+            batches = database.sort(dated.calendar(), dated.events, dated.chosen)
         else:
-            batches = event_rows(dated.chosen_events())
-        matching = ([row for row in batch if grep.search(row["message"])] for batch in batches)
-        with redact_rows(matching, redactor, folder) if redactor else nullcontext(matching) as shown:
+            batches = event_rows(dated.chosen_events(), request.grep)
+        with redact_rows(batches, redactor, folder) if redactor else nullcontext(batches) as shown:
             yield dated.stream(columns, shown)
 
 
-def _compile_pattern(pattern: str) -> re.Pattern[str]:
-    """Compile the pattern of `--grep`. Raises UsageError if it is invalid, or if Python would misread RE2 syntax."""
+def _check_pattern(pattern: str) -> None:
+    """Raise UsageError if the pattern of `--grep` is invalid, or if Python would misread RE2 syntax."""
     try:
         with warnings.catch_warnings(action="error", category=FutureWarning):
-            return re.compile(pattern)
+            re.compile(pattern)
     except (re.error, OverflowError, RecursionError) as error:
         raise UsageError(f"--grep {pattern}: Invalid regular expression: {error}") from error
     except FutureWarning as error:
         raise UsageError(
             f"--grep {pattern}: Classes such as [[:digit:]] need pyarrow. Write the characters instead, as in [0-9]."
         ) from error
-
-
-def _rows_about(batch: list[TimelineRow], guest: GuestRows) -> list[TimelineRow]:
-    mention = re.compile(guest.pattern, re.ASCII)
-    return [row for row in batch if (row["path"], row["line"]) in guest.lines or mention.search(row["message"])]
 
 
 def write_events(file: BinaryIO, path: str, events: Sequence[Event], redactor: Redactor | None) -> None:

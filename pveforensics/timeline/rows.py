@@ -12,6 +12,7 @@ from pveforensics.model import Event
 from pveforensics.model.known_secrets import KnownSecrets, secrets_near
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_parts import message_of
+from pveforensics.timeline.selection import RowSelection
 
 TimelineRow: TypeAlias = dict[str, Any]
 """The values by column, in the order of the columns. Times are in microseconds, and unknown values are None."""
@@ -28,11 +29,12 @@ KEY_LINES = 80
 """The body of a private key is looked for in this many lines before and after its first or last line."""
 
 
-def event_rows(events: Sequence[Event]) -> Iterator[list[TimelineRow]]:
-    """Yield the events as batches of rows, with secrets masked."""
+def event_rows(events: Sequence[Event], grep: str = "") -> Iterator[list[TimelineRow]]:
+    """Yield the events that `grep` finds as batches of rows, with secrets masked."""
     known = KnownSecrets(secrets_near(events))
     for begin in range(0, len(events), BATCH_ROWS):
-        yield mask_rows([_row_of_event(event, known) for event in events[begin : begin + BATCH_ROWS]], known)
+        rows = [_row_of_event(event, known) for event in events[begin : begin + BATCH_ROWS]]
+        yield shown_rows(rows, known, RowSelection(grep=grep))
 
 
 def _row_of_event(event: Event, known: KnownSecrets) -> TimelineRow:
@@ -80,14 +82,15 @@ def kinds_by_line(events: Sequence[Event]) -> dict[str, dict[int, str]]:
     return found
 
 
-def mask_rows(rows: list[TimelineRow], known: KnownSecrets) -> list[TimelineRow]:
-    """Mask the secrets in the messages of the rows: those recognizable by their format, and the `known` ones."""
-    messages = _mask_forms([row["message"] for row in rows])
+def shown_rows(rows: list[TimelineRow], known: KnownSecrets, chosen: RowSelection) -> list[TimelineRow]:
+    """Return the rows with a chosen message, without secrets: those recognizable by their format, and the `known` ones."""
+    logged = [row["message"] for row in rows]
+    messages = _mask_forms(logged)
     if known:
         messages = [known.remove(message) for message in messages]
     for row, message in zip(rows, shown_messages([row["program"] for row in rows], messages), strict=True):
         row["message"] = message
-    return rows
+    return [row for row, message in zip(rows, logged, strict=True) if chosen.has_message(row, message)]
 
 
 def shown_messages(programs: Sequence[str | None], messages: Sequence[str]) -> Iterator[str]:

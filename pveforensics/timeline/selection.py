@@ -1,8 +1,9 @@
 """Selects the rows of the timeline that were requested."""
 
 import datetime as dt
-from collections.abc import Sequence
-from typing import NamedTuple
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
 
 import numpy as np
 import numpy.typing as npt
@@ -66,6 +67,15 @@ class RowSelection(Struct, frozen=True):
     nodes: frozenset[str] = frozenset()
     only_events: bool = False
     grep: str = ""
+    guest: GuestRows | None = None
+
+    def has_message(self, row: Mapping[str, Any], logged: str) -> bool:
+        """Return whether `grep` and `guest` select a plain row. `logged` is its message with nothing withheld."""
+        if self.grep and not (re.search(self.grep, row["message"]) or re.search(self.grep, logged)):
+            return False
+        if self.guest is None or (row["path"], row["line"]) in self.guest.lines:
+            return True
+        return re.search(self.guest.pattern, logged, re.ASCII) is not None
 
     def has_node(self, node: str) -> bool:
         """Return whether the rows of this node are selected."""
@@ -74,7 +84,7 @@ class RowSelection(Struct, frozen=True):
     def has_event(self, event: Event) -> bool:
         """Return whether an event is selected. It matches the window if it overlaps it or is undated."""
         inside = event.at is None or self.may_hold(event.at.us, (event.last or event.at).us)
-        return inside and self.has_node(event.node)
+        return inside and self.has_node(event.node) and (self.guest is None or self.guest.has_event(event))
 
     def may_hold(self, first: int, last: int) -> bool:
         """Return whether a block with keys from `first` to `last` can contain selected rows."""

@@ -20,7 +20,7 @@ from pveforensics.timeline.plain_lines import WRITTEN_LINES
 from pveforensics.timeline.redacted import checked, redact_rows
 from pveforensics.timeline.selection import TimelineRequest, make_selection
 from pveforensics.timeline.sink import BatchSpool, LineCollector
-from pveforensics.timeline.tables import EVENTS, LINES, check_pattern, event_batches, rows_about, rows_matching
+from pveforensics.timeline.tables import EVENTS, LINES, check_pattern, event_batches
 
 
 @contextmanager
@@ -51,12 +51,11 @@ def open_timeline(
         collector.finish()
         dated = DatedBundle(intake, pack, request, options, redactor)
         if request.every_line:
-            schema, guest = LINES, dated.guest
-            lines = LineMerger(collector, keys, dated.calendar(), dated.events, dated.chosen).batches()
-            batches = (rows_about(batch, guest) for batch in lines) if guest else lines
+            schema = LINES
+            batches = LineMerger(collector, keys, dated.calendar(), dated.events, dated.chosen).batches()
         else:
             schema = EVENTS
-            batches = (rows_matching(batch, request.grep) for batch in event_batches(dated.chosen_events()))
+            batches = event_batches(dated.chosen_events(), request.grep)
         with redact_rows(schema, batches, redactor, folder) if redactor else nullcontext(batches) as shown:
             yield dated.stream(schema, shown)
 

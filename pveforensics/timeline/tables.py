@@ -105,18 +105,19 @@ def event_table(events: Sequence[Event]) -> pa.Table:
     return pa.Table.from_batches(batches, EVENTS).unify_dictionaries() if batches else EVENTS.empty_table()
 
 
-def event_batches(events: Sequence[Event]) -> Iterator[pa.RecordBatch]:
-    """Yield the events as batches of rows, which limits the memory use."""
+def event_batches(events: Sequence[Event], grep: str = "") -> Iterator[pa.RecordBatch]:
+    """Yield the events that `grep` finds as batches of rows, which limits the memory use."""
     known = KnownSecrets(secrets_near(events))
     for begin in range(0, len(events), BATCH_ROWS):
-        yield _batch_of_events(events[begin : begin + BATCH_ROWS], known)
+        yield _batch_of_events(events[begin : begin + BATCH_ROWS], known, grep)
 
 
-def _batch_of_events(events: Sequence[Event], known: KnownSecrets) -> pa.RecordBatch:
-    """Return one row for each event, with secrets masked."""
+def _batch_of_events(events: Sequence[Event], known: KnownSecrets, grep: str) -> pa.RecordBatch:
+    """Return one row for each event that `grep` finds, with secrets masked."""
+    logged = text_array(message_of(event.evidence[0].text) if event.evidence else "" for event in events)
     columns = {
         **_time_columns(events),
-        **_evidence_columns(events, known),
+        **_evidence_columns(events, mask_messages(logged, known)),
         "node": _coded_texts(event.node for event in events),
         "kind": _coded_texts(event.kind for event in events),
         "program": _coded_texts(event.program or None for event in events),
@@ -124,7 +125,8 @@ def _batch_of_events(events: Sequence[Event], known: KnownSecrets) -> pa.RecordB
         "fields": text_array(fields_as_json(event.fields, known) for event in events),
         "event": text_array(event.id for event in events),
     }
-    return pa.RecordBatch.from_arrays([columns[name] for name in EVENTS.names], schema=EVENTS)
+    batch = pa.RecordBatch.from_arrays([columns[name] for name in EVENTS.names], schema=EVENTS)
+    return select_rows(batch, logged, grep)
 
 
 def _time_columns(events: Sequence[Event]) -> dict[str, pa.Array]:
@@ -138,10 +140,9 @@ def _time_columns(events: Sequence[Event]) -> dict[str, pa.Array]:
     }
 
 
-def _evidence_columns(events: Sequence[Event], known: KnownSecrets) -> dict[str, pa.Array]:
+def _evidence_columns(events: Sequence[Event], messages: pa.Array) -> dict[str, pa.Array]:
     """Return the columns that quote and locate the first log line of each event."""
     lines = [event.evidence[0] if event.evidence else None for event in events]
-    messages = mask_messages(text_array(message_of(line.text) if line else "" for line in lines), known)
     return {
         "message": withhold_user_text(_coded_texts(event.program for event in events), messages),
         "path": _coded_texts(line.path if line else None for line in lines),
@@ -161,14 +162,18 @@ def check_pattern(pattern: str) -> None:
         raise UsageError(f"--grep {pattern}: {' '.join(str(error).split())}") from error
 
 
-def rows_matching(batch: pa.RecordBatch, pattern: str) -> pa.RecordBatch:
-    """Return the rows whose message matches a pattern. An empty pattern matches all."""
-    return batch.filter(pc.match_substring_regex(batch.column("message"), pattern)) if pattern else batch
+def select_rows(batch: pa.RecordBatch, logged: pa.Array, grep: str, guest: GuestRows | None = None) -> pa.RecordBatch:
+    """Return the rows about the guest whose message matches `grep`, either as it is shown or as it was `logged`."""
+    if grep:
+        matches = pc.or_(pc.match_substring_regex(batch["message"], grep), pc.match_substring_regex(logged, grep))
+        batch = batch.filter(matches)
+        logged = logged.filter(matches)
+    return _rows_about(batch, logged, guest) if guest else batch
 
 
-def rows_about(batch: pa.RecordBatch, guest: GuestRows) -> pa.RecordBatch:
+def _rows_about(batch: pa.RecordBatch, logged: pa.Array, guest: GuestRows) -> pa.RecordBatch:
     """Return the rows of log lines that are about the guest."""
-    wanted = pc.match_substring_regex(batch.column("message"), guest.pattern).to_numpy(zero_copy_only=False)
+    wanted = pc.match_substring_regex(logged, guest.pattern).to_numpy(zero_copy_only=False)
     numbers = batch.column("line").to_numpy()
     paths = batch.column("path")
     for row in np.flatnonzero(np.isin(numbers, [number for _, number in guest.lines])).tolist():

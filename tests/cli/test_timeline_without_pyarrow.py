@@ -39,6 +39,7 @@ Mar 14 01:59:00 beta pve-ha-lrm[78]: starting service vm:106
         "timeline logs --all -o out.jsonl",
         "timeline logs --all --redact -o out.csv",
         "timeline logs --all --node alpha --since -3s --grep (?i)LINK|from",
+        "timeline logs --all --grep Xk29f",
         "timeline logs --all --kind ha_* --guest 105",
         "analyze logs -q -o report.html --redact --timeline out.jsonl",
     ],
