@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from pveforensics.common.command_lines import shorten_command
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.common.marks import WITHHELD
+from pveforensics.common.marks import MASK, WITHHELD
 from pveforensics.resources import read_table
 
 _TABLE = read_table(__file__, "setting_values.toml")
@@ -33,6 +33,8 @@ def shown_value(key: str, value: str) -> str:
     listed = _listed_key(key)
     if listed in _COMMAND_KEYS:
         return shorten_command(value)
+    if listed == "username" and "%" in value:  # mount.cifs takes the rest as the password.
+        return f"{value.partition('%')[0]}%{MASK}"
     if listed in _SHOWN_KEYS:
         return _FREE_TEXT_PROPERTY.sub(rf"\1{WITHHELD}", value)
     return WITHHELD

@@ -26,6 +26,8 @@ _NAME = re.compile(r"\w[\w.+$-]*")
 _USER_NAME = re.compile(r"\w[\w.+$'|#=~-]*")
 _LONGEST_UID = 10
 _CHOSEN_WORD = re.compile(r"(?<![^\W_])\d*[^\W\d_]{4}[^\W_]*")
+_WITHOUT_CHOSEN_WORDS = re.compile(r"[\w.-]+=|/?\bdev/[^\s,]+|\b[0-9a-fA-F]{4,}\b")
+"""The keys of the properties in a value, devices and hexadecimal IDs."""
 _SHARE_NAME = re.compile(r"\w[\w.+$&'() -]*")
 _BEFORE_VERSION = re.compile(r"(?i)\b(?:version|ver|firmware|fw|bios|rev|revision|release|driver)\w*[\s:=.('\"]*\Z")
 _AFTER_VERSION = re.compile(r"[+~]|-(?:\d+(?![\d.])|pve|k\b)")
@@ -39,7 +41,7 @@ _SYSTEM_FOLDERS = re.compile(r"(?:^|/)(?:etc|var|proc|sys|run|usr|lib)/.*|UPID.*
 _KERNEL_FOLDERS = ("/dev/", "/proc/", "/sys/")
 _SECOND_LEVELS = frozenset({"co", "com", "org", "net", "ac", "gov", "or", "gv"})
 ACTOR_FIELDS = ("actor", "removed_by")
-_LISTS_WITH_BLANKS = ("monhost", "mailto")
+_LISTS_WITH_BLANKS = ("monhost", "mailto", *FORMS["fields"]["net"].split())
 _LONGEST_LINE = 8192
 
 
@@ -71,6 +73,7 @@ class Collector:
             "description": self._add_description,
             "script": self._add_script,
             "words": self._add_words,
+            "label": self._add_label,
             "dashed_ip": lambda value: self._add_address(value.replace("-", ".")),
         }
 
@@ -147,7 +150,7 @@ class Collector:
                 self.read_resource(resource)
             return
         kind = _kind_of_field(key, value)
-        if kind in ("text", "share", "words"):
+        if kind in ("text", "share", "words", "label"):
             self.add(kind, value)
         elif kind and (len(value.split()) == 1 or key in _LISTS_WITH_BLANKS):
             for each in re.split(r"[,;\s]", value):
@@ -162,9 +165,12 @@ class Collector:
                 self.add(kind, found["name"].rpartition("/")[2] if kind == "mapping" else found["name"])
 
     def read_setting(self, key: str, value: str) -> None:
-        """Collect the names in a configuration value whose line is not in the bundle, such as an earlier one."""
+        """Collect the names in a configuration value. Whatever its key, a word that is not public was chosen."""
         self.read_field(key, value)
-        self.read_text(mask_secrets(f"{key}: {shown_value(key, value)}"))
+        line = mask_secrets(f"{key}: {shown_value(key, value)}")
+        self.read_text(line)
+        if key.rstrip("0123456789") not in FORMS["public_settings"]:
+            self.add("words", _WITHOUT_CHOSEN_WORDS.sub(" ", line.partition(": ")[2]))
 
     def read_path(self, path: str) -> None:
         """Collect the words that people have put into the names of a bundle's folders and files."""
@@ -265,7 +271,7 @@ class Collector:
 
         The user of a directory can be `DOMAIN\user`, and that of an OpenID realm a mail address or any other claim.
         """
-        login, _, token = value.partition("!")
+        login, _, token = value.removesuffix(f"%{MASK}").partition("!")
         account, *realms = login.split("@")
         *domains, user = account.split("\\")
         is_uid = user.isdecimal() and len(user) <= _LONGEST_UID
@@ -286,6 +292,12 @@ class Collector:
         """Remember the words that someone chose in a path or a list, so that its standard parts stay readable."""
         for word in () if value.startswith(_KERNEL_FOLDERS) else _CHOSEN_WORD.findall(value):
             if not words.is_public_word(word) and not words.is_public_word(word.rstrip("0123456789")):
+                self.add("name", word)
+
+    def _add_label(self, value: str) -> None:
+        """Remember even the short words of a freely chosen name, such as a customer number in that of a chain."""
+        for word in words.split_words(value):
+            if len(word) > 2 and not words.is_public_word(word):
                 self.add("name", word)
 
     def _add_path(self, kind: str, path: str) -> None:
@@ -343,8 +355,9 @@ class Collector:
                 self.found["script"][name] = None
 
     def _add_interface(self, value: str) -> None:
-        if _NAME.fullmatch(value) and not _STANDARD_INTERFACE.fullmatch(value):
-            self.found["net"][value.partition(".")[0]] = None
+        for name in value.split():
+            if _NAME.fullmatch(name) and not _STANDARD_INTERFACE.fullmatch(name):
+                self.found["net"][name.partition(".")[0]] = None
 
     def _add_text(self, value: str) -> None:
         """Remember a free text such as a comment, unless it has no word or is only a template like `{{guestname}}`."""

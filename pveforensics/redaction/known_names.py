@@ -7,6 +7,7 @@ from pveforensics.case import schema
 from pveforensics.common.masking import mask_secrets
 from pveforensics.model import Cluster, is_id_name
 from pveforensics.redaction.collect import FORMS, Collector
+from pveforensics.redaction.columns import collect_from_cited_row, collect_from_columns
 from pveforensics.redaction.values import collect_names
 from pveforensics.sources.read import Sources
 from pveforensics.sources.readings import Document, NodeNames, Setting, UndatedSnapshot
@@ -50,6 +51,8 @@ def collect_from_report(document: schema.Document, collector: Collector) -> None
             collector.add_node(member.name, member.nodeid)
     collector.add("cluster", document.cluster.name)
     collect_names(document, collector)
+    for line in document.evidence.values():
+        collect_from_cited_row(line.path, line.text, collector)
     # A name such as `node4` that no line contains stands for a corosync id.
     quoted = set(re.findall(r"\bnode\d+\b", " ".join(line.text for line in document.evidence.values())))
     collector.numbered_nodes.update(name for name in collector.found["host"] if is_id_name(name) and name not in quoted)
@@ -101,7 +104,8 @@ def _collect_from_setting(setting: Setting, collector: Collector) -> None:
 def _collect_from_snapshot(snapshot: UndatedSnapshot, collector: Collector) -> None:
     """Collect the names in a command's output. The column `name` means a guest, pool, cluster or host, by command."""
     for row in (snapshot.fields, *snapshot.rows):
-        _collect_from_columns(snapshot.kind, row, collector)
+        collect_from_columns(snapshot.kind, row, collector)
+        _collect_from_section(snapshot.kind, row, collector)
         name = row.get("name", "")
         if "vmid" in row:
             guest_type = "ct" if row.get("type") in ("ct", "lxc") else "vm"
@@ -117,16 +121,8 @@ def _collect_from_snapshot(snapshot: UndatedSnapshot, collector: Collector) -> N
             collector.add("text", row.get("section", ""))
 
 
-def _collect_from_columns(kind: str, row: Mapping[str, str], collector: Collector) -> None:
-    """Collect the names in one row of a snapshot of this kind, by what its columns hold."""
-    columns = FORMS["columns"].get(kind, {})
-    is_device = row.get("path", "").startswith("/dev/")
-    for column, value in row.items():
-        if kind == "unit_properties" and column == "text":
-            continue  # The line is cut, and the start of `pveproxy.service` would be taken for a domain.
-        if columns.get(column) and not is_device:
-            collector.add(columns[column], mask_secrets(value))
-        collector.read_field("" if column in columns else column, value)
+def _collect_from_section(kind: str, row: Mapping[str, str], collector: Collector) -> None:
+    """Collect the name of the section to which a row belongs."""
     section = row.get("section", "")
     if kind == "baseline":
         collector.read_resource(section)

@@ -166,7 +166,7 @@ class Replacer:
         has_domain = text[end : end + 256].lower().startswith(self._domains)
         if (has_domain and kind in ("host", "guest")) or words.is_place_of_name(kind, text, start, end):
             return True
-        if context is Context.NAME or (kind == "host" and words.is_short_name(text, start, end)):
+        if context is Context.NAME or (kind in ("host", "name") and words.is_short_name(text, start, end)):
             return True
         # A capital letter marks a word, unless the name is written that way.
         is_written_as_name = text[start:end].islower() or text[start:end] in self._spellings_of_names

@@ -28,7 +28,14 @@ _EXAMPLES = re.compile(r"^(?:examples|tests):.*?(?=^\w|\Z)", re.MULTILINE | re.D
 _SAMPLE_LINE = re.compile(r"\d\d:\d\d:\d\d|\b(?:line|fields|sample):")
 _HOST_OF_SAMPLE = re.compile(r":\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:?\d\d)? ([a-z][a-z0-9-]*) (?:kernel|[\w-]+\[\d+\]): ")
 _REMARK = re.compile(r'^ *r?""".*?"""|(?:^ *|  )# [^\n]*', re.MULTILINE | re.DOTALL)
-_PACKAGES_WITH_TEXTS = ("case", "findings", "history", "inventory", "report", "summary", "timeline", "whatif")
+_PACKAGES_WITH_TEXTS = (
+    *("case", "checks", "findings", "history", "index", "inventory", "outlook", "reconstruction", "report", "setup"),
+    *("summary", "timeline", "whatif"),
+)
+_BEFORE_IN_FILE_NAME = re.compile(r"[\w.-]*\Z")
+_AFTER_IN_FILE_NAME = re.compile(
+    r"[\w.-]{0,80}?[._-](?:log|txt|json|out|csv|journal|syslog|messages|dmesg|t?gz|tar|zip)\b"
+)
 _REACH = 120
 """The number of characters before a word that can tell that it is a name."""
 
@@ -92,7 +99,9 @@ def _public_words() -> frozenset[str]:
     """Return the words of the program's texts and of the messages in its rule pack."""
     directories = (rules_folder() / name for name in ("events", "routine"))
     messages = (path.read_text("utf-8") for directory in directories for path in directory.glob("*.yaml"))
-    text = " ".join([*messages, *EVERYBODY, *KNOWN_PROGRAMS, *_STANDARD_UNITS, *_UNIT_FAMILIES, _TABLE["dates"]])
+    text = " ".join(
+        [*messages, *EVERYBODY, *KNOWN_PROGRAMS, *_STANDARD_UNITS, *_UNIT_FAMILIES, _TABLE["dates"], _TABLE["keywords"]]
+    )
     return _vocabulary().union(split_words(text))
 
 
@@ -150,12 +159,22 @@ def is_place_of_name(kind: str, text: str, start: int, end: int, *, only_certain
 def is_short_name(text: str, start: int, end: int) -> bool:
     """Return whether a name that is ordinary only because it is short, such as `qx`, can mean nothing else here."""
     name = text[start:end].lower()
-    if not is_public_word(name):
+    if not is_public_word(name) or (len(name) <= 3 and _is_in_chosen_file_name(text, start, end)):
         return True
     # A name such as `ab` can also be a byte or an abbreviation in a message.
     follows_preposition = text.endswith((" from ", " to ", " on ", " with ", " host ", " node "), 0, start)
     is_word = name in _TWO_LETTER_WORDS if len(name) == 2 else name in _vocabulary()
     return follows_preposition and name.isalpha() and not is_word
+
+
+def _is_in_chosen_file_name(text: str, start: int, end: int) -> bool:
+    """Return whether a word is part of a file name such as `ns-messages.log`, unlike one of the system."""
+    after = _AFTER_IN_FILE_NAME.match(text, end)
+    if after is None or text[start:end].lower() in EVERYBODY:
+        return False
+    before = _BEFORE_IN_FILE_NAME.search(text, max(0, start - _REACH), start)
+    file_name = text[before.start() if before else start : after.end()]
+    return file_name.lower() not in _vocabulary()
 
 
 def is_name_in_sentence(text: str, start: int, end: int) -> bool:

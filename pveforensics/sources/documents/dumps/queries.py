@@ -13,6 +13,7 @@ from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 MOST_ROWS = 100_000
 
 _TABLE = read_table(__file__, "queries.toml")
+QUERY_COLUMNS: dict[str, list[str]] = {kind: columns.split() for kind, columns in _TABLE["columns"].items()}
 _NUMBER_COLUMNS = frozenset(_TABLE["types"]["numbers"].split())
 _NUMBER = re.compile(r"[0-9]{1,18}")
 
@@ -20,14 +21,14 @@ _NUMBER = re.compile(r"[0-9]{1,18}")
 def find_reader(heading: Heading) -> DocumentReader | None:
     """Return the reader for the output below a heading, or None unless it is that of a known query."""
     program, _, kind = heading.command.partition(" ")
-    if program != "query" or kind not in _TABLE["columns"]:
+    if program != "query" or kind not in QUERY_COLUMNS:
         return None
     return DocumentReader(kind, lambda _: 1.0, functools.partial(_read, kind, heading))
 
 
 def _read(kind: str, heading: Heading, page: DocumentPage) -> DocumentReading:
     """Return one snapshot, which is marked as cut if the query failed or a line is damaged."""
-    columns = _TABLE["columns"][kind].split()
+    columns = QUERY_COLUMNS[kind]
     # The lines of a page are shortened, but a target can be ordered after hundreds of units.
     lines = page.data.decode("utf-8", "replace").split("\n")
     numbered = ((number, line.strip()) for number, line in enumerate(lines, 1))
