@@ -12,7 +12,7 @@ from pveforensics.model import Event, NodeClock
 from pveforensics.setup.backup_scopes import BackupJob, BackupScope, scope_of_command
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.schedules import next_scheduled
-from pveforensics.timebase import SECOND, Instant, load_zone
+from pveforensics.timebase import DAY, SECOND, Instant, load_zone
 
 START_DELAY_S = 50
 """The scheduler starts a job within the minute in which it is due."""
@@ -80,11 +80,20 @@ class BackupRun:
 
     @cached_property
     def _members_of_pool(self) -> set[str]:
-        """The guests of the previous complete run with the same scope, for bundles that do not list the pools."""
-        for run in reversed(runs_of_node(self._view, self.task.node)):
-            if run.start < self.start and not run.task.lacks_result and run.scope == self.scope:
-                return run.vmids_in("backup.guest_end", "backup.guest_failed")
-        return set()
+        """The guests of the previous complete runs of the job, for bundles that do not list the pools.
+
+        The runs of all nodes count, because a guest may have been migrated since.
+        """
+        previous = list(filter(None, map(self._previous_run_on, self._view.nodes)))
+        # A node whose last member has left no longer runs the job, so its last run may be outdated.
+        newest_us = max((run.start.us for run in previous), default=0)
+        current = (run for run in previous if run.task.node == self.task.node or newest_us - run.start.us < DAY)
+        return {vmid for run in current for vmid in run.vmids_in("backup.guest_end", "backup.guest_failed")}
+
+    def _previous_run_on(self, node: str) -> "BackupRun | None":
+        due = self.start.plus(-START_DELAY_S)  # The nodes start their parts of one job at about the same time.
+        earlier = (run for run in reversed(runs_of_node(self._view, node)) if run.start < due)
+        return next((run for run in earlier if not run.task.lacks_result and run.scope == self.scope), None)
 
 
 @remembered

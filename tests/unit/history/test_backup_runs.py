@@ -191,3 +191,13 @@ def test_the_lock_of_a_killed_job_is_dated_by_that_job():
     files["alpha/var/log/pve/tasks/active"] = f"{killed[0]} 1 {killed[1]}\n"
     files["alpha/etc/pve/nodes/alpha/qemu-server/100.conf"] += "lock: backup\n"
     assert "stale backup lock since at least 01:05" in case(files).summary.headline
+
+
+def test_a_killed_run_also_skipped_the_member_of_its_pool_that_another_node_backed_up_the_night_before():
+    files = bundle(
+        run(1, results=("ok", "ok")), run(0, "unexpected status", results=("",)), guests=range(100, 104), jobs=""
+    )
+    for path, text in bundle(run(1, results=("ok",)), guests=(), jobs="").items():
+        files[path.replace("alpha", "beta")] = text.replace("alpha", "beta").replace("VM 100", "VM 102")
+    result = case({path: text.replace("--all 1", "--pool shop") for path, text in files.items()})
+    assert failures(result)["backup-task-aborted"].guests == ("vm:100", "vm:101", "vm:102")
