@@ -15,6 +15,7 @@ from contextlib import closing
 from email.message import EmailMessage
 from pathlib import Path
 
+import repair_traces
 import saved_ways
 from broken_references import files_after
 from compose import SCENARIOS
@@ -235,3 +236,18 @@ def mails() -> Iterator[bytes]:
     mail.set_boundary("fixed")
     yield bytes(mail)
     yield b"From a@example.org Sat Mar 14 09:00:00 2026\n" + bytes(mail)
+
+
+def notes() -> Iterator[bytes]:
+    """Yield pages on which somebody quotes logs and commands between their own sentences."""
+    line = LOG.splitlines()[0]
+    yield f"## On alpha\n\nIt failed on 2026-03-14 at 02:13 CET.\n\n```text\n{LOG}```\n\n- `{line}` (twice)\n".encode()
+    yield b"This is `qm status 100` on alpha:\n[code]\nstatus: stopped\n[/code]\n  ~~~\n  qm config 100\n  cores: 2\n  ~~~\n"
+    yield f"We saw `{line}` first.\n1. **Task:** `TASK ERROR: VM is locked (backup)`\n".encode()
+
+
+def repairs() -> Iterator[bytes]:
+    """Yield a node with the traces of a repair, alone and together with an earlier collection."""
+    yield joined(repair_traces.files_after())
+    collections = {"before": repair_traces.files_before(), "after": repair_traces.files_after()}
+    yield joined({f"{name}/{path}": text for name, files in collections.items() for path, text in files.items()})

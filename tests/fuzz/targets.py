@@ -31,6 +31,7 @@ from pveforensics.bundle.stream import StreamReader
 from pveforensics.bundle.unpack import ReadingRecord, unpack
 from pveforensics.case.document import document_json, load_document, make_document
 from pveforensics.case.restore import restore_case
+from pveforensics.clocks.dating.typed_notes import check_notes
 from pveforensics.clocks.dating.window import parse_incident_time
 from pveforensics.clocks.sample_times import make_metric_store
 from pveforensics.common.raw_lines import shown_line, shown_part
@@ -210,6 +211,12 @@ def typed_time(data: bytes) -> None:
         parse_incident_time(data.decode("utf-8", "replace"), Instant(1_773_450_000_000_000), WallClock("Europe/Berlin"))
 
 
+def typed_note(data: bytes) -> None:
+    """A note of the administrator is taken or refused."""
+    with contextlib.suppress(UsageError):
+        check_notes([data.decode("utf-8", "replace")])
+
+
 def _analyze(files: dict[str, bytes]) -> None:
     """Run every stage and write every output. The stored JSON report must open again."""
     sources = _read_files(files)
@@ -310,6 +317,7 @@ TARGETS = {
     "document": Target(document, samples.documents),
     "logins": Target(document, samples.login_records),
     "saved_text": Target(saved_text, samples.saved_texts),
+    "notes": Target(saved_text, samples.notes),
     "office": Target(saved_text, samples.office_files),
     "workbook": Target(workbook, samples.workbooks),
     "rrd": Target(rrd, samples.rrd_files),
@@ -320,9 +328,11 @@ TARGETS = {
     "state_file": Target(document, samples.node_states),
     "node_state": Target(node_state, samples.node_states),
     "diagnosis": Target(incident, _diagnosis_seeds),
+    "repair": Target(incident, samples.repairs),
     "baseline": Target(baseline, samples.baselines),
     "quoted_lines": Target(quoted_lines, _line_seeds),
     "typed_time": Target(typed_time, _time_seeds),
+    "typed_note": Target(typed_note, lambda: (time + b" Replaced the cable" for time in _time_seeds())),
 }
 
 

@@ -22,6 +22,7 @@ ROUNDS = {
     "saved_text": 200,
     "node_state": 2,
     "diagnosis": 2,
+    "repair": 2,
     "baseline": 1,
 }
 """The number of damaged inputs. It is counted and not timed, so that every machine tries the same ones."""
