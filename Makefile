@@ -17,7 +17,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test check quick lint types contracts rules system wheel package clean screenshots fuzz
+.PHONY: dev demo serve test check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -116,6 +116,11 @@ fuzz: $(PROGRAM)
 	@$(BIN)/python -m pip install -q --disable-pip-version-check -r requirements-fuzz.txt
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2)) --seed $(FUZZ_SEED)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2))
+
+# List the results of the commit OLD that the checkout, or the commit NEW, no longer gives. ONLY selects runs by name.
+OLD ?= 69b8d563
+compare-release: $(DEV)
+	@$(BIN)/python tests/releases/compare_release.py $(OLD) $(NEW) --only '$(ONLY)'
 
 # Build the demo bundle from the simulated cluster that the tests also use.
 demo/demo-cluster.tgz: tests/fixtures/cluster_simulation.py tests/fixtures/metric_files.py $(wildcard tests/fixtures/demo_*.py) | $(STAMP)

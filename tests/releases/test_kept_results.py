@@ -1,0 +1,98 @@
+"""Custom rules, filters and accept files give the results for which they were written."""
+
+import json
+import shutil
+
+import pytest
+from command_line import run
+from compare_release import HERE, PACK, find_losses, print_losses
+from release_results import count_results
+
+AGENT_LOG = HERE / "samples/own-agent"
+HOOK_ERROR = "hookscript error for 100 on pre-start: command '/opt/gate --site=eastwing' failed: exit code 1"
+WARNING = "as: it, event: chiller_warning"
+STEPS_AND_COUNTS = {
+    "equal": (f"{{{WARNING}, where: {{text: unit=north pump=stalled}}}}", 1),
+    "negated": (f"{{{WARNING}, where: {{text: {{lacks: pump=tested}}}}}}", 1),
+    "as-shown": (f"{{{WARNING}, where: {{text: {{contains: 'pump=[withheld]'}}}}}}", 2),
+    "repeated": (
+        f"{{{WARNING}}}, {{as: again, event: chiller_warning, count: 2, where: {{text: '{{it.fields.text}}'}}}}",
+        0,
+    ),
+    "of-state": ("{as: it, state: task.failed, where: {error: {contains: site=eastwing}}}", 1),
+}
+
+
+def analyze(folder, *arguments):
+    done = run("analyze", *arguments, "-o", "r.html", "--json", "r.json", "--jobs", "1", cwd=folder)
+    assert done.returncode in (0, 1), done.stderr
+    return done, json.loads((folder / "r.json").read_text())
+
+
+def test_a_rule_tests_what_was_logged_and_shows_none_of_it(tmp_path):
+    pack = shutil.copytree(PACK, tmp_path / "pack")
+    texts = "title: Title\nsummary: '{it.quote}'\nwhy: Why\nclass: hardware_error\ncriticality: low\nconfidence: 0.9\n"
+    for name, (steps, _) in STEPS_AND_COUNTS.items():
+        (pack / f"findings/hardware_error/{name}.yaml").write_text(f"id: {name}\n{texts}find: [{steps}]\n")
+    bundle = shutil.copytree(AGENT_LOG, tmp_path / "bundle")
+    task = "<root@pam> end task UPID:alpha:00000100:00000100:69B4BA54:qmstart:100:root@pam:"
+    with (bundle / "alpha/syslog").open("a") as log:
+        log.write(f"2026-03-14T02:31:01+01:00 alpha pvedaemon[9]: {task} {HOOK_ERROR}\n")
+
+    done, report = analyze(tmp_path, bundle, "--rules", pack, "--fail-on", "high")
+
+    results = count_results(report)
+    assert done.returncode == 1
+    for name, (_, count) in STEPS_AND_COUNTS.items():
+        assert results[f"finding {name}"] == count, name
+    outputs = done.stdout + json.dumps(report) + (tmp_path / "r.html").read_text()
+    assert "=stalled" not in outputs
+    assert "eastwing" not in outputs
+
+
+def test_a_sample_may_state_the_logged_value_of_a_field(tmp_path):
+    done = run("rules", "test", PACK, cwd=tmp_path)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("rows", [["--all"], ["--rules", PACK]], ids=["lines", "events"])
+def test_grep_selects_by_withheld_text(tmp_path, rows):
+    (row,) = run(
+        "timeline", AGENT_LOG, *rows, "--grep", "pump=stalled", "--jobs", "1", cwd=tmp_path
+    ).stdout.splitlines()
+    assert "pump=[withheld] (sensor 4)" in row
+
+
+@pytest.mark.parametrize(("subject", "exit_code"), [("alpha", 0), ("121", 1)])
+def test_an_accept_entry_covers_the_rules_that_were_split_from_its_own(tmp_path, subject, exit_code):
+    (tmp_path / "ok.yaml").write_text(f"- {{rule: backup-task-failed, subject: {subject}, reason: known}}\n")
+    done, report = analyze(tmp_path, HERE / "samples/backup-hook", "--accept", "ok.yaml", "--fail-on", "low")
+    assert count_results(report)["finding backup-task-hook-failed"] == 1
+    assert done.returncode == exit_code
+
+
+def outcome(exit_code, **keys):
+    report = {"intervals": [], "events": [], "findings": [], **keys}
+    return {"exit": exit_code, "error": "Broken.", "results": count_results(report)}
+
+
+def test_the_comparison_lists_each_loss_once_and_no_gain():
+    finding = {"rule": "a", "criticality": "high", "nodes": ["alpha"], "guests": []}
+    old = outcome(1, findings=[finding], impact=[{"actor": "root", "duration_s": 0}] * 2)
+    new = outcome(0, impact=[{"actor": None, "duration_s": 0, "added": "yes"}])
+    assert list(find_losses(old, new)) == [
+        "exit code (1 -> 0)",
+        "finding a (1 -> 0)",
+        "key findings (1 -> 0)",
+        "key impact[].actor (1 -> 0)",
+        "rows of impact (2 -> 1)",
+    ]
+
+
+def test_a_run_that_fails_in_both_versions_is_no_agreement():
+    assert list(find_losses(outcome(2), outcome(2))) == ["the older version failed with exit code 2: Broken."]
+
+
+def test_a_correction_explains_only_its_own_losses():
+    corrections = [{"why": "It was a false alarm.", "results": ["^one/report: finding a "]}]
+    assert print_losses(["one/report: finding a (1 -> 0)", "two/report: finding a (1 -> 0)"], corrections) == 1
