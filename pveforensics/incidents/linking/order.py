@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.raw_lines import shown_line
 from pveforensics.findings.counting import choose_head
 from pveforensics.findings.time_order import start_us, time_order
 from pveforensics.incidents.linking.links import reach, time_of_findings
@@ -136,7 +137,7 @@ def _event_text(root: Finding) -> str:
     if not near:
         return ""
     first = min(near, key=lambda line: (line.at.us if line.at else 0, line.path, line.line))
-    text = " ".join(first.text.split())
+    text = " ".join(shown_line(first.text).split())
     if len(text) > TRIGGER_TEXT:
         text = f"{text[:TRIGGER_TEXT]}…"
     return f"{first.node}: {text}"
