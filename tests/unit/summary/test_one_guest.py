@@ -37,7 +37,14 @@ from pveforensics.summary.one_guest.restrict import restrict_to_guest
 NAMES = {"vm:105": "ledger", "vm:1050": "builder", "vm:110": "intranet", "ct:201": "test", "ct:202": "test"}
 HOMES = {"vm:105": "beta", "vm:1050": "beta", "vm:110": "gamma", "ct:201": "alpha", "ct:202": "beta"}
 
-NETWORK = finding(start=540, end=700, rule="nic", class_="network_failure", headline=NIC_HANG)
+NETWORK = finding(
+    start=540,
+    end=700,
+    rule="nic",
+    class_="network_failure",
+    headline=NIC_HANG,
+    remedies=(Remedy("Check the NIC", step="look"),),
+)
 FENCE = reset(remedies=(Remedy("Check the watchdog", step="look"),))
 OUT_OF_MEMORY = finding(
     "beta",
@@ -80,7 +87,8 @@ def test_the_story_is_the_chain_that_led_to_the_downtime():
     )
     assert case.guest_story.down == (Downtime(at(600), at(681), planned=False),)
     assert [each.rule for each in case.counted_findings] == ["nic", "reset"]
-    assert [step.remedy.text for step in case.steps] == ["Check the watchdog"]
+    # The NIC explains the reset, so only the reason for its hang is still open.
+    assert [step.remedy.text for step in case.steps] == ["Check the NIC"]
     assert len(case.findings) == 3
 
 
