@@ -1,15 +1,17 @@
 """Removes secrets from a finished JSON report, whichever release wrote it."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
 from pveforensics.case import schema
+from pveforensics.common.command_lines import shorten_command
 from pveforensics.common.masking import change_texts, collect_secrets, mask_secrets, mask_texts
 from pveforensics.common.raw_lines import shown_fields, shown_with_context, withhold_from_message
 from pveforensics.model.known_secrets import KnownSecrets
 
+_SUDO_COMMAND = re.compile(r" ; COMMAND=(?:/\S*/)?(.+)")
 _QUOTED_COMMAND = 100  # A sentence quotes this many characters of a command.
 
 
@@ -30,7 +32,7 @@ def _withhold_from_excerpt(excerpt: schema.LogExcerpt) -> schema.LogExcerpt:
 def _omit_typed_fields(document: schema.Document, evidence: Mapping[str, schema.Evidence]) -> schema.Document:
     """Return a stored report without typed input in the fields of its events and in the sentences that quote them."""
     events = []
-    shortened: dict[str, str] = {}
+    shortened = dict(_shortened_commands(evidence.values()))
     for event in document.events:
         line = next((evidence[key].text for key in event.evidence if key in evidence), "")
         fields = shown_fields(event.fields, line)
@@ -46,6 +48,14 @@ def _omit_typed_fields(document: schema.Document, evidence: Mapping[str, schema.
         quoted = re.compile("|".join(map(re.escape, sorted(shortened, key=len, reverse=True))))
         document = change_texts(document, lambda text: quoted.sub(lambda found: shortened[found[0]], text))
     return replace(document, events=events)
+
+
+def _shortened_commands(lines: Iterable[schema.Evidence]) -> Iterator[tuple[str, str]]:
+    """Yield each command that the sentence of an action may quote, with what may be shown of it if that is less."""
+    for found in filter(None, (_SUDO_COMMAND.search(line.text) for line in lines)):
+        shown = shorten_command(found[1])
+        if shown != found[1]:
+            yield f"`{found[1]}`", f"`{shown}`"
 
 
 def remove_secrets(document: schema.Document, secrets: Iterable[str]) -> schema.Document:
