@@ -135,7 +135,11 @@ class CaseIndex:
     @cached_property
     def requirement_users(self) -> frozenset[tuple[str | None, str]]:
         """The id of each finding that reports an unmet requirement, paired with each user of the broken resource."""
-        return frozenset((row.finding, row.user) for row in self.case.requirements)
+        current = ((row.finding, row.user) for row in self.case.requirements)
+        earlier = (
+            (state.id, row.user) for state in self.case.findings if state.earlier for row in state.earlier.requirements
+        )
+        return frozenset((*current, *earlier))
 
     def disk_losses(self, guest: str, findings: Iterable[Finding]) -> list[DiskLoss]:
         """Return the periods in which these failures kept a running guest from using a disk, in order of time."""

@@ -154,9 +154,7 @@ class _JoinedFindings:
         """Add a state that the newer bundle lacks as a finding about the past, and return it."""
         cited = [dumps[line.path] for line in old.evidence if line.path in dumps]
         seen = max(filter(None, (dump.at for dump in cited)), default=earlier.collected).meant_as(Meaning.OUTPUT)
-        first_effect = min(filter(None, map(failure_time, effects)), default=seen)
-        latest_start = first_effect.meant_as(Meaning.DETECTED) if first_effect < seen else seen
-        start = old.start if old.start and old.start.meaning is not Meaning.OUTPUT else latest_start
+        start = _start_of_state(old, effects, seen)
         needs = tuple(need for need in earlier.case.requirements if need.finding == old.id)
         prevention = tuple(remedy for remedy in old.remedies if remedy.step == "later")
         # Stories and repairs read the facts as the present state, so a finding about the past has none.
@@ -229,6 +227,14 @@ def _may_be_same_period(old: Finding, new: Finding) -> bool:
         return new.end is None or new.earlier is not None
     is_over = new.end is not None and new.end.us < old.start.us
     return new.start.us <= old.start.us + _SAME_START_US and not is_over
+
+
+def _start_of_state(state: Finding, effects: Sequence[Finding], seen: Instant) -> Instant:
+    """Return when a state began, or else the first time at which it showed."""
+    if state.start is not None and state.start.meaning is not Meaning.OUTPUT:
+        return state.start
+    first_effect = min(filter(None, map(failure_time, effects)), default=seen)
+    return first_effect.meant_as(Meaning.DETECTED) if first_effect < seen else seen
 
 
 def _recovery_of(failure: Finding) -> _Proof | None:

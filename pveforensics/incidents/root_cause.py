@@ -93,7 +93,7 @@ def decide_cause(index: CaseIndex, view: IncidentView) -> RootCause:
 
 def _find_required_cause(index: CaseIndex, view: IncidentView) -> Finding | None:
     """Return the only first cause of the main failure if it is a resource that the configuration shows to be needed."""
-    if not index.requirement_users and not any(finding.earlier for finding in view.findings):
+    if not index.requirement_users:
         return None
     firsts = [
         cause
@@ -103,8 +103,7 @@ def _find_required_cause(index: CaseIndex, view: IncidentView) -> Finding | None
     if len({cause.headline.reason for cause in firsts}) != 1 or not firsts[0].headline.reason:
         return None
     cause = firsts[0]
-    former_users = {need.user for need in cause.earlier.requirements} if cause.earlier else set()
-    is_needed = any(guest in former_users or (cause.id, guest) in index.requirement_users for guest in view.head.guests)
+    is_needed = any((cause.id, guest) in index.requirement_users for guest in view.head.guests)
     return cause if is_needed or cause.rule == REQUIREMENT_RULE else None
 
 

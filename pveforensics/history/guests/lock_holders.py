@@ -34,7 +34,7 @@ _GUEST_LOCK_FILES = ("/qemu-server/lock-", "/lxc/pve-config-")
 _MOST_CITED = 4
 
 
-class _Refusal(NamedTuple):
+class _BlockedTask(NamedTuple):
     """A failed task, when it failed, and the task whose lock it met."""
 
     task: Interval
@@ -63,7 +63,7 @@ def _lock_in_error(error: str) -> str:
     return _LOCK_FILE if is_timeout and any(path in error for path in _GUEST_LOCK_FILES) else ""
 
 
-def _read_refusal(view: TimelineIndex, task: Interval) -> _Refusal | None:
+def _read_refusal(view: TimelineIndex, task: Interval) -> _BlockedTask | None:
     """Return a failed task with the holder of the lock that it met, if the task lists show one."""
     lock = _lock_in_error(task.fields["reason"])
     if not lock or task.start is None or task.end is None:
@@ -74,9 +74,9 @@ def _read_refusal(view: TimelineIndex, task: Interval) -> _Refusal | None:
         return None
     if lock == _LOCK_FILE or holder.has_succeeded:
         was_running = holder.end >= task.end if holder.end else not why_ended(view, holder)
-        return _Refusal(task, task.end, holder) if was_running else None
+        return _BlockedTask(task, task.end, holder) if was_running else None
     unlocked = _next_success(view, task.fields["guest"], holder.end or holder.start or task.end)
-    return None if unlocked and unlocked < task.end else _Refusal(task, task.end, holder)
+    return None if unlocked and unlocked < task.end else _BlockedTask(task, task.end, holder)
 
 
 @remembered
@@ -88,10 +88,12 @@ def _possible_holders(view: TimelineIndex, node: str, lock: str) -> Mapping[str,
         jobs = (run for run in runs_of_node(view, node) if not run.task.tid and not run.task.has_succeeded)
         tasks += ((interrupted_vmid(run), run.task) for run in jobs)
     tasks.sort(key=lambda pair: pair[1].start or Instant(0))
-    by_vmid = group_by_key(
-        (vmid, task) for vmid, task in tasks if task.has_succeeded or not _lock_in_error(task.reason)
-    )
+    by_vmid = group_by_key((vmid, task) for vmid, task in tasks if not _was_refused(task))
     return {vmid: TimeSequence(own, lambda task: task.start) for vmid, own in by_vmid.items()}
+
+
+def _was_refused(task: NodeTask) -> bool:
+    return not task.has_succeeded and bool(_lock_in_error(task.reason))
 
 
 def _next_success(view: TimelineIndex, guest: str, after: Instant) -> Instant | None:
@@ -102,7 +104,7 @@ def _next_success(view: TimelineIndex, guest: str, after: Instant) -> Instant | 
 
 
 def _describe_hold(
-    view: TimelineIndex, refusals: Sequence[_Refusal], offline: SpanIndex[Interval]
+    view: TimelineIndex, refusals: Sequence[_BlockedTask], offline: SpanIndex[Interval]
 ) -> Iterator[Interval]:
     """Yield the state of a lock, unless it was the ordinary lock of a task that made progress."""
     first = refusals[0]
@@ -130,7 +132,7 @@ def _describe_hold(
     yield Interval(f"lock:{guest}@{holder.node}", "held", first.at, end, fields, lines)
 
 
-def _why_held(refusals: Sequence[_Refusal], closed_by: ClosedBy) -> str:
+def _why_held(refusals: Sequence[_BlockedTask], closed_by: ClosedBy) -> str:
     """Return `unfinished` or `interrupted`. A lock that is still in the configuration has a finding of its own."""
     holder = refusals[0].holder
     if all(refusal.task.fields.get("ordinary") for refusal in refusals):
@@ -141,7 +143,7 @@ def _why_held(refusals: Sequence[_Refusal], closed_by: ClosedBy) -> str:
     return "interrupted" if was_left and closed_by is ClosedBy.SUCCEEDED else ""
 
 
-def _end_of_hold(view: TimelineIndex, last: _Refusal) -> tuple[Instant | None, ClosedBy]:
+def _end_of_hold(view: TimelineIndex, last: _BlockedTask) -> tuple[Instant | None, ClosedBy]:
     """Return when a lock is known to have been gone. A lock file is released when its holder ends in any way."""
     holder = last.holder
     if holder.end and (holder.has_succeeded or holder.type in _PARTICIPLES):

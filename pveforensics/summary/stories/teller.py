@@ -180,11 +180,16 @@ class _Narration:
         back = {step.node for step in steps if step.finding.id in self._with_recovery}
         if returns := [step for step in steps if step.finding.id in pending and step.node not in back]:
             return [describe_return(self._index, returns)]
-        restarted = {row.guest for row in self._incident.impact if row.effect == "down" and row.end}
-        if view.head.class_ in ("task_failure", "stuck_lock") and restarted and restarted.issuperset(view.head.guests):
-            return []  # The restart of its guests says more.
+        if self._has_ended_with_restart():
+            return []
         end = describe_end(self._index, view.group) if view.head.id in pending else None
         return [end] if end else []
+
+    def _has_ended_with_restart(self) -> bool:
+        """Return whether the sentence on the restart of its guests already says that an operation works again."""
+        head = self._incident.view.head
+        restarted = {row.guest for row in self._incident.impact if row.effect == "down" and row.end}
+        return head.class_ in ("task_failure", "stuck_lock") and bool(restarted) and restarted.issuperset(head.guests)
 
     def _cover(self, findings: Iterable[Finding]) -> None:
         self._covered.update((finding.id, finding) for finding in findings)
