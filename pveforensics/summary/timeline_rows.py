@@ -7,6 +7,7 @@ from typing import TypeVar
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of
@@ -144,20 +145,27 @@ def _was_logged_earlier(entry: _Entry, milestones: Iterable[Milestone]) -> bool:
 
 def _join_equal(entries: Sequence[_Entry]) -> list[_Entry]:
     """Return the entries with only the best of those that report the same event through different findings."""
-    joined: list[_Entry] = []
-    for _, equal in _group_simultaneous(((entry.at, entry) for entry in entries), _is_same_event):
-        best = min(equal, key=lambda entry: (entry.clause == _PROBLEM_ENDED, entry.priority))
-        joined.append(replace(best, priority=min(entry.priority for entry in equal)))
-    return sorted(joined, key=lambda entry: (entry.at.us, entry.is_last))
+    # Ends are equal by their line, and starts by what failed.
+    alike = group_by_key(
+        (entry.evidence[0] if entry.is_end else entry.finding.needs_working or position, (entry.at, position))
+        for position, entry in enumerate(entries)
+    )
+    joined: dict[int, _Entry] = {}
+    for dated in alike.values():
+        for _, equal in _group_simultaneous(dated, lambda one, other: _is_same_event(entries[one], entries[other])):
+            best = min(
+                equal, key=lambda position: (entries[position].clause == _PROBLEM_ENDED, entries[position].priority)
+            )
+            joined[best] = replace(entries[best], priority=min(entries[position].priority for position in equal))
+    return [joined[position] for position in sorted(joined)]
 
 
 def _is_same_event(one: _Entry, other: _Entry) -> bool:
     """Return whether one line ends two failures, or whether several rules report one failed task of a guest."""
-    if one.is_end or other.is_end:
+    if one.is_end:
         is_same_kind = (one.nodes, one.finding.class_) == (other.nodes, other.finding.class_)
         is_same_service = is_same_kind and one.finding.class_ == "service_failure" and one.evidence == other.evidence
-        says_nothing_new = is_same_service or _PROBLEM_ENDED in (one.clause, other.clause)
-        return one.is_end and other.is_end and says_nothing_new and not set(one.evidence).isdisjoint(other.evidence)
+        return is_same_service or _PROBLEM_ENDED in (one.clause, other.clause)
     first, second = one.finding, other.finding
     are_of_tasks = {first.class_, second.class_} <= {"task_failure", "ha_failure", "ha_replication_mismatch"}
     is_same_function = bool(first.guests and first.needs_working) and first.needs_working == second.needs_working
