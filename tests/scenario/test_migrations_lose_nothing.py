@@ -62,3 +62,21 @@ def test_a_start_elsewhere_while_the_node_is_down_is_no_migration():
     cluster.rejoin("gamma", FAULT + 240, dirty=True)
 
     assert {state.state for state in losses_of(cluster.analyze(rules=False))} == {"down", "restored"}
+
+
+@pytest.mark.parametrize(("kind", "has_lost_data"), [("qmsnapshot", True), ("qmigrate", False)])
+def test_the_task_list_rules_out_a_migration_unless_it_has_an_attempt(kind, has_lost_data):
+    cluster = replicated_guest()
+    cluster.lose((PEERS,), FAULT, quorate=PEERS)
+    cluster.rejoin("gamma", FAULT + 240, dirty=True)
+    cluster.lines["gamma"] = [line for line in cluster.lines["gamma"] if line[0] < FAULT + 300]
+    cluster.move_file(VMID, "alpha", 1800)
+    cluster.task("alpha", 1820, "qmstart", VMID)
+    cluster.replicate(VMID, "alpha", 2000)
+    cluster.replicate(VMID + 1, "gamma", 2500)
+    cluster.files["gamma/var/log/pve/tasks/index"] = "".join(
+        f"UPID:gamma:0000A1B2:{at:08X}:{cluster.epoch(at):08X}:{task}:100:root@pam: {cluster.epoch(at + 5):08X} {status}\n"
+        for at, task, status in ((150, "qmstart", "OK"), (1790, kind, "unexpected status"))
+    )
+
+    assert bool(losses_of(cluster.analyze(rules=False))) is has_lost_data

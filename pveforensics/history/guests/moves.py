@@ -33,6 +33,8 @@ _MIGRATION_OUTCOMES = (GuestChangeKind.MOVED, GuestChangeKind.MOVE_ABORTED)
 _STOPPING_STATES = ("request_stop", "stopped")
 _ENDED_BOOTS = (BootManner.CLEAN, BootManner.UNCLEAN)
 _MIGRATION_TASKS = ("qmigrate", "vzmigrate")
+_BOOT_AND_MIGRATION_S = 90
+"""A failed node needs longer than this to boot, regain its HA lock and migrate a guest."""
 _TASK_END_S = 60
 """A migration task has ended this long after its guest began to run on the target."""
 _FILE_MOVE_S = 5
@@ -324,6 +326,9 @@ class GuestMoves:
             went_down = None if is_back else self._view.ends_of_boots(source, *_ENDED_BOOTS).after(start.us)
             return not self._view.covered(source, start, min(went_down or end, end))
         if returned is None or not is_back:
+            return False
+        is_managed = setup_of(self._view).ha_resource(self._guest, start).value is not None
+        if is_managed and end.seconds_since(returned) < _BOOT_AND_MIGRATION_S:
             return False
         # A migration runs the replication job, so there was none while that has not succeeded.
         if setup_of(self._view).is_unsynced_since(self._guest, returned):
