@@ -54,7 +54,7 @@ def find_missing_nodes(index: CaseIndex) -> list[str]:
     missing = []
     for node in index.case.at_end.nodes:
         departures = index.intervals(f"node:{node.name}", "unreachable")[-1:]
-        has_left = any(left.end is None and left.fields.get("manner") == "clean" for left in departures)
+        has_left = any(gap.end is None and gap.fields.get("manner") == "clean" for gap in departures)
         if node.is_unreachable and not has_left:
             missing.append(node.name)
     return missing
