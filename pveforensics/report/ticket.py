@@ -97,6 +97,8 @@ class _Ticket:
     def __init__(self, report: ReportContent, markup: TextMarkup) -> None:
         self.report = report
         self.markup = markup
+        self._written_repairs: RepairSelection | None = None
+        self._repair_blocks: tuple[list[str], list[str]] = ([], [])
 
     def blocks(self, repairs: RepairSelection, extent: _Extent) -> list[str]:
         """Return the blocks that have content, in order."""
@@ -165,9 +167,17 @@ class _Ticket:
             pointer = "The full report lists more steps." if report.actions else ""
         others = [block for group in groups for block in self._action_group(group)]
         others += [pointer] if pointer else []
-        writer = MarkupRepairs(report.clock, self.markup)
-        blocks = list(filter(None, (*writer.plan(repairs), "\n\n".join(others), *writer.others(repairs))))
+        plan, after_plan = self._write_repairs(repairs)
+        blocks = list(filter(None, (*plan, "\n\n".join(others), *after_plan)))
         return [self._section("What to do", blocks[:1]), *blocks[1:]]
+
+    def _write_repairs(self, repairs: RepairSelection) -> tuple[list[str], list[str]]:
+        """Return the blocks of the plan and of what follows it. Several layouts in a row try the same repairs."""
+        if repairs is not self._written_repairs:
+            writer = MarkupRepairs(self.report.clock, self.markup)
+            self._written_repairs = repairs
+            self._repair_blocks = list(writer.plan(repairs)), list(writer.others(repairs))
+        return self._repair_blocks
 
     def _action_group(self, group: ActionGroup) -> Iterator[str]:
         """Yield the blocks of one purpose."""
