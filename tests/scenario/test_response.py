@@ -128,7 +128,7 @@ def test_recorded_repairs(recording, beginning, result):
 
 
 def test_a_repair_without_a_trace_is_not_invented():
-    resolution = leading(recorded_case("access-log-owned-by-root")).resolution
+    resolution = leading(recorded_case("shutdown-holds-lock")).resolution
     assert "do not show whether anything was changed" in resolution
     assert "root was logged in from 10.170.0.1" in resolution
 
