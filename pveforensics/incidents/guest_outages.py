@@ -171,16 +171,15 @@ class _OutageFinder:
 
     def _attribute(self, outage: GuestOutage, ends: Sequence[Finding], naming: SpanIndex[Finding]) -> GuestOutage:
         """Return a downtime with its cause and its incident. `naming` holds the failures that name the guest."""
-        shutdown = next((end for end in ends if end.class_ in _SHUTDOWNS), None)
-        outage, blocker = self.stops.reconsider(outage, shutdown, naming)
+        outage, blocker = self.stops.reconsider(outage, _shutdown_among(ends), naming)
         if any(map(has_failed_to_start, ends)):
             outage = replace(outage, planned=False)
         # If a planned shutdown became an outage, the cause is what kept the guest down.
         cause = next(filter(is_failure, ends), blocker) or next(iter(ends), None)
         if cause is None and not outage.planned:
             cause = self._quorum_loss_before_fence(outage) or _failure_in_effect(outage, naming)
-        incident = self._incident_of(cause or _failure_in_effect(outage, naming))
         during = naming.touching(*open_span(outage.down_from, outage.down_to))
+        incident = self._incident_of(cause or _failure_in_effect(outage, naming) or _kept_down_by(outage, during))
         of_incident = self._ends_by_incident[incident.id] if incident else []
         during += (end for end in of_incident if _is_on_node(end, outage))
         return replace(
@@ -211,7 +210,7 @@ class _OutageFinder:
     def _with_obstacles(self, outage: GuestOutage, naming: SpanIndex[Finding]) -> GuestOutage:
         """Return an outage with the failures that can have kept the guest down."""
         # After a stop on request, nothing has to start the guest, unless it was stopped with its node.
-        is_with_node = _is_with_shutdown(self._index.look_up(outage.ended_by))
+        is_with_node = _shutdown_among(self._index.look_up(outage.ended_by)) is not None
         awaits_start = not outage.planned or (is_with_node and outage.down_to is None)
         if not awaits_start:
             return outage
@@ -251,8 +250,8 @@ class _OutageFinder:
         return [failure for failure in near if failure.start and _distance_s(failure, outage) <= _SAME_END_S]
 
 
-def _is_with_shutdown(ends: Sequence[Finding]) -> bool:
-    return any(end.class_ in _SHUTDOWNS for end in ends)
+def _shutdown_among(ends: Sequence[Finding]) -> Finding | None:
+    return next((end for end in ends if end.class_ in _SHUTDOWNS), None)
 
 
 def _can_be_fatal(finding: Finding, *, is_killed: bool) -> bool:
@@ -270,6 +269,12 @@ def _is_presumed(findings: Sequence[Finding], down: Interval) -> bool:
         return False
     start = f"running:{down.subject.removeprefix('guest:')}"
     return state != "error" or not any(start in finding.needs_working for finding in findings)
+
+
+def _kept_down_by(outage: GuestOutage, during: Sequence[Finding]) -> Finding | None:
+    """Return the failed start that reports an unplanned downtime. Its incident owns one whose cause is not logged."""
+    reports = (failure for failure in during if failure.impact.effect == "down" and has_failed_to_start(failure))
+    return None if outage.planned else next(reports, None)
 
 
 def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
