@@ -46,10 +46,11 @@ def bridges_of_guest(view: TimelineIndex, node: str, guest: Guest, at: Instant |
 
 
 def bridges_without_uplink(view: TimelineIndex, node: str, nic: str, at: Instant) -> set[str]:
-    """Return the bridges and VNets that had no other uplink than a NIC."""
+    """Return the bridges and VNets that had no other uplink than a NIC, which may be a bridge itself."""
     setup = setup_of(view)
     configured = setup.networks_above(node, nic, at)
-    if configured.value is not None and configured.rewritten is None:
+    is_bridge = nic in configured.or_else(())  # No later edit of its ports changes which bridge had failed.
+    if configured.value is not None and (is_bridge or configured.rewritten is None):
         return set(configured.value)
     uplinks = _port_messages(view, node).get("", {})
     last = (messages.last_until(at.us + _PORT_FOLLOWS_US) for messages in uplinks.values())
