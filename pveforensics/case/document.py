@@ -321,11 +321,14 @@ def _intervals_within_limit(intervals: tuple[model.Interval, ...]) -> list[model
 
 
 def _events_within_limit(events: tuple[model.Event, ...], cited: CitedLines) -> list[model.Event]:
-    """Return the events that are cited, and an even sample of the others."""
+    """Return the events that are cited, and a sample of the others that is even and has each kind."""
     if len(events) <= EVENTS_KEPT:
         return list(events)
     are_cited = [cited.has_line(event.evidence) for event in events]
     others = [k for k, is_cited in enumerate(are_cited) if not is_cited]
-    step = max(1.0, len(others) / EVENTS_KEPT)
-    sample = {others[int(k * step)] for k in range(min(EVENTS_KEPT, len(others)))}
+    if len(others) <= EVENTS_KEPT:
+        return list(events)
+    first_of_kind = {(events[position].kind, *events[position].fields): position for position in reversed(others)}
+    spread = EVENTS_KEPT - len(first_of_kind)
+    sample = {others[number * len(others) // spread] for number in range(spread)}.union(first_of_kind.values())
     return [event for k, event in enumerate(events) if are_cited[k] or k in sample]

@@ -306,3 +306,10 @@ def test_a_summary_with_a_long_list_is_written_in_small_pieces_that_form_the_sam
 
     assert b"".join(pieces).decode() == json.dumps(msgspec.to_builtins(report), ensure_ascii=False, indent=1) + "\n"
     assert max(map(len, pieces)) < len(msgspec.json.encode(summary)) / 5
+
+
+def test_the_sample_of_events_has_the_rare_kinds():
+    events = [Event("session.opened", "alpha", cases.t(second)) for second in range(2 * document.EVENTS_KEPT)]
+    events.insert(1, Event("backup.guest_failed", "alpha", cases.t(0)))
+    listed = document.case_document(cases.case(cases.fenced().nodes, events=tuple(events)))["events"]
+    assert {event["kind"] for event in listed} == {"session.opened", "backup.guest_failed"}
