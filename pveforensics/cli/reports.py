@@ -69,13 +69,14 @@ def print_summary(
 
     width = shutil.get_terminal_size().columns
     is_terminal = sys.stdout.isatty()
+    hint = f"After the repair, run: {show_whole_name(after_repair)}" if after_repair else ""
     if is_terminal and not verbose:
-        summary = terminal_answer(content, width, colour=outputs.wants_colour())
+        summary = terminal_answer(content, width, colour=outputs.wants_colour(), followed_by=hint)
     else:
         summary = terminal_summary(content, width, colour=outputs.wants_colour(), wraps_logs=is_terminal)
     outputs.print_text(redaction.checked(summary))
-    if after_repair:
-        outputs.print_text(f"After the repair, run: {show_whole_name(after_repair)}")
+    if hint:
+        outputs.print_text(hint)
     print_file_names(report, redaction)
 
 

@@ -1,5 +1,6 @@
 """The terminal summary: the content of the ticket as plain text of the terminal's width, in color only on request."""
 
+import math
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
@@ -82,25 +83,29 @@ def terminal_summary(
     )
 
 
-def terminal_answer(document: AnyDocument | ReportContent, width: int = WIDTH, *, colour: bool = False) -> str:
+def terminal_answer(
+    document: AnyDocument | ReportContent, width: int = WIDTH, *, colour: bool = False, followed_by: str = ""
+) -> str:
     """Return the short form for a person at a terminal: the headline, the status, the story and the repair.
 
     It exceeds `ANSWER_LINES` rather than omit a step or a caution, or anything about data that is at risk.
+    It leaves space for the line `followed_by`, which the terminal may wrap.
     """
     report = read_report(document)
     screen = _Screen(report, width, colour=colour, wraps_logs=True)
-    extent = _first_that_fits(screen, _ANSWER_EXTENTS)
+    extent = _first_that_fits(screen, _ANSWER_EXTENTS, followed_by)
     plan = report.first_repairs.whole
     if extent == _AnswerExtent() and plan and not any(repair.protects_data for repair in plan):
         # A narrow terminal gets more lines, not less content.
         wide = _Screen(report, _WIDEST, colour=False, wraps_logs=True)
-        extent = _first_that_fits(wide, (extent, *_BRIEF_EXTENTS))
+        extent = _first_that_fits(wide, (extent, *_BRIEF_EXTENTS), followed_by)
     return screen.answer(extent)
 
 
-def _first_that_fits(screen: "_Screen", extents: Sequence[_AnswerExtent]) -> _AnswerExtent:
+def _first_that_fits(screen: "_Screen", extents: Sequence[_AnswerExtent], followed_by: str) -> _AnswerExtent:
     """Return the first extent with which the answer fits on one screen, or else the last."""
-    fitting = (extent for extent in extents if len(screen.answer(extent).splitlines()) <= ANSWER_LINES)
+    most_lines = ANSWER_LINES - math.ceil(len(followed_by) / screen.width)
+    fitting = (extent for extent in extents if len(screen.answer(extent).splitlines()) <= most_lines)
     return next(fitting, extents[-1])
 
 

@@ -23,6 +23,8 @@ def test_a_recorded_outage_fits_on_one_screen():
     parts = ("Ongoing at 10:", "Times in CET", "qm start 103", "Add -v")
     assert tuple(sorted(parts, key=answer.index)) == parts
     assert "09:52" in answer or "2 other outages" in answer
+    free_lines = ANSWER_LINES - len(answer.splitlines())
+    assert len(terminal_answer(document, followed_by="x" * (80 * free_lines + 1))) < len(answer)
 
 
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary])
