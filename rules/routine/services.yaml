@@ -7,7 +7,7 @@
   general: true
   says: A session was opened or closed for a login, a scheduled job or sudo.
   source: Linux-PAM
-  samples: ['CRON[5100]: pam_unix(cron:session): session opened for user root(uid=0) by (uid=0)']
+  samples: ['runuser[5100]: pam_unix(runuser:session): session opened for user backup(uid=34) by (uid=0)']
 
 - id: routine.ssh-login
   program: [sshd, sshd-session, login]

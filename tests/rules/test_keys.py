@@ -8,13 +8,14 @@ RULES = load_pack((), examples=False).rules
 WITHOUT_START = {
     "damaged-packets",
     "fewer-votes-than-nodes",
+    "guest-firewall-closed",
     "link-disconnected",
     "link-not-agreed",
     "network-dead-on-several-nodes",
     "offline-by-status",
     "quorate-apart-by-status",
 }
-"""These rules read command output, which does not show when a state began. They need no `since`."""
+"""These rules read command output or a setting, which does not show when a state began. They need no `since`."""
 
 
 def needs_headline(rule):

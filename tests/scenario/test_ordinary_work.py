@@ -110,5 +110,8 @@ def test_the_flaps_of_each_link_are_counted_and_its_nic_is_named(tmp_path):
 
 
 def test_the_steps_of_a_repair_say_what_they_bring_back():
-    remedies = [step.remedy for step in lived_in_case("power-loss-and-missing-bridge").steps if step.remedy.restores]
-    assert [(remedy.restores, remedy.follows_return) for remedy in remedies] == [("node", False), ("guest", True)]
+    power_on, *later = (step.remedy for step in lived_in_case("power-loss-and-missing-bridge").steps[:3])
+    assert (power_on.restores, power_on.follows_return) == ("node", False)
+    assert [remedy.follows_return for remedy in later] == [True, True]
+    remedies = [step.remedy for step in lived_in_case("qemu-process-killed").steps if step.remedy.restores]
+    assert [(remedy.restores, remedy.follows_return) for remedy in remedies] == [("guest", False)]
