@@ -43,7 +43,9 @@ def test_the_status_of_an_incomplete_analysis_is_marked(is_damaged):
     whole = document.case_document(replace(cases.fenced(), not_read=(skipped,)))
     for text in (markdown_summary(whole), terminal_summary(whole)):
         assert (" (incomplete analysis)." in text) == is_damaged
-    assert ("Incomplete analysis." in report_html(whole).partition("<h1>")[0]) == is_damaged
+    above_headline = report_html(whole).partition("<h1>")[0]
+    assert ("Incomplete analysis." in above_headline) == is_damaged
+    assert ('href="#sources"' in above_headline) == is_damaged
 
 
 @pytest.mark.parametrize("payload", cases.PAYLOADS)
