@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import bounded_duration, joint_duration
 from pveforensics.model import ImpactRow
-from pveforensics.model.wording import list_guests, list_nodes
+from pveforensics.model.wording import count_words, list_guests, list_nodes
 
 _MOST_NAMES = 3
 
@@ -19,7 +19,19 @@ REASONS_TO_STAY_DOWN = {
 def describe_impact(rows: Sequence[ImpactRow], most_names: int = _MOST_NAMES) -> list[str]:
     """Return a sentence for each known effect, the most serious first."""
     is_lower_bound = any(row.undecided for row in rows)
-    return [_describe_outcome(group, most_names, is_lower_bound=is_lower_bound) for group in group_by_outcome(rows)]
+    sentences = []
+    mentioned: set[str] = set()
+    for group in group_by_outcome(rows):
+        guests = {row.guest for row in group}
+        is_counted = len(guests) > most_names
+        # After a sentence on other guests, a plain count would be read as the total.
+        is_remainder = is_counted and bool(mentioned) and mentioned.isdisjoint(guests)
+        subject = count_words(len(guests), "other guest") if is_remainder else list_guests(guests, most_names)
+        if is_lower_bound and is_counted and _outcome(group[0]) == "still_down":
+            subject = f"At least {subject}"
+        sentences.append(_describe_outcome(group, subject))
+        mentioned |= guests
+    return sentences
 
 
 def group_by_outcome(rows: Sequence[ImpactRow]) -> list[Sequence[ImpactRow]]:
@@ -40,15 +52,13 @@ def describe_backup_coverage(rows: Sequence[ImpactRow]) -> list[str]:
     return [f"No backup job covers {listed}."] if guests else []
 
 
-def _describe_outcome(rows: Sequence[ImpactRow], most_names: int, *, is_lower_bound: bool) -> str:
-    """Return the sentence on rows that have the same outcome. With `is_lower_bound`, more guests may be down."""
+def _describe_outcome(rows: Sequence[ImpactRow], subject: str) -> str:
+    """Return the sentence on rows that have the same outcome. `subject` names or counts their guests."""
     guests = {row.guest for row in rows}
     singular, plural = _SENTENCES[_outcome(rows[0])]
     pattern = singular if len(guests) == 1 else plural
-    if is_lower_bound and len(guests) > most_names and _outcome(rows[0]) == "still_down":
-        pattern = f"At least {pattern}"
     return pattern.format(
-        guests=list_guests(guests, most_names),
+        guests=subject,
         nodes=list_nodes(row.recovered_to for row in rows),
         state="unavailable" if any(row.lost_network_first for row in rows) else "down",
         duration=_joint_duration(rows),
