@@ -99,7 +99,7 @@ def _baseline_of(earlier: BundleConfiguration, path: str) -> list[Document]:
 
 
 def _below(directory: str, sources: Sources) -> Sources:
-    """Return the sources with paths that tell their lines from those of the same files in the newer bundle."""
+    """Return the sources with paths that distinguish them from the same files in the newer bundle."""
     logs = tuple(replace(log, path=f"{directory}/{log.path}") for log in sources.logs)
     documents = tuple(replace(document, path=f"{directory}/{document.path}") for document in sources.documents)
     return sources._replace(logs=logs, documents=documents)

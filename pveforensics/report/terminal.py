@@ -285,7 +285,7 @@ class _Screen:
             yield self.wrap(action.expected, "   ", action.near)
 
     def story(self, *, has_background: bool, has_notes: bool = True, has_events: bool = True) -> Iterator[str]:
-        """Yield the story. Its leads and quotations always stay, because they stand in for an unknown cause."""
+        """Yield the story. Its leads and quotations always stay, because the cause is unknown."""
         report = self.report
         paragraphs = report.paragraphs_with_metrics if has_background else report.paragraphs
         for position, paragraph in enumerate(paragraphs):

@@ -26,7 +26,7 @@ def split_collections(sources: Sources) -> Sources:
     """Return the sources without the superseded state, and with each earlier collection under `earlier`."""
     directories = sorted(set(_find_directories(sources.documents)))
     newest_us = {directory.node: directory.began_us for directory in directories}
-    # The files of a collection at the top of a bundle cannot be told from those of the others.
+    # The files of a collection at the top of a bundle cannot be distinguished from those of the others.
     superseded = [
         directory for directory in directories if directory.began_us < newest_us[directory.node] and directory.root
     ]

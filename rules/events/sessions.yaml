@@ -1,4 +1,4 @@
-# Logins, commands and notifications. They show who responded to a failure, and whether anybody was told about it.
+# Logins, commands and notifications. They show who responded to a failure, and whether anybody was notified.
 - id: sshd-key-login
   kind: session.opened
   says: A user logged in over SSH with a key. Nodes log in to each other as root for migration, replication and consoles.
