@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.placeholders import RepairFacts, fill_shell, fill_text, names_in, select_facts
 from pveforensics.advice.plan.effects import PlannedStep, guards_of, with_command_effects
+from pveforensics.advice.plan.risks import risks_of_step
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.states.context import Need
 from pveforensics.common.grouping import group_by_key
@@ -203,7 +204,8 @@ def _with_conditions(step: RepairStep, template: StepTemplate, uses: Sequence[_U
     """Return a step with what it needs and changes for all of its subjects."""
     needs = tuple(_fill_conditions(template.needs, uses))
     changes = tuple(_fill_conditions(template.changes, uses))
-    return with_command_effects(PlannedStep(step, needs, changes, template.hands_over))
+    is_risky = bool(risks_of_step(template))
+    return with_command_effects(PlannedStep(step, needs, changes, template.hands_over, is_risky=is_risky))
 
 
 def _fill_conditions(conditions: Iterable[PlanCondition], uses: Sequence[_Use]) -> Iterator[PlanCondition]:

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from msgspec.structs import asdict
 
+from pveforensics.authoring.repair_trials import describe_risks, describe_trial
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.errors import UsageError
 from pveforensics.findings.counting import kind_of_rule
@@ -25,6 +26,7 @@ from pveforensics.rulepack.clauses import (
     Where,
     all_clauses,
 )
+from pveforensics.rulepack.procedures import Procedure
 from pveforensics.rulepack.stories import StoryTemplate
 from pveforensics.rulepack.yamlfile import read_rule_text
 from pveforensics.summary.stories.facts import describe_facts
@@ -85,7 +87,7 @@ def show_entry(name: str, extra: Sequence[str] = ()) -> str:
             return f"# {each.path}:{each.line}\n{heading}{_source_text(Path(each.path), each.line)}"
     for procedure in pack.procedures:
         if procedure.id == identity:
-            return f"# {procedure.path}:{procedure.line}\n{_source_text(Path(procedure.path), procedure.line)}"
+            return _repair_page(procedure, pack)
     for story in pack.stories:
         if story.id == identity:
             return _story_page(story)
@@ -100,6 +102,16 @@ def _entry_page(entry: Rule | Question | clauses.BenignRule, pack: RulePack) -> 
     if isinstance(entry, Rule):
         return _rule_page(entry, pack)
     return _question_page(entry, pack) if isinstance(entry, Question) else ""
+
+
+def _repair_page(procedure: Procedure, pack: RulePack) -> str:
+    """Return the source of a repair, after comments on its risks and on how it was tested."""
+    lines = [f"# {procedure.path}:{procedure.line}"]
+    if risks := describe_risks(procedure, pack.procedures):
+        lines.append(f"# Risks: {risks}.")
+    if procedure.goal:
+        lines.append(f"# Lab test: {describe_trial(procedure)}")
+    return "\n".join([*lines, _source_text(Path(procedure.path), procedure.line)])
 
 
 def _story_page(story: StoryTemplate) -> str:

@@ -172,3 +172,5 @@ class Repair(Struct, frozen=True, kw_only=True):
     """The ids of the earlier repairs that must be completed first."""
     alternative_to: str | None = None
     """The goal of the repair that this one replaces if its condition holds."""
+    untested: bool = False
+    """Whether it has a risky step and has never been run against the real programs."""

@@ -14,6 +14,7 @@ from pveforensics.report.what_to_do import AdvisedAction
 
 _MOST_GOALS = 6
 _AFTERWARD = "Afterward"
+_UNTESTED = "These steps have not been tested in a lab."
 
 
 class StepPart(NamedTuple):
@@ -104,7 +105,7 @@ class RepairSelection(NamedTuple):
         """The cautions of the repairs whose steps are not shown, because they hold from now on."""
         shown = {caution for repair in self.whole for caution in repair.cautions}
         cautions = dict.fromkeys(caution for repair in self.by_goal for caution in repair.cautions)
-        return [caution for caution in cautions if caution not in shown]
+        return [caution for caution in cautions if caution not in shown and caution != _UNTESTED]
 
     def without_alternatives(self) -> "RepairSelection":
         """Return the selection with only the goals of the alternatives."""
@@ -159,10 +160,11 @@ def select_repairs(
 def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedAction]) -> DisplayedRepair:
     is_alternative = repair.alternative_to is not None
     label = "Left over from the repair" if repair.stage == RepairStage.LEFTOVERS else "Repair"
+    cautions = [as_sentence(caution) for caution in repair.cautions]
     return DisplayedRepair(
         anchor=f"repair-{number}",
         title=_labeled("Alternative" if is_alternative else label, repair.goal),
-        cautions=[as_sentence(caution) for caution in repair.cautions],
+        cautions=[*cautions, _UNTESTED] if repair.untested else cautions,
         table=repair.table,
         steps=[*map(_display_action, preceding), *_display_steps(repair.steps)],
         afterward=_labeled(_AFTERWARD, " ".join(repair.afterward)),

@@ -15,7 +15,10 @@ from pveforensics.rulepack.procedures import (
     GuestStarts,
     Procedure,
     RepairExample,
+    RepairRisk,
+    RepairTrial,
     StepTemplate,
+    TrialExtent,
 )
 
 
@@ -56,6 +59,15 @@ def _parse_step(data: Any, origin: YamlPlace) -> StepTemplate:
     )
 
 
+def _parse_risk(data: Any, origin: YamlPlace) -> RepairRisk:
+    return RepairRisk(fields.parse_one_of(tuple(RepairRisk))(data, origin))
+
+
+def _parse_trial(data: Any, origin: YamlPlace) -> RepairTrial:
+    values = fields.parse_mapping(_TRIAL, data, origin)
+    return RepairTrial(TrialExtent(values.pop("extent")), **values)
+
+
 def _parse_plan_condition(data: Any, origin: YamlPlace) -> PlanCondition:
     text = fields.parse_text(data, origin)
     try:
@@ -87,9 +99,14 @@ _STEP: Table = {
     "role": Required(fields.parse_one_of(tuple(StepRole))),
     **dict.fromkeys(("on", "expect", "otherwise"), fields.parse_text),
     **dict.fromkeys(("command", "acts"), _TEXTS),
+    "risks": fields.parse_one_or_more(_parse_risk),
     "allow": fields.parse_named_texts,
     **dict.fromkeys(("needs", "changes"), fields.parse_one_or_more(_parse_plan_condition)),
     **dict.fromkeys(("last", "hands_over"), fields.parse_flag),
+}
+_TRIAL: Table = {
+    "extent": Required(fields.parse_one_of(tuple(TrialExtent))),
+    **dict.fromkeys(("version", "limits"), fields.parse_text),
 }
 _EXPECT: Table = {"repair": fields.parse_flag, **dict.fromkeys(("commands", "never", "says"), _TEXTS)}
 EXAMPLE_BUNDLE: Table = {
@@ -113,6 +130,7 @@ _PROCEDURE: Table = {
     "table": fields.parse_named_texts,
     **dict.fromkeys(("cautions", "afterward", "forbids"), fields.parse_one_or_more(_parse_conditional_text)),
     "steps": Required(fields.parse_one_or_more(_parse_step)),
+    "tested": _parse_trial,
     "references": _TEXTS,
     "examples": fields.parse_list(_parse_example),
 }

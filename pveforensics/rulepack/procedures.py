@@ -29,6 +29,32 @@ class GuestStarts(enum.StrEnum):
     INCLUDED = "included"
 
 
+class RepairRisk(enum.StrEnum):
+    """The harm that a step can do on the wrong node or in the wrong state."""
+
+    DATA_LOSS = "data_loss"
+    GUEST_STOP = "guest_stop"
+    NODE_RESET = "node_reset"
+    LOCKOUT = "lockout"
+
+
+class TrialExtent(enum.StrEnum):
+    """How much of a repair has been run against the real programs."""
+
+    REPAIR = "repair"
+    """Its failure was caused, and the steps of the resulting report ended it."""
+    COMMANDS = "commands"
+    NONE = "none"
+
+
+class RepairTrial(Struct, frozen=True):
+    """The record of how a repair was tested. `limits` says what the test left out, or why there was none."""
+
+    extent: TrialExtent = TrialExtent.NONE
+    version: str = ""
+    limits: str = ""
+
+
 class Conditional(Struct, frozen=True, kw_only=True, omit_defaults=True):
     """A part of a story or repair that applies if all of `when` and none of `unless` hold."""
 
@@ -55,6 +81,7 @@ class StepTemplate(ConditionalText, frozen=True, kw_only=True):
     acts: tuple[str, ...] = ()
     needs: tuple[PlanCondition, ...] = ()
     changes: tuple[PlanCondition, ...] = ()
+    risks: tuple[RepairRisk, ...] = ()
     hands_over: bool = False
     allow: Mapping[str, str] = NO_FIELDS
     last: bool = False
@@ -89,6 +116,12 @@ class Procedure(Conditional, frozen=True, kw_only=True):
     afterward: tuple[ConditionalText, ...] = ()
     forbids: tuple[ConditionalText, ...] = ()
     references: tuple[str, ...] = ()
+    tested: RepairTrial | None = None
     examples: tuple[RepairExample, ...] = ()
     path: str = ""
     line: int = 0
+
+    @property
+    def is_tested(self) -> bool:
+        """Whether at least its commands have been run against the real programs."""
+        return self.tested is not None and self.tested.extent is not TrialExtent.NONE

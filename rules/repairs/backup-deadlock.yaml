@@ -6,6 +6,7 @@ starts: included
 goal: Stop the backup that keeps {label} frozen.
 cautions:
   - Do not unlock or stop {guest} while its backup is running.
+tested: {extent: none}
 steps:
   - role: check
     when: freeze.fields.why=stalled
@@ -28,6 +29,7 @@ steps:
     command: timeout -k 5 20 pct exec {vmid} -- uptime
     expect: It prints the uptime.
   - role: change
+    risks: guest_stop
     text: Move {guest} to a backup job in stop mode, which shuts it down for each backup. Otherwise, the next run can hang too.
   - role: verify
     text: Run that job, and read the end of its log.

@@ -8,6 +8,7 @@ goal: Restore the Proxmox VE services[[ on {node}]].
 cautions:
   - text: Use the console if SSH refuses your key, because the authorized keys are in /etc/pve.
     when: part.fields.unit=pve-cluster
+tested: {extent: none}
 steps:
   - role: change
     when: part.fields.problem=masked|disabled

@@ -8,6 +8,7 @@ goal: Restore SSH access[[ to {node}]].
 cautions:
   - text: The console needs this shell too. Without an open session, boot with `init=/bin/bash`.
     when: part.fields.problem=shell
+tested: {extent: none}
 steps:
   - role: change
     when: part.fields.problem=sshd_config

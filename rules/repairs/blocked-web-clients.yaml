@@ -3,6 +3,7 @@ rules: [web-clients-blocked]
 subject: "{block.fields.needs}"
 stage: services
 goal: Restore access to the web interface[[ of {node}]]. Use the console.
+tested: {extent: none}
 steps:
   - role: check
     when: block.fields.problem=policy|rule|blacklist|access_list|listen|filter|replies|loopback|banned

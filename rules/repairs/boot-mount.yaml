@@ -6,6 +6,7 @@ subject: "{part.fields.needs}"
 starts: node_waits
 stage: quorum
 goal: Let {node} complete its boot. Use the console.
+tested: {extent: none}
 steps:
   - role: check
     text: Check whether {part.fields.actual} exists, and what needs {part.fields.expected}.

@@ -4,6 +4,7 @@ unless: loss.fields.unused
 subject: "{loss.fields.bridge} {node}"
 stage: quorum
 goal: Restore the uplink of {loss.fields.bridge}[[ on {node}]]. Use the console, because the connection may drop.
+tested: {extent: none}
 steps:
   - role: change
     when: loss.fields.successor

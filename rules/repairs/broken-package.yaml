@@ -10,6 +10,7 @@ cautions:
     when: part.fields.problem=package_unfinished|package_removed
 forbids:
   - {text: apt-get install -f, when: part.fields.problem=package_unfinished|package_removed}
+tested: {extent: none}
 steps:
   - role: change
     when: part.fields.problem=package_unfinished

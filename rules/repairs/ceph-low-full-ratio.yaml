@@ -3,6 +3,7 @@ stage: storage
 goal: Restore the full ratio of Ceph, which blocks writes at only {usage}% usage.
 cautions:
   - "Do not delete data, stop an OSD or mark one as out before you have checked the full ratio."
+tested: {extent: none}
 steps:
   - role: check
     text: Compare the usage of the OSDs with the limits.

@@ -3,6 +3,7 @@ stage: storage
 goal: Make room in Ceph[[ pool {pool}]] so that it accepts writes again.
 cautions:
   - {text: "Do not stop a full OSD or mark it as out, because its data would fill the others.", unless: pool}
+tested: {extent: none}
 steps:
   - role: check
     text: Check that Ceph has room for a higher quota.

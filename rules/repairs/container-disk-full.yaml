@@ -2,6 +2,7 @@ id: container-disk-full
 stage: storage
 goal: Enlarge the full disk {volume} of {label}.
 goal_many: Enlarge the full container disks {subjects}.
+tested: {extent: none}
 steps:
   - role: check
     text: Check that the ZFS pool itself has free space.

@@ -10,6 +10,7 @@ cautions:
   - text: If the new address is intended, restore the old one first anyway. corosync.conf can be changed only with quorum.
     when: link.fields.problem=changed
 forbids: [pvecm expected]
+tested: {extent: none}
 steps:
   - {include: check-still-outside, when: link.fields.peer}
   - {include: before-power-on}

@@ -3,6 +3,7 @@ stage: quorum
 goal: Start corosync[[ on {node}]].
 goal_many: Start corosync on {subjects}.
 table: {Node: node}
+tested: {extent: none}
 steps:
   - role: check
     text: Check the configuration of corosync.

@@ -10,6 +10,7 @@ table: {Node: node}
 cautions:
   - Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
 forbids: [pvecm expected]
+tested: {extent: none}
 steps:
   - role: check
     when: path.fields.problem=disabled|filter|peer_filter|firewall

@@ -3,6 +3,7 @@ rules: [no-route-out]
 starts: node_waits
 stage: quorum
 goal: Restore the network connection[[ of {node}]]. Use the console, because the connection may drop.
+tested: {extent: none}
 steps:
   - role: check
     when: route.fields.problem=suspect

@@ -6,8 +6,10 @@ goal_many: Identify the volumes that block the replication jobs.
 table: {Job: job}
 cautions:
   - Do not start the guest from the replica or destroy either side until you know which one is correct.
+tested: {extent: none}
 steps:
   - role: check
+    risks: data_loss
     text: Compare the snapshot GUIDs of the disks on the source and the target.
     on: both nodes
     command: "zfs list -t all -o name,guid,written,creation[[ | grep -e NAME -e -{vmid}-disk-]]"

@@ -5,6 +5,7 @@ goal_many: Replace the diverged replicas with a full sync.
 table: {Guest: guest, Job: job, Source: source, Target: target, Disks: datasets}
 cautions:
   - Do not start a guest from its replica on {target} until the full sync has finished.
+tested: {extent: none}
 steps:
   - role: protect
     each: enabled_jobs

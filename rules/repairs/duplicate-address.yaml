@@ -3,6 +3,7 @@ rules: [address-conflict]
 subject: "{use.fields.newest} {use.fields.nic}"
 stage: guests
 goal: Give {use.fields.newest} its own {use.fields.family} address.
+tested: {extent: none}
 steps:
   - role: check
     when: use.fields.basis=suspected
@@ -16,11 +17,13 @@ steps:
     otherwise: Apply the following steps to {use.fields.actual} instead.
   - role: change
     when: use.fields.type=ct
+    risks: lockout
     text: Disconnect {use.fields.nic} of {use.fields.newest}, which ends the conflict.
     on: "{node}"
     command: pct set {use.fields.vmid} --{use.fields.nic} {use.fields.disconnected}
   - role: change
     when: use.fields.type=vm
+    risks: lockout
     text: Disconnect {use.fields.nic} of {use.fields.newest}, which ends the conflict.
     on: "{node}"
     command: qm set {use.fields.vmid} --{use.fields.nic} {use.fields.disconnected}

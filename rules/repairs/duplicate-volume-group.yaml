@@ -6,6 +6,7 @@ stage: storage
 goal: Resolve the duplicate volume group name[[ on {node}]].
 cautions:
   - Do not remove either volume group. Renaming one that the node or a guest boots from makes that system unbootable.
+tested: {extent: none}
 steps:
   - role: check
     text: Identify the volume group that is not in use, and note its UUID.

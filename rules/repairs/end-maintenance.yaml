@@ -3,6 +3,7 @@ rules: move-refused-in-maintenance
 subject: "{node}"
 stage: services
 goal: End the HA maintenance mode of {node} if the work on it is complete.
+tested: {extent: none}
 steps:
   - role: check
     when: may_be_overwritten

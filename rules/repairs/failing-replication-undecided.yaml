@@ -5,6 +5,7 @@ stage: redundancy
 goal: Restore replication[[ job {job}]][[ to {target}]] without overwriting data on the replica.
 goal_many: Restore the replication jobs without overwriting data on their replicas.
 table: {Job: job}
+tested: {extent: none}
 steps:
   - role: check
     when: target

@@ -3,6 +3,7 @@ stage: redundancy
 goal: Bring the replica of {guest} on {target} up to date.
 goal_many: Bring the outdated replicas up to date.
 table: {Guest: guest, Job: job, Source: source, Target: target}
+tested: {extent: none}
 steps:
   # A job retries by itself, so removing the cause of its failure already overwrites the replica.
   - {include: check-replica}

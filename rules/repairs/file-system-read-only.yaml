@@ -5,6 +5,7 @@ goal_many: Make the file systems on {subjects} writable again.
 table: {Device: device, Node: node, Mount point: mount}
 cautions:
   - Do not repair a file system while it is mounted or its disk still fails, because that can destroy data.
+tested: {extent: none}
 steps:
   - role: check
     text: Identify the file system, because the bundle does not show where {device} is mounted.

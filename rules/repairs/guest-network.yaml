@@ -5,6 +5,7 @@ stage: guests
 goal: Restore the network of {label}.
 goal_many: Restore the network of {subjects}.
 table: {Guest: guest, Node: node, Option: cut.fields.option, New value: cut.fields.new_value}
+tested: {extent: none}
 steps:
   - role: check
     text: Confirm that nobody isolated {every_guest} intentionally, as for a restored copy or after an intrusion.

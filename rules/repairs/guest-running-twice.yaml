@@ -12,6 +12,7 @@ forbids:
   - "migrate {vmid}"
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}
+tested: {extent: none}
 steps:
   # `qm status` and `pct status` fail on a node that does not own the configuration.
   - role: check

@@ -6,6 +6,7 @@ table: {Guest: guest, Configuration on: node, Disks on: home}
 cautions:
   - "Do not create a new disk for {guest} or restore a backup over it until you have checked for its data[[ on {home}]]."
 forbids: ["ha-manager set {guest} --state started", "retry start of {vmid}"]
+tested: {extent: none}
 steps:
   - role: check
     text: "Find the disks of {guest}. Do not start it before you know which node has the current ones."

@@ -1,8 +1,10 @@
 id: leftover-backup-job
 stage: leftovers
 goal: Enable backup job {job} again. It is disabled, and jobs.cfg was last changed at {at}.
+tested: {extent: none}
 steps:
   - role: change
+    risks: data_loss
     text: Enable the job, unless it is meant to stay disabled. Its runs prune older backups, so first protect any that you may need.
     on: "{any_node}"
     command: pvesh set /cluster/backup/{job} --enabled 1

@@ -1,6 +1,7 @@
 id: leftover-disarmed-ha
 stage: leftovers
 goal: Arm HA again. It has been disarmed since {at}.
+tested: {extent: none}
 steps:
   - role: check
     text: Check the cluster network, because armed HA resets a node that loses quorum.

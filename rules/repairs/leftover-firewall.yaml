@@ -1,6 +1,7 @@
 id: leftover-firewall
 stage: leftovers
 goal: Enable the firewall of the datacenter again. It is disabled, and cluster.fw was last changed at {at}.
+tested: {extent: none}
 steps:
   - include: check-firewall-rules
   - role: change

@@ -3,6 +3,7 @@ stage: leftovers
 goal: Let HA manage {label} again. It was taken out at {at}.
 goal_many: Let HA manage {subjects} again.
 table: {Guest: guest, Node: node}
+tested: {extent: none}
 steps:
   - role: check
     when: is_replicated

@@ -1,6 +1,7 @@
 id: leftover-maintenance
 stage: leftovers
 goal: End the HA maintenance mode of {node}, which began at {at}.
+tested: {extent: none}
 steps:
   - include: end-maintenance
 examples:

@@ -3,6 +3,7 @@ stage: leftovers
 goal: Enable replication job {job} of {guest} again. It is disabled, and replication.cfg was last changed at {at}.
 goal_many: Enable the replication jobs {subjects} again.
 table: {Job: job, Source: source, Target: target}
+tested: {extent: none}
 steps:
   - include: check-replica
   - include: enable-replication

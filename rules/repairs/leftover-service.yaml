@@ -2,6 +2,7 @@ id: leftover-service
 stage: leftovers
 goal: Start {unit} on {node} again. It was stopped at {at}.
 goal_many: Start {subjects} again.
+tested: {extent: none}
 steps:
   - include: check-firewall-rules
     when: unit=pve-firewall|proxmox-firewall
@@ -30,6 +31,7 @@ steps:
     on: "{node}"
     command: systemctl enable {unit}
   - role: change
+    risks: [data_loss, node_reset, lockout]
     text: Start {every_unit}.
     on: "{node}"
     command: systemctl start {unit}

@@ -12,6 +12,7 @@ forbids:
 afterward:
   - text: Once {target} has rejoined, run `pvesr schedule-now {job}` on {source}, and verify the sync with `pvesr status`.
     when: target_rejoins_later
+tested: {extent: none}
 steps:
   - {include: hold-replication}
   - {include: rename-replica}

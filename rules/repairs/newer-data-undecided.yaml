@@ -10,6 +10,7 @@ forbids:
   - "{tool} migrate {vmid}"
   - "ha-manager migrate {guest}"
   - "ha-manager relocate {guest}"
+tested: {extent: none}
 steps:
   - {include: hold-replication}
   - role: check

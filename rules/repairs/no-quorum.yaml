@@ -4,6 +4,7 @@ goal: Restore quorum[[ on {nodes}]].
 cautions:
   - Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
 forbids: [pvecm expected]
+tested: {extent: none}
 steps:
   - role: check
     when: may_be_back

@@ -11,6 +11,7 @@ cautions:
     unless: [is_brought_back, is_pacemaker, is_standalone]
 forbids:
   - {text: pvecm expected, when: lacks_quorum}
+tested: {extent: none}
 steps:
   - role: check
     when: [may_be_back, peer]

@@ -2,6 +2,7 @@
 id: node-stays-down
 stage: quorum
 goal: If {lost} cannot come back, continue on the rest of the cluster instead.
+tested: {extent: none}
 steps:
   - role: check
     each: lost

@@ -1,6 +1,7 @@
 id: open-to-transfers
 stage: services
 goal: Restore migration and replication to {node}.
+tested: {extent: none}
 steps:
   - role: check
     each: replicas

@@ -6,6 +6,7 @@ cautions:
     unless: [obstacle, was_stopped]
   - text: Do not change or delete config.db before you have a copy of it.
     when: obstacle=database
+tested: {extent: none}
 steps:
   - role: check
     unless: [obstacle=hosts|space]

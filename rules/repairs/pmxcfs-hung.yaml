@@ -5,6 +5,7 @@ cautions:
   - {text: Do not restart pve-cluster on several nodes at once., when: is_clustered, unless: is_suspended}
   - text: A node with an armed HA watchdog resets if pve-cluster is down for 60 seconds.
     unless: [is_suspended, has_no_ha]
+tested: {extent: none}
 steps:
   - role: change
     when: is_suspended

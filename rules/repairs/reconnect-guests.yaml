@@ -4,6 +4,7 @@ subject: "{cut.fields.bridge}[[.{cut.fields.tag}]][[ ({cut.fields.port})]] on {n
 starts: included
 stage: services
 goal: Reconnect the guests on bridge {cut.fields.bridge}[[ of {node}]].
+tested: {extent: none}
 steps:
   - role: change
     when: cut.fields.how=no_link

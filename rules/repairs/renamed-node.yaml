@@ -3,6 +3,7 @@ rules: [guests-under-former-name]
 stage: quorum
 starts: node_waits
 goal: Make the guests of {renamed.fields.former} available again.
+tested: {extent: none}
 steps:
   - role: change
     when: renamed.fields.clustered

@@ -4,6 +4,7 @@ when: run.fields.pending
 subject: "{node} {run.fields.target} {run.fields.pending}"
 stage: redundancy
 goal: Repeat the interrupted backup on {node}.
+tested: {extent: none}
 steps:
   - {include: back-up-with-fuse, each: guest_records, when: has_fuse_guest}
   - role: change

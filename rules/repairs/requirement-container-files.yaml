@@ -8,6 +8,7 @@ goal: Repair the disk `{need.fields.option}` of {label}.
 cautions:
   - text: Do not restore a backup over {guest}, because its disk may have the newest data.
     when: need.fields.problem=damaged|damaged_volume|truncated|missing|no_system
+tested: {extent: none}
 steps:
   - role: check
     text: Check that the storage works and has free space.

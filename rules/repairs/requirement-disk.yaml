@@ -11,6 +11,7 @@ cautions:
   - Do not create an empty disk of the same name, and do not restore a backup over {every_guest}, because the data may still exist.
   - text: Do not stop {every_guest} if it is running, because its process may hold the last copy of a deleted disk.
     when: need.fields.role=risk
+tested: {extent: none}
 steps:
   - role: check
     text: Look for the volume under another name or on another node.[[ {node} has {need.fields.similar}.]]
@@ -19,6 +20,7 @@ steps:
     expect: One node lists the disk.
     otherwise: Check the other storages, and that the right disk is mounted. If the volume was deleted, restore the last backup under a new ID.
   - role: change
+    risks: data_loss
     text: If {node} has the volume under another name, enter that name in the line `{need.fields.option}` of /etc/pve/{config_dir}/{vmid}.conf. If another node has it, first make sure that it is not an outdated replica. Do not start {guest} before that.
     last: true
 examples:

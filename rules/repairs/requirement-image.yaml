@@ -7,6 +7,7 @@ stage: guests
 goal: Make the disk {need.fields.resource} of {label} usable.
 cautions:
   - Do not delete the image or restore a backup over {guest}, because the image has its newest data.
+tested: {extent: none}
 steps:
   - role: check
     text: Find the process that has the image open.

@@ -6,8 +6,10 @@ subject: "{need.fields.resource} on {node}"
 answers: guest-start-failed
 stage: services
 goal: Enable hardware virtualization on {node}.
+tested: {extent: none}
 steps:
   - role: change
+    risks: guest_stop
     text: Enable VT-x or AMD-V in the firmware of {node}, which requires a reboot. If the node is itself a VM, enable nested virtualization for it.
   - role: verify
     text: Verify that KVM is available.

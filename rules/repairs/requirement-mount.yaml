@@ -8,6 +8,7 @@ stage: storage
 goal: Mount {need.fields.mount} on {node}.
 cautions:
   - Do not format the disk, and do not remove `is_mountpoint` from its storage.
+tested: {extent: none}
 steps:
   - role: check
     text: Find the disk, because {need.fields.resource} does not exist.

@@ -10,6 +10,7 @@ goal_many: Correct the passthrough devices of the guests.
 cautions:
   - text: Do not guess a PCI address, because the node loses any NIC or disk controller that a VM takes over.
     when: [need.fields.thing=pci, need.fields.problem=missing|mismatch]
+tested: {extent: none}
 steps:
   - role: check
     text: Find the current address of the device.
@@ -20,6 +21,7 @@ steps:
     expect: The device is listed. Addresses can shift when hardware is added or removed.
     otherwise: Reseat the device, and check that the firmware has not disabled it.
   - role: change
+    risks: lockout
     text: Replace {need.fields.resource} with that address in `{need.fields.option}` of {guest}.
     when: [need.fields.thing=pci, need.fields.problem=missing]
     unless: need.fields.mapping
@@ -34,6 +36,7 @@ steps:
     text: Enable VT-d or AMD-Vi in the firmware of {node}, which requires a reboot. Kernels before 6.8 also need `intel_iommu=on` for Intel CPUs.
     when: need.fields.problem=no_iommu
   - role: change
+    risks: guest_stop
     text: Shut down {need.fields.actual} if {guest} should have the device. Only one VM can use it at a time.
     when: need.fields.problem=in_use
   - role: change

@@ -8,6 +8,7 @@ stage: storage
 goal: Bring back {need.fields.resource} on {node}.
 cautions:
   - Do not create {need.fields.resource} again and do not wipe any disk, because that destroys its data.
+tested: {extent: none}
 steps:
   - role: check
     text: Check whether the pool can be imported.

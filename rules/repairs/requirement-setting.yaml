@@ -15,6 +15,7 @@ cautions:
     when: need.fields.problem=wrong_owner
   - text: Windows can lose its network settings when the machine version changes.
     when: need.fields.option=machine
+tested: {extent: none}
 steps:
   - role: protect
     text: Keep a copy of the configuration.

@@ -3,6 +3,7 @@ rules: scheduled-backup-not-run
 subject: "{node} {gap.fields.guest}[[ {gap.fields.target}]]"
 stage: redundancy
 goal: Resume the scheduled backups on {node}.
+tested: {extent: none}
 steps:
   - role: check
     text: Find the running backup, and read its log with `pvenode task log` and its UPID.

@@ -1,6 +1,7 @@
 id: resume-scheduler
 stage: services
 goal: Let {node} run its scheduled jobs again.
+tested: {extent: none}
 steps:
   - role: change
     text: Start the scheduler again, which also runs the backups.

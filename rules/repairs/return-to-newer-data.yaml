@@ -6,6 +6,7 @@ goal_many: Start {subjects} on the nodes that have their newest data.
 cautions:
   - Do not start {every_guest} on the replica or use a migration instead. A migration overwrites the newest data, even if the job is disabled.
 forbids: ["{tool} start {vmid}", "ha-manager set {guest} --state started", "migrate {vmid}", "retry start of {vmid}"]
+tested: {extent: none}
 steps:
   - {include: clear-ha-error, when: is_ha}
   - role: check

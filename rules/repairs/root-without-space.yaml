@@ -4,6 +4,7 @@ goal: Free up space on the root file system[[ of {node}]].
 goal_many: Free up space on the root file systems of {subjects}.
 cautions:
   - {text: "Do not delete guest disks, the journals of this incident, or anything in /var/lib/pve-cluster.", unless: is_backup_server}
+tested: {extent: none}
 steps:
   - role: check
     text: Check which file system is out of space or inodes.
@@ -30,6 +31,7 @@ steps:
     on: "{node}"
     command: "apt-get clean"
   - role: change
+    risks: data_loss
     text: >-
       Move the large files, such as backups and ISO images, to another disk. Delete only what you know to be unneeded.
       Use the paths below /run/root, because a path without this prefix can lead to other files on a mounted disk.

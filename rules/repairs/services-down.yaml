@@ -4,6 +4,7 @@ goal: Restore the Proxmox VE services[[ on {node}]].
 forbids:
   - {text: systemctl restart pve-ha-lrm, when: lrm}
   - {text: systemctl kill pve-ha-lrm, when: lrm}
+tested: {extent: none}
 steps:
   - {include: start-units}
 examples:

@@ -3,6 +3,7 @@ stage: storage
 goal: Mount the share {storage}[[ on {node}]] again.
 goal_many: Mount the {subjects:share|shares} {subjects} again.
 table: {Storage: storage, Node: node, Mount point: mount}
+tested: {extent: none}
 steps:
   - role: check
     text: Identify the mount that is stale.

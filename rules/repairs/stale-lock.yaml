@@ -11,6 +11,7 @@ cautions:
 forbids:
   - {text: "{tool} start {vmid}", when: is_incomplete}
   - {text: "ha-manager set {guest} --state started", when: is_incomplete}
+tested: {extent: none}
 steps:
   - role: check
     text: "Check that {guest} is still locked."

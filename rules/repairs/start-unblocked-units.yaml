@@ -2,6 +2,7 @@ id: start-unblocked-units
 steps:
   - role: change
     when: part.fields.startable
+    risks: data_loss
     text: Start the services that could not run.
     on: "{node}"
     command: systemctl reset-failed {part.words.units}; systemctl start {part.words.startable}

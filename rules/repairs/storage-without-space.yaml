@@ -5,6 +5,7 @@ goal_many: Free up space on the {subjects:storage|storages} {subjects}.
 table: {Storage: storage, Node: node}
 cautions:
   - Do not delete the last good backup of a guest.
+tested: {extent: none}
 steps:
   - role: check
     text: Find what uses the space.
@@ -22,6 +23,7 @@ steps:
     when: is_id
     unless: path
   - role: change
+    risks: data_loss
     text: Enlarge {storage} or move data off it. Delete only what you know to be unneeded, and prune old backups through the retention settings.
   - role: change
     text: Run garbage collection on the backup server. By default, it frees pruned data only after 24 hours and 5 minutes.

@@ -3,6 +3,7 @@ stage: storage
 goal: Extend the full thin pool[[ {pool}]][[ on {node}]].
 goal_many: Extend the full thin {subjects:pool|pools} {subjects}.
 table: {Pool: pool, Node: node, Extend by: growth}
+tested: {extent: none}
 steps:
   - role: check
     text: Identify the full pool, which the logs do not name.

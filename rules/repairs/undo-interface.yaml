@@ -8,6 +8,7 @@ cautions:
     when: rejoins
 forbids:
   - {text: pvecm expected, when: rejoins}
+tested: {extent: none}
 steps:
   - role: change
     text: Restore the previous `{key}` of {name}[[, which was {old}]].

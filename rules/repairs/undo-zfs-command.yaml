@@ -1,6 +1,7 @@
 id: undo-zfs-command
 stage: storage
 goal: Undo the change of dataset {name}[[ on {node}]].
+tested: {extent: none}
 steps:
   - role: check
     text: Confirm that {name} was not changed on purpose.

@@ -5,6 +5,7 @@ goal_many: Free up space in the ZFS {subjects:pool|pools} of {subjects}.
 table: {Storage: storage, Node: node, Pool: pool}
 cautions:
   - Do not delete `__replicate_` snapshots, or volumes of guests that run on other nodes. They can be replicas or the only copy of newer data.
+tested: {extent: none}
 steps:
   - role: check
     text: Check which datasets, snapshots and reservations use the space.
@@ -13,6 +14,7 @@ steps:
     expect: "`AVAIL` of the pool is near 0, and the first rows show what uses the space."
     otherwise: If the pool has space, raise the quota of the dataset that has none instead of the next step.
   - role: change
+    risks: data_loss
     text: Move a guest disk (with “Delete source”) or other data to another storage, or expand the pool. Delete only what you know to be unneeded, and remove guest snapshots through Proxmox VE.
   - role: verify
     text: Verify the free space.

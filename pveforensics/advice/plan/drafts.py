@@ -109,6 +109,7 @@ class RepairDraft:
             findings=tuple(dict.fromkeys(self._findings)),
             guests=tuple(self.guests),
             requires=tuple(draft.id for draft in self.requires),
+            untested=not self.procedure.is_tested and any(planned.is_risky for planned in self.shown.steps),
         )
 
     def _table_row(self, need: Need) -> tuple[str, ...]:

@@ -20,6 +20,7 @@ class PlannedStep(NamedTuple):
     changes: tuple[PlanCondition, ...] = ()
     hands_over: bool = False
     side_effects: tuple[PlanCondition, ...] = ()
+    is_risky: bool = False
 
 
 class _CommandEffect(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
