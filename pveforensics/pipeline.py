@@ -33,25 +33,25 @@ from pveforensics.common.free_memory import return_free_memory
 from pveforensics.common.masking import collect_secrets, mask_texts
 from pveforensics.errors import InputError
 from pveforensics.excerpts.assemble import make_excerpts
-from pveforensics.findings.accepted import AcceptEntry, accept_findings
+from pveforensics.findings.acceptance.accepted import AcceptEntry, accept_findings
 from pveforensics.findings.detect import apply_rules
-from pveforensics.findings.error_messages import ErrorMessages
+from pveforensics.findings.errors.error_messages import ErrorMessages
+from pveforensics.findings.errors.unexplained import account_for_errors, drop_lines_of_successful_tasks
 from pveforensics.findings.fence_timing import add_fence_timing
 from pveforensics.findings.idle_rules import report_unknown_names
 from pveforensics.findings.shared_ids import SharedIds
-from pveforensics.findings.unexplained import account_for_errors, drop_lines_of_successful_tasks
+from pveforensics.history.nodes.metric_samples import load_snapshots
 from pveforensics.history.outages import with_findings
-from pveforensics.history.trackers.node.metric_samples import load_snapshots
 from pveforensics.incidents.assess import Assessment, assess_case, findings_of_outages
 from pveforensics.incidents.at_end import add_state_at_end
-from pveforensics.incidents.downtime_rows import add_downtimes
 from pveforensics.incidents.earlier_failures import (
     EarlierCollection,
     add_cited_sources,
     add_earlier_changes,
     add_earlier_failures,
 )
-from pveforensics.incidents.guest_outages import add_guest_outages, restore_outages
+from pveforensics.incidents.impact.downtime_rows import add_downtimes
+from pveforensics.incidents.impact.guest_outages import add_guest_outages, restore_outages
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.requirements import add_requirements
 from pveforensics.incidents.wall_clock import find_wall_clock
@@ -174,7 +174,7 @@ def _load_accepted(options: Options, pack: RulePack) -> tuple[AcceptEntry, ...]:
     """Return the entries of the file of `--accept`, if there is one."""
     if options.accept is None:
         return ()
-    from pveforensics.findings.accept_file import load_entries  # noqa: PLC0415 - Other runs need no YAML parser.
+    from pveforensics.findings.acceptance.accept_file import load_entries  # noqa: PLC0415 - Other runs need no YAML parser.
 
     return load_entries(options, pack)
 

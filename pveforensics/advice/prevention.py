@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.incidents.certainty import claimed_causes
+from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import LIKELY, AdvisedStep, Finding, Purpose, Remedy
 from pveforensics.model.advice import DoneMeasure

@@ -11,7 +11,7 @@ from pveforensics.authoring.single_lines import LineRecognizer, RecognizedLine
 from pveforensics.common.masking import mask_secrets
 from pveforensics.common.raw_lines import shown_line, withhold_from_message
 from pveforensics.findings.conditions import Passes, check_fields
-from pveforensics.findings.error_parts import ErrorParts, split_error
+from pveforensics.findings.errors.error_parts import ErrorParts, split_error
 from pveforensics.rulepack import RulePack, load_pack, rule_folders
 from pveforensics.rulepack.alarms import TROUBLE
 from pveforensics.rulepack.clauses import BenignRule, Where, tests_of_kind

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from pveforensics.authoring.line_answers import LineAnswer
-from pveforensics.findings.error_parts import ErrorParts
+from pveforensics.findings.errors.error_parts import ErrorParts
 from pveforensics.model.wording import count_words
 from pveforensics.report.safe_text import as_one_line, shorten, wrap_lines
 from pveforensics.rulepack.verdicts import LineVerdict

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics.authoring.taken_lines import describe_taken_lines
 from pveforensics.errors import InputError, RulePackError
-from pveforensics.findings.error_series import reads_unrecognized_errors
+from pveforensics.findings.errors.error_series import reads_unrecognized_errors
 from pveforensics.findings.logged_fields import find_logged_fields
 from pveforensics.model import BundleInfo, Case, Check, Evidence, Finding, NotRead, Options, Outcome, Repair
 from pveforensics.pipeline import make_case

@@ -4,15 +4,14 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.trackers.episodes import boot_end_after
-from pveforensics.history.trackers.node.services import RESULTS
+from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.evidence import distinct_lines, evidence_of_row, lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.standalone import is_standalone, reports_no_cluster
-from pveforensics.setup.service_table import PROXMOX_UNITS, unit_of
+from pveforensics.setup.service_table import PROXMOX_UNITS, RESULTS, unit_of
 from pveforensics.timebase import DAY, SECOND, Instant
 
 _VIRTUAL = LazyPattern(r"lo$|vmbr|tap|veth|fwbr|fwpr|fwln|bond|vlan|docker|wg|tun|.*\.\d+$")

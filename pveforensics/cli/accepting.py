@@ -55,7 +55,7 @@ def write_accept_file(files: OutputSet, path: str | None, case: "Case") -> str:
     """Add the file of `--write-accept` to the outputs, and return a notice about it. Without a path, do nothing."""
     if not path:
         return ""
-    from pveforensics.findings.first_accept_file import FirstAcceptFile
+    from pveforensics.findings.acceptance.first_accept_file import FirstAcceptFile
     from pveforensics.incidents.assess import findings_of_outages
 
     check_accept_output(path)  # Somebody may have saved a file while the analysis ran.

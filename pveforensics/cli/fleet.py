@@ -164,7 +164,7 @@ def _read_list(name: str) -> list["SearchRoot"]:
 def _make_options(output: str, analysis: "Options", timeout: str) -> "RunOptions":
     """Return the options of the run. A mistake in them is reported once, and not as the failure of every bundle."""
     from pveforensics.clocks.dating.window import check_window
-    from pveforensics.findings.accept_file import load_entries
+    from pveforensics.findings.acceptance.accept_file import load_entries
     from pveforensics.fleet.locations import normalize_location
     from pveforensics.fleet.tasks import RunOptions
     from pveforensics.rulepack import load_pack

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.findings.accepted import AcceptEntry
+from pveforensics.findings.acceptance.accepted import AcceptEntry
 from pveforensics.model import Case, Finding
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.taken_names import BUILTIN, CUSTOM, RULE

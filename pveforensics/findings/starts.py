@@ -10,7 +10,7 @@ from functools import cached_property
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.error_parts import UNRECOGNIZED_RULES
+from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
 from pveforensics.model import Course, Event, Facts, Finding
 from pveforensics.timebase import SECOND, Instant, Meaning
 

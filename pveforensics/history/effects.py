@@ -4,10 +4,10 @@ from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.backups import aborted_runs
 from pveforensics.history.guests import bridge_uplinks, exclusions, lock_holders, refused_moves
 from pveforensics.history.guests.data_ages import find_data_ages
 from pveforensics.history.guests.failed_reboots import find_failed_restarts
+from pveforensics.history.jobs import aborted_runs
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt

@@ -9,7 +9,14 @@ from pathlib import PurePosixPath
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.actions.logins import index_logins
-from pveforensics.incidents.change_reach import PARTS, ConfiguredPart, footing_of_fault, name_thing, parts_of, terms_in
+from pveforensics.incidents.causes.change_reach import (
+    PARTS,
+    ConfiguredPart,
+    footing_of_fault,
+    name_thing,
+    parts_of,
+    terms_in,
+)
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.model import Finding, History

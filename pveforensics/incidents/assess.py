@@ -4,14 +4,16 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.exposed_guests import find_nodes_without_guests, find_storages_without_guests
+from pveforensics.incidents.causes.fences import find_fence_facts
+from pveforensics.incidents.causes.revealing_edits import confirm_changes, find_revealing_edit
+from pveforensics.incidents.causes.root_cause import decide_cause, find_later_fault, find_node_loss, find_risks
 from pveforensics.incidents.failures import failure_time, is_failure, nodes_of
-from pveforensics.incidents.fences import find_fence_facts
-from pveforensics.incidents.impact_level import rate_impact
-from pveforensics.incidents.impact_rows import find_impact
+from pveforensics.incidents.impact.exposed_guests import find_nodes_without_guests, find_storages_without_guests
+from pveforensics.incidents.impact.impact_level import rate_impact
+from pveforensics.incidents.impact.impact_rows import find_impact
+from pveforensics.incidents.impact.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
 from pveforensics.incidents.long_standing import mark_long_standing
-from pveforensics.incidents.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import view_notable_finding, view_requested_stops, view_undated_errors
 from pveforensics.incidents.outages import is_outage, length_of_failure, outages_of_incident
@@ -19,9 +21,7 @@ from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import find_response
-from pveforensics.incidents.revealing_edits import confirm_changes, find_revealing_edit
 from pveforensics.incidents.roles import assign_roles
-from pveforensics.incidents.root_cause import decide_cause, find_later_fault, find_node_loss, find_risks
 from pveforensics.incidents.status import status_of_incident
 from pveforensics.model import Case, Ending, Finding, ImpactRow, IncidentCategory, Status
 from pveforensics.timebase import Instant

@@ -5,10 +5,10 @@ from collections.abc import Iterable, Mapping
 from msgspec.structs import replace
 
 from pveforensics.findings.time_order import start_us
-from pveforensics.history.last_period import CURRENT_US, node_at_end
+from pveforensics.history.nodes.last_period import CURRENT_US, node_at_end
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_current_failed_start, is_failure
-from pveforensics.incidents.guests_at_end import find_guests_at_end, find_nodes_of_guests
+from pveforensics.incidents.impact.guests_at_end import find_guests_at_end, find_nodes_of_guests
 from pveforensics.incidents.recovery import has_gone_with_its_nodes
 from pveforensics.incidents.start_times import first_seen, mark_starts
 from pveforensics.model import (

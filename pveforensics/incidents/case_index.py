@@ -13,14 +13,14 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests.records import GuestRecord, guest_records
-from pveforensics.history.last_period import CURRENT_US
+from pveforensics.history.nodes.last_period import CURRENT_US
 from pveforensics.history.outages import outages_of
 from pveforensics.incidents.action_reach import ActionIndex
-from pveforensics.incidents.candidate_changes import ChangeIndex
+from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
-from pveforensics.incidents.disk_losses import DiskLoss, find_disk_losses
 from pveforensics.incidents.failures import is_failure, role_of_requirement
-from pveforensics.incidents.involvement import Involvement, find_involvements
+from pveforensics.incidents.impact.disk_losses import DiskLoss, find_disk_losses
+from pveforensics.incidents.impact.involvement import Involvement, find_involvements
 from pveforensics.incidents.recovery import is_over
 from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSeries
 from pveforensics.incidents.wall_clock import find_wall_clock

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 from typing import NamedTuple
 
-from pveforensics.findings.error_messages import ErrorMessage, ErrorMessages
-from pveforensics.history.trackers.guest.tasks import tasks_of_node
+from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
+from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.incidents.background_errors import NEAR_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import REQUIREMENT_RULE, is_failure

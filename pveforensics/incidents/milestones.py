@@ -8,7 +8,7 @@ from msgspec import Struct
 from pveforensics.common.span_index import open_span
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.downtime import is_loss_inferred, network_loss_before
+from pveforensics.incidents.impact.downtime import is_loss_inferred, network_loss_before
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import NODE_ENDING_CLASSES, ClosedBy, Course, Event, Evidence, Finding, Interval
 from pveforensics.timebase import MINUTE, Instant

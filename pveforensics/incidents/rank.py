@@ -13,7 +13,7 @@ from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, nodes_of
-from pveforensics.incidents.impact_level import interrupts_backups
+from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.long_standing import WEEK_US, findings_of_trouble
 from pveforensics.incidents.record import AssessedIncident, Priority, Standing
 from pveforensics.model import Course, Criticality, Finding, ImpactLevel, IncidentCategory, Status

@@ -7,18 +7,18 @@ from typing import NamedTuple
 from msgspec import Struct
 
 from pveforensics.findings.subjects import aspects_of
-from pveforensics.incidents.candidate_changes import CandidateChange
+from pveforensics.incidents.causes.candidate_changes import CandidateChange
+from pveforensics.incidents.causes.fences import FenceFacts
+from pveforensics.incidents.causes.revealing_edits import RevealingEdit
+from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.incidents.failures import is_risk
-from pveforensics.incidents.fences import FenceFacts
-from pveforensics.incidents.impact_level import ImpactRating
+from pveforensics.incidents.impact.impact_level import ImpactRating
+from pveforensics.incidents.impact.lost_uplinks import LostUplink
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.linking.links import CLASSES
-from pveforensics.incidents.lost_uplinks import LostUplink
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutageLength, time_of_restoration
 from pveforensics.incidents.response import IncidentResponse
-from pveforensics.incidents.revealing_edits import RevealingEdit
-from pveforensics.incidents.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     Finding,

@@ -7,7 +7,7 @@ from pveforensics.findings.failed_capabilities import has_logged_recovery
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure
-from pveforensics.incidents.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
+from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
 from pveforensics.incidents.outages import is_loss
 from pveforensics.model import Course, Finding, GuestOutage
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND

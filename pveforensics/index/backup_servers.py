@@ -1,7 +1,7 @@
 """Determines which hosts of a bundle run Proxmox Backup Server and are not nodes of Proxmox VE."""
 
 from pveforensics.model import Timeline
-from pveforensics.sources.documents.dumps.backup_server_tasks import LIST, LOG
+from pveforensics.sources.documents.dumps.tasks.backup_server_tasks import LIST, LOG
 
 _SERVER_PROGRAMS = ("proxmox-backup-proxy", "proxmox-backup-api")
 _NODE_PROGRAMS = ("pve", "pmxcfs", "corosync", "vzdump", "watchdog-mux")

@@ -72,3 +72,11 @@ def first_field(event: Event, *names: str) -> str:
 def sort_times_by_name(moments: Iterable[tuple[str, Instant]]) -> dict[str, SortedTimes]:
     """Group times by name, such as that of a node, NIC or program, for range queries."""
     return {name: SortedTimes.build(times) for name, times in group_by_key(moments).items()}
+
+
+def boot_end_after(view: TimelineIndex, node: str, since: Instant | None) -> Instant | None:
+    """Return the end of the boot that contains a time, or None if that boot is not known to have ended."""
+    boot = view.boot_at(node, since) if since is not None else None
+    if boot is None or not boot.has_ended:
+        return None
+    return boot.end or boot.next_start

@@ -3,14 +3,14 @@
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.checks import flagged_rows, unknown_keys
-from pveforensics.history import machines, versions
-from pveforensics.history.node_periods import record_node_periods
-from pveforensics.history.outdated_copies import find_outdated_nodes
-from pveforensics.history.sampled_storages import cite_storage_usage
-from pveforensics.history.trackers.cluster import partitions
-from pveforensics.history.trackers.node import boot_records, node_life
-from pveforensics.history.trackers.registry import TRACKERS
+from pveforensics.checks import unknown_keys
+from pveforensics.diagnosis import flagged_rows
+from pveforensics.history.cluster import partitions
+from pveforensics.history.cluster.outdated_copies import find_outdated_nodes
+from pveforensics.history.nodes import boot_records, machines, node_life, versions
+from pveforensics.history.nodes.node_periods import record_node_periods
+from pveforensics.history.registry import TRACKERS
+from pveforensics.history.storage.sampled_storages import cite_storage_usage
 from pveforensics.index.timeline_index import TimelineIndex, index_timeline
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Belief, Cluster, History, Interval, Partition, Timeline

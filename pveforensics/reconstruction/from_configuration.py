@@ -5,36 +5,35 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.checks import (
+from pveforensics.checks import diverged_replicas, dumped_states, unmounted_storages
+from pveforensics.checks.checked_scope import find_scope
+from pveforensics.diagnosis import (
     address_conflicts,
     bridge_ports,
     cut_off_guests,
-    diverged_replicas,
-    dumped_states,
     full_backup_storages,
     missed_runs,
     node_requirements,
     node_tasks,
     replication_runs,
+    storages_and_jobs,
     transfer_obstacles,
-    unmounted_storages,
 )
-from pveforensics.checks.checked_scope import find_scope
-from pveforensics.checks.diagnosis import backup_freezes, disconnected_guests, storages_and_jobs
-from pveforensics.checks.diagnosis import guests as guest_diagnosis
-from pveforensics.checks.last_backups import find_guest_backups, find_outdated_backups
-from pveforensics.checks.replicas import recovered_guests, unused_replicas
-from pveforensics.checks.storage_servers import find_lost_servers
+from pveforensics.diagnosis.guests import backup_freezes, disconnected_guests
+from pveforensics.diagnosis.guests import requirements as guest_diagnosis
+from pveforensics.diagnosis.last_backups import find_guest_backups, find_outdated_backups
+from pveforensics.diagnosis.replicas import recovered_guests, unused_replicas
+from pveforensics.diagnosis.storage_servers import find_lost_servers
 from pveforensics.history.actions.assemble import find_actions
 from pveforensics.history.actions.logins import find_logins
 from pveforensics.history.actions.notifications import find_notifications
-from pveforensics.history.backups.good_backups import find_good_backups
 from pveforensics.history.changes.assemble import find_changes, newest_changes
 from pveforensics.history.effects import with_effects
+from pveforensics.history.guests.guest_changes import container_numbers
+from pveforensics.history.guests.guest_listings import listed_names
 from pveforensics.history.guests.starts import find_guest_starts_us
-from pveforensics.history.trackers.guest.guest_changes import container_numbers
-from pveforensics.history.trackers.guest.guest_listings import listed_names
-from pveforensics.history.trackers.guest.tasks import names_in_backup_logs
+from pveforensics.history.jobs.good_backups import find_good_backups
+from pveforensics.history.jobs.tasks import names_in_backup_logs
 from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex

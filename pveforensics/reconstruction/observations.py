@@ -2,9 +2,9 @@
 
 from msgspec.structs import replace
 
-from pveforensics.checks.observations.jobs import observe_jobs
-from pveforensics.checks.observations.logins import observe_logins
-from pveforensics.checks.observations.output import observe_output
+from pveforensics.diagnosis.observations.jobs import observe_jobs
+from pveforensics.diagnosis.observations.logins import observe_logins
+from pveforensics.diagnosis.observations.output import observe_output
 from pveforensics.history.observations.backups import observe_backups
 from pveforensics.history.observations.logs import observe_ha, observe_tasks, observe_units
 from pveforensics.history.observations.pauses import observe_pauses

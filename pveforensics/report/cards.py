@@ -5,9 +5,9 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.certainty import is_claimed
+from pveforensics.incidents.causes.certainty import is_claimed
+from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.incidents.failures import confidence_word
-from pveforensics.incidents.root_cause import cause_name
 from pveforensics.model import CONFIRMED, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.report.content import ReportContent

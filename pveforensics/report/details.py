@@ -7,7 +7,7 @@ from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.fence_timing import is_on_time
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.root_cause import cause_name
+from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.model import REMARK, Acceptance, NotRead, join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names, with_actor
 from pveforensics.report.backup_list import BACKUP_STATES, describe_backup

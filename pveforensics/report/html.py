@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from markupsafe import Markup, escape
 
-from pveforensics.incidents.root_cause import cause_name
+from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.report import details, labels
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument, ReportContent, read_report

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.certainty import doubt_about
-from pveforensics.incidents.root_cause import cause_name
+from pveforensics.incidents.causes.certainty import doubt_about
+from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.model import GuestState, IncidentCategory, Purpose
 from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.action_items import ActionItem, plan_action_items

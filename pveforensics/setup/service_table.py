@@ -15,6 +15,16 @@ PROXY_DEFAULTS = "/etc/default/pveproxy"
 SSH = "ssh"
 AUTOSTART = "pve-guests"
 
+RESULTS = {
+    "timeout": "hang",
+    "watchdog": "hang",
+    "start-limit-hit": "start_limit",
+    "signal": "crash",
+    "core-dump": "crash",
+    "oom-kill": "crash",
+}
+"""The kind of failure that each result of a systemd unit means. Any other result means `failed`."""
+
 
 class ServiceRole(StrEnum):
     """The groups to which a service can belong."""

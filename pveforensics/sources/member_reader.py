@@ -26,8 +26,13 @@ from pveforensics.sources.documents import best_reader, read_document, read_long
 from pveforensics.sources.documents.cut_lists import mark_cut
 from pveforensics.sources.documents.dumps import DATED, QUOTING, collect_manifest, ip_state
 from pveforensics.sources.documents.dumps.command_output import is_terminal_session, node_of_prompts
-from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log, task_start_us, upid_of_file
-from pveforensics.sources.documents.dumps.task_text import dated_lines, stated_time
+from pveforensics.sources.documents.dumps.tasks.task_files import (
+    TASK_LOGS,
+    is_stored_task_log,
+    task_start_us,
+    upid_of_file,
+)
+from pveforensics.sources.documents.dumps.tasks.task_text import dated_lines, stated_time
 from pveforensics.sources.documents.expected_kinds import is_job_log
 from pveforensics.sources.documents.known_paths import KnownPath, find_known_path
 from pveforensics.sources.documents.lone_error import read_lone_error

@@ -12,11 +12,11 @@ from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.incidents.assess import Assessment, assess_case
 from pveforensics.incidents.background_errors import mark_background_errors
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.certainty import settle_causes
-from pveforensics.incidents.downtime_rows import rows_of_planned_stops
+from pveforensics.incidents.causes.certainty import settle_causes
+from pveforensics.incidents.causes.fences import add_mechanisms
 from pveforensics.incidents.failures import failure_time, is_risk
-from pveforensics.incidents.fences import add_mechanisms
-from pveforensics.incidents.impact_level import ImpactRating, rate_impact
+from pveforensics.incidents.impact.downtime_rows import rows_of_planned_stops
+from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import (
     view_alone,
 )

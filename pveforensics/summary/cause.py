@@ -2,13 +2,13 @@
 
 from typing import NamedTuple
 
-from pveforensics.incidents.certainty import claimed_causes, doubt_about
+from pveforensics.incidents.causes.certainty import claimed_causes, doubt_about
+from pveforensics.incidents.causes.fences import describe_earlier_fault, describe_mechanism
+from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.incidents.failures import REQUIREMENT_RULE, confidence_word, failure_time, is_risk
-from pveforensics.incidents.fences import describe_earlier_fault, describe_mechanism
 from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.root_cause import cause_name
 from pveforensics.model import CONFIRMED, NODE_ENDING_CLASSES, CauseBasis, Finding, IncidentCause, KeyFact
 from pveforensics.model.wording import repeats_error, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, title_of

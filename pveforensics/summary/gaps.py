@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from pveforensics.advice.pacemaker import is_pacemaker_cluster
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.certainty import claimed_causes
+from pveforensics.incidents.causes.certainty import claimed_causes
+from pveforensics.incidents.causes.root_cause import is_cause_settled
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.root_cause import is_cause_settled
 from pveforensics.model import (
     CONFIRMED,
     LIKELY,

@@ -5,7 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.incidents.certainty import doubt_about
+from pveforensics.incidents.causes.certainty import doubt_about
+from pveforensics.incidents.causes.root_cause import Explanation
 from pveforensics.incidents.durations import duration_between
 from pveforensics.incidents.failures import (
     REQUIREMENT_RULE,
@@ -15,12 +16,11 @@ from pveforensics.incidents.failures import (
     is_failure,
     role_of_requirement,
 )
-from pveforensics.incidents.impact_level import find_threats_to_data
+from pveforensics.incidents.impact.impact_level import find_threats_to_data
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.incidents.linking.grouping import daemon_family
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.root_cause import Explanation
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
     CONFIRMED,

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failures import interrupts_web_interface, is_failure, nodes_of
-from pveforensics.incidents.impact_rows import are_operations
+from pveforensics.incidents.impact.impact_rows import are_operations
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import FailureHarm, ImpactRow
 from pveforensics.model.wording import list_guests, list_nodes

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.failures import nodes_of
-from pveforensics.incidents.impact_level import LONG_OUTAGE_S
+from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import (

@@ -6,9 +6,10 @@ from msgspec.structs import replace
 
 from pveforensics.advice.answered_checks import without_answered_checks
 from pveforensics.common.masking import mask_secrets
-from pveforensics.findings.error_messages import ErrorMessage, ErrorMessages
+from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.assess import Assessment
+from pveforensics.incidents.causes.leads import LeadFinder, Occurrence
 from pveforensics.incidents.failed_objects import (
     Obstruction,
     WaitingProcess,
@@ -16,7 +17,6 @@ from pveforensics.incidents.failed_objects import (
     find_obstructions,
     is_unfinished_task,
 )
-from pveforensics.incidents.leads import LeadFinder, Occurrence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Case, KeyFact, Status
 from pveforensics.model.action_wording import describe_actions, describe_login, name_resource

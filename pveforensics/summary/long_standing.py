@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.incidents.impact_level import interrupts_backups
+from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident, LongStandingTrouble
 from pveforensics.model import AdvisedStep, Phrase

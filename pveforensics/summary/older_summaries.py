@@ -11,7 +11,7 @@ from pveforensics.advice.purposes import assign_purposes
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.assess import assess_incident
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.impact_level import rate_impact
+from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.incident_view import view_alone, view_incidents
 from pveforensics.incidents.long_standing import mark_long_standing
 from pveforensics.incidents.rank import rank_incidents

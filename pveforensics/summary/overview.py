@@ -9,10 +9,10 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.certainty import doubt_about
+from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.durations import duration_of
 from pveforensics.incidents.failures import interrupts_web_interface
-from pveforensics.incidents.impact_level import outage_rows
+from pveforensics.incidents.impact.impact_level import outage_rows
 from pveforensics.incidents.outages import OutageLength
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import ImpactLevel, IncidentCategory, Overview, OverviewRow, Phrase, Status, Summary

@@ -8,10 +8,10 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.downtime import is_presumably_down
 from pveforensics.incidents.failures import is_failed_start, is_failure
-from pveforensics.incidents.guests_at_end import find_lasting_disk_loss, find_state_of_guest
-from pveforensics.incidents.impact_level import interrupts_backups
+from pveforensics.incidents.impact.downtime import is_presumably_down
+from pveforensics.incidents.impact.guests_at_end import find_lasting_disk_loss, find_state_of_guest
+from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.incident_view import failure_key, is_mirror, is_same_job, weigh_finding
 from pveforensics.incidents.repeats import find_recurrence
 from pveforensics.incidents.status import find_missing_nodes, rests_on_partial_export

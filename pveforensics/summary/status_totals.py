@@ -5,7 +5,7 @@ from collections.abc import Collection, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.guests_at_end import find_state_of_guest
+from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.model import AtEnd, Finding, GuestState, NodeState, join_names
 from pveforensics.model.wording import count_words, list_nodes, sort_names
 

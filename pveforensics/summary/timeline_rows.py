@@ -8,8 +8,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.candidate_changes import CandidateChange
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.failures import failure_time, is_risk, nodes_of
 from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_same_failure

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.case.document import document_pieces
 from pveforensics.case.incident_lookup import incidents_by_finding
 from pveforensics.errors import UsageError
-from pveforensics.findings.accept_file import load_entries
+from pveforensics.findings.acceptance.accept_file import load_entries
 from pveforensics.incidents.selection import find_node_ends
 from pveforensics.model import NodeEndQuery, Options
 from pveforensics.pipeline import analyze, finish_case

@@ -12,7 +12,7 @@ from pveforensics.compare.baselines import read_configuration
 from pveforensics.compare.document import make_comparison
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.errors import PveForensicsError, UsageError
-from pveforensics.findings.accept_file import load_entries
+from pveforensics.findings.acceptance.accept_file import load_entries
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.compare.html import compare_html

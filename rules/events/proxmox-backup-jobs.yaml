@@ -1,5 +1,5 @@
 # The jobs of Proxmox Backup Server 1 to 4, in its journal, its task logs and its notifications.
-# All tasks of the server share one process, so `history/trackers/storage/backup_tasks.py` assigns these lines to tasks.
+# All tasks of the server share one process, so `history/jobs/backup_tasks.py` assigns these lines to tasks.
 - id: pbs-job-begins
   kind: pbs.job_started
   says: Proxmox Backup Server started a verification, sync or tape backup job.

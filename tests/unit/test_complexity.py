@@ -12,7 +12,7 @@ LIMIT = 15
 LIMIT_OF_FLAT_CASES = 25
 FLAT_CASES = {
     "findings/sentences.py:SentenceWords._value",
-    "history/trackers/node/boot_ends.py:_indicates_node_shutdown",
+    "history/nodes/boot_ends.py:_indicates_node_shutdown",
 }
 
 

@@ -89,7 +89,7 @@ def nodes_of(source):
 def known_keys(modules):
     """The keys by the name of the variable that holds the fields. The empty name has those for any other variable."""
     of_readers = set().union(*INDIRECT_KEYS.values())
-    of_readers |= set(tomllib.loads((PACKAGE / "sources/documents/dumps/disk_health.toml").read_text("utf-8")))
+    of_readers |= set(tomllib.loads((PACKAGE / "sources/documents/dumps/storage/disk_health.toml").read_text("utf-8")))
     added = set()
     for path, nodes in modules.items():
         if path.parts[:2] == ("sources", "documents"):

@@ -9,8 +9,8 @@ from msgspec import Struct
 
 from pveforensics.advice.placeholders import Fact, RepairFacts
 from pveforensics.advice.plan.checker import UnsavedData
-from pveforensics.checks.diagnosis.backup_freezes import allows_fuse
 from pveforensics.common.grouping import group_by_key
+from pveforensics.diagnosis.guests.backup_freezes import allows_fuse
 from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.same_steps import ANY_NODE
 from pveforensics.findings.sentences import UNKNOWN_NODE

@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.incidents.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.failures import is_failed_start
+from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
 from pveforensics.setup.dependencies.units import listed_service

@@ -8,7 +8,7 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.pve_versions import VERSIONS_WITH_HA_GROUPS
-from pveforensics.history.trackers.guest.guest_changes import GuestChangeKind, guest_changes
+from pveforensics.history.guests.guest_changes import GuestChangeKind, guest_changes
 from pveforensics.model import Finding, GuestState
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.outlook.cluster_state.ha_manager import find_ha_manager

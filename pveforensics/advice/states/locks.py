@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.checks.node_tasks import MIGRATED_AWAY
 from pveforensics.common.grouping import group_by_key
+from pveforensics.diagnosis.node_tasks import MIGRATED_AWAY
 from pveforensics.model import Finding, GuestState, Interval
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.setup.parts import Guest

@@ -6,7 +6,7 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.history.trackers.guest.guest_listings import guests_listed_as_running
+from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.model import ClosedBy, Finding, GuestState, StepMatch
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.wording import sort_names

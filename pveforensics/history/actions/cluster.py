@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource
-from pveforensics.history.trackers.cluster.quorum import is_short_of_votes, windows_without_quorum
+from pveforensics.history.cluster.quorum import is_short_of_votes, windows_without_quorum
 from pveforensics.index.rings import ring_memberships
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex

@@ -12,7 +12,7 @@ from pveforensics.history.actions.resources import CONFIGURATION, guest_resource
 from pveforensics.history.changes.actions import changes_zfs_setup
 from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.changes.packages import find_package_changes
-from pveforensics.history.trackers.guest.guest_changes import name_guest
+from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from pveforensics.common.command_lines import shorten_command
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
-from pveforensics.history.trackers.guest.guest_changes import name_guest
+from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind

@@ -9,7 +9,7 @@ from pveforensics.common.marks import WITHHELD
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
 from pveforensics.history.changes.edits import LABEL_KEYS
-from pveforensics.history.trackers.guest.tasks import NodeTask, tasks_of_node
+from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, join_names

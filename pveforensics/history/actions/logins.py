@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, span_of_times
-from pveforensics.history.trackers.guest.tasks import tasks_of_node
+from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time

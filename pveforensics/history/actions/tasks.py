@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from msgspec import Struct, convert
 from msgspec.structs import replace
 
+from pveforensics.history.actions.actors import actor_of
 from pveforensics.history.actions.resources import guest_resource, resource_on
-from pveforensics.history.actors import actor_of
-from pveforensics.history.trackers.guest.guest_requests import GuestRequest, guest_requests
-from pveforensics.history.trackers.guest.tasks import NodeTask, tasks_of_node
+from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
+from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import START_AT_BOOT, SYSTEMD, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind

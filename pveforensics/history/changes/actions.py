@@ -6,10 +6,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.actions.actors import actor_of
 from pveforensics.history.actions.cluster import find_maintenance
-from pveforensics.history.actors import actor_of
-from pveforensics.history.trackers.guest.guest_changes import name_guest
-from pveforensics.history.trackers.guest.tasks import CHANGES, NodeTask, tasks_of_node
+from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.jobs.tasks import CHANGES, NodeTask, tasks_of_node
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history import versions
+from pveforensics.history.nodes import versions
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, Evidence, Interval
 from pveforensics.model.changes import ValueSource

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history import versions
+from pveforensics.history.nodes import versions
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.meanings import meaning_of
 from pveforensics.index.row_times import row_time

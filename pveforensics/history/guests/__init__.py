@@ -1,1 +1,1 @@
-"""Where each guest was, how it moved, and what kept it from moving."""
+"""Where each guest was, how it moved, and when it was down or hung."""

@@ -4,9 +4,9 @@ import math
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from pveforensics.history.guests.guest_listings import listed_names
 from pveforensics.history.guests.lost_nodes import seconds_unseen, when_node_returned, when_node_was_lost
 from pveforensics.history.guests.moves import Move, MoveKind, moves_of
-from pveforensics.history.trackers.guest.guest_listings import listed_names
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval
 from pveforensics.setup.basis import Basis

@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.trackers.guest.guest_changes import name_guest
-from pveforensics.history.trackers.guest.guest_requests import requests_between
+from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex

@@ -5,11 +5,11 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, index_intervals
-from pveforensics.history.backups.aborted_runs import interrupted_vmid
-from pveforensics.history.backups.runs import BackupRun, runs_of_node
-from pveforensics.history.trackers.guest.guest_requests import requests_between
-from pveforensics.history.trackers.guest.task_ends import why_ended
-from pveforensics.history.trackers.guest.tasks import SETTERS, NodeTask, tasks_of_node
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.jobs.aborted_runs import interrupted_vmid
+from pveforensics.history.jobs.backup_runs import BackupRun, runs_of_node
+from pveforensics.history.jobs.task_ends import why_ended
+from pveforensics.history.jobs.tasks import SETTERS, NodeTask, tasks_of_node
 from pveforensics.index.by_node import first_lines, remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence

@@ -8,8 +8,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests.lost_nodes import when_node_returned, when_node_was_lost
-from pveforensics.history.trackers.guest.guest_changes import (
+from pveforensics.history.guests.guest_changes import (
     DOWN,
     ORDER_HOLDS_US,
     RECOVERY_US,
@@ -17,7 +16,8 @@ from pveforensics.history.trackers.guest.guest_changes import (
     GuestChangeKind,
     changes_by_guest,
 )
-from pveforensics.history.trackers.guest.tasks import tasks_of_node
+from pveforensics.history.guests.lost_nodes import when_node_returned, when_node_was_lost
+from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.by_node import remembered, sort_times_by_name
 from pveforensics.index.finished_tasks import FinishedTask, finished_tasks, start_of_task_index
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence

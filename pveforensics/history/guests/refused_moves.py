@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.trackers.guest.guest_explanations import end_of_logs_us
+from pveforensics.history.guests.guest_explanations import end_of_logs_us
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval

@@ -1,7 +1,7 @@
 """Decides whether a guest was set to start at boot. What a boot did outranks a file that was written afterward."""
 
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.moves import moves_of
-from pveforensics.history.trackers.guest.guest_requests import requests_between
 from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.by_node import remembered
 from pveforensics.index.finished_tasks import FinishedTask, finished_tasks

@@ -4,8 +4,8 @@ import itertools
 from collections.abc import Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.trackers.guest.guest_changes import name_guest
-from pveforensics.history.trackers.guest.tasks import tasks_of_node
+from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.setup.versions.baselines import baseline_versions
 from pveforensics.setup.versions.running_state import RUNNING_GUESTS

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.backups.good_backups import good_backups_of
-from pveforensics.history.backups.guest_lives import last_removal
-from pveforensics.history.backups.runs import runs_of_node
+from pveforensics.history.jobs.backup_runs import runs_of_node
+from pveforensics.history.jobs.good_backups import good_backups_of
+from pveforensics.history.jobs.guest_lives import last_removal
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation

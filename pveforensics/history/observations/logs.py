@@ -5,7 +5,7 @@ Command output shows only the state at collection. Without these lines, a later 
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.trackers.guest.tasks import NodeTask, tasks_of_node
+from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.sampled_storages import find_exhaustion
-from pveforensics.history.trackers.guest.guest_requests import GuestRequest, guest_requests
-from pveforensics.history.trackers.guest.paused_guests import paused_guests
+from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
+from pveforensics.history.guests.paused_guests import paused_guests
+from pveforensics.history.storage.sampled_storages import find_exhaustion
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import Interval, cite_sample

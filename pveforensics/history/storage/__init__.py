@@ -1,1 +1,1 @@
-"""Who was affected when a storage failed."""
+"""What happened to storages, disks and Ceph, and whom that affected."""

@@ -11,10 +11,10 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, index_intervals
-from pveforensics.findings.error_parts import UNRECOGNIZED_RULES
+from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.resources import are_unrelated, share_a_server
 from pveforensics.findings.time_order import end_us, start_us
-from pveforensics.history.trackers.guest.guest_changes import DOWN
+from pveforensics.history.guests.guest_changes import DOWN
 from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
 from pveforensics.model import (

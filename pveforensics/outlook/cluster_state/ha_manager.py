@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
-from pveforensics.history.trackers.guest.guest_changes import GuestChange, GuestChangeKind, guest_changes
+from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, guest_changes
 from pveforensics.index.by_node import remembered
 from pveforensics.index.copies_of_etc_pve import copy_of_file
 from pveforensics.index.evidence import evidence_of_row

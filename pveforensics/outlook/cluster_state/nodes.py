@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.last_period import last_logged_period
+from pveforensics.history.nodes.last_period import last_logged_period
 from pveforensics.index.evidence import evidence_of_row, line_of_field, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, History, Interval, Member, NodePeriod, NodeState, PeriodBasis, Snapshot

@@ -10,7 +10,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.trackers.guest.guest_changes import GuestChangeKind, guest_changes
+from pveforensics.history.guests.guest_changes import GuestChangeKind, guest_changes
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence

@@ -16,7 +16,7 @@ from pveforensics.sources.documents import baseline, dumps, other_versions, refe
 from pveforensics.sources.documents.cut_lists import mark_cut, read_noting_long_lines
 from pveforensics.sources.documents.derived_texts import mark_derived_texts
 from pveforensics.sources.documents.dumps import collect_manifest, queries
-from pveforensics.sources.documents.dumps.task_files import TASK_LOGS, is_stored_task_log
+from pveforensics.sources.documents.dumps.tasks.task_files import TASK_LOGS, is_stored_task_log
 from pveforensics.sources.documents.expected_kinds import is_job_log, kinds_of_command
 from pveforensics.sources.documents.long_histories import shift_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader, make_page, within_page_limits

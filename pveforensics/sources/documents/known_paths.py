@@ -10,7 +10,8 @@ from collections.abc import Callable
 from msgspec import Struct
 
 from pveforensics.sources.documents import baseline, read_page_with
-from pveforensics.sources.documents.dumps import collect_manifest, task_files
+from pveforensics.sources.documents.dumps import collect_manifest
+from pveforensics.sources.documents.dumps.tasks import task_files
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader, fits_on_page, make_page
 from pveforensics.sources.documents.settings import guest_conf
 from pveforensics.sources.readings import Document

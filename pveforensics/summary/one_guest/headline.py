@@ -5,17 +5,13 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.downtime import (
-    has_node_survived,
-    is_loss_inferred,
-    network_loss_before,
-)
+from pveforensics.incidents.causes.root_cause import Explanation
 from pveforensics.incidents.durations import duration_of
-from pveforensics.incidents.exposed_guests import find_node_outages
-from pveforensics.incidents.guest_outages import has_ended_boot
-from pveforensics.incidents.guest_surroundings import has_failed_to_start
-from pveforensics.incidents.guests_at_end import SPARE_RUNNING_GUESTS
-from pveforensics.incidents.root_cause import Explanation
+from pveforensics.incidents.impact.downtime import has_node_survived, is_loss_inferred, network_loss_before
+from pveforensics.incidents.impact.exposed_guests import find_node_outages
+from pveforensics.incidents.impact.guest_outages import has_ended_boot
+from pveforensics.incidents.impact.guest_surroundings import has_failed_to_start
+from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS
 from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Phrase
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.clauses import Tense, as_sentence, title_of, write_clause

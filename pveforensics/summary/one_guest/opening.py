@@ -6,8 +6,8 @@ from msgspec.structs import replace
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.downtime_rows import row_of_outage, select_other_effects
 from pveforensics.incidents.failures import is_failure, is_problem
+from pveforensics.incidents.impact.downtime_rows import row_of_outage, select_other_effects
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident

@@ -7,18 +7,18 @@ from msgspec.structs import replace
 from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.incidents.assess import Assessment
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.downtime import row_of_outages
-from pveforensics.incidents.downtime_rows import (
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.impact.downtime import row_of_outages
+from pveforensics.incidents.impact.downtime_rows import (
     add_downtimes,
     order_of_time,
     rows_of_planned_stops,
     select_other_effects,
 )
-from pveforensics.incidents.failures import is_failure
-from pveforensics.incidents.guest_surroundings import find_guest_findings
-from pveforensics.incidents.guests_at_end import find_state_of_guest
-from pveforensics.incidents.impact_level import rate_impact
-from pveforensics.incidents.impact_rows import complete_row
+from pveforensics.incidents.impact.guest_surroundings import find_guest_findings
+from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
+from pveforensics.incidents.impact.impact_level import rate_impact
+from pveforensics.incidents.impact.impact_rows import complete_row
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.status import status_of_incident
 from pveforensics.model import (

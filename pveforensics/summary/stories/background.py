@@ -2,18 +2,13 @@
 
 from collections.abc import Collection, Iterator, Sequence
 
-from pveforensics.incidents.certainty import claimed_causes
+from pveforensics.incidents.causes.certainty import claimed_causes
+from pveforensics.incidents.causes.fences import describe_earlier_fault
+from pveforensics.incidents.causes.root_cause import cause_name, find_lead_up
 from pveforensics.incidents.failures import confidence_word, failure_time, is_failure
-from pveforensics.incidents.fences import (
-    describe_earlier_fault,
-)
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.root_cause import (
-    cause_name,
-    find_lead_up,
-)
 from pveforensics.model import (
     Course,
     Finding,

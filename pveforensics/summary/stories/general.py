@@ -5,17 +5,12 @@ A logged event is stated as a fact. Only the step from one event to the next is 
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.incidents.certainty import doubt_about
+from pveforensics.incidents.causes.certainty import doubt_about
+from pveforensics.incidents.causes.fences import describe_lost_locks, describe_survivors
+from pveforensics.incidents.causes.root_cause import find_ancestors
 from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_risk
-from pveforensics.incidents.fences import (
-    describe_lost_locks,
-    describe_survivors,
-)
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.root_cause import (
-    find_ancestors,
-)
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
     CONFIRMED,

@@ -5,6 +5,7 @@ from itertools import chain
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
+from pveforensics.incidents.causes.root_cause import find_ancestors
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import (
     IncidentView,
@@ -16,9 +17,6 @@ from pveforensics.incidents.incident_view import (
 from pveforensics.incidents.linking.links import reach_all
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.root_cause import (
-    find_ancestors,
-)
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
     NODE_ENDING_CLASSES,

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.certainty import doubt_about
+from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.failures import role_of_requirement
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex

@@ -7,7 +7,7 @@ import pytest
 from pveforensics.case.document import load_document
 from pveforensics.common.stored_formats import require_known_format
 from pveforensics.errors import NewerFormatError, RulePackError, UsageError
-from pveforensics.findings.accept_file import load_entries
+from pveforensics.findings.acceptance.accept_file import load_entries
 from pveforensics.inventory.wanted import collect_script
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze

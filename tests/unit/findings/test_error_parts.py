@@ -2,7 +2,7 @@
 
 import pytest
 
-from pveforensics.findings.error_parts import split_error
+from pveforensics.findings.errors.error_parts import split_error
 from pveforensics.rulepack import load_pack
 
 STRUCTURE = load_pack((), examples=False).error_structure

@@ -7,8 +7,8 @@ from invariants import find_contradictions
 
 from pveforensics.authoring.run_examples import EXAMPLE_OPTIONS, MemoryBundle
 from pveforensics.case.document import make_document
-from pveforensics.findings.accept_file import load_entries
-from pveforensics.findings.accepted import accept_findings
+from pveforensics.findings.acceptance.accept_file import load_entries
+from pveforensics.findings.acceptance.accepted import accept_findings
 from pveforensics.model import Options
 from pveforensics.pipeline import make_case
 from pveforensics.rulepack import load_pack

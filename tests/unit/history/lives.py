@@ -1,6 +1,6 @@
 """Hand-made logs for the trackers of boots and HA: `(seconds, word)` or `(seconds, word, fields)` per node."""
 
-from pveforensics.history.trackers.node import node_life
+from pveforensics.history.nodes import node_life
 from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, NodeClock, Snapshot, Timeline
 from pveforensics.sources.readings import NodeNames

@@ -5,8 +5,8 @@ from hypothesis import strategies as st
 from lives import at, view_of_logs
 from msgspec.structs import replace
 
-from pveforensics.history.trackers.node import boot_marks, node_life
-from pveforensics.history.trackers.registry import TRACKERS
+from pveforensics.history.nodes import boot_marks, node_life
+from pveforensics.history.registry import TRACKERS
 from pveforensics.index.corosync_runs import corosync_of, is_corosync
 from pveforensics.index.sorted_times import line_time_on_common_clock, line_times_of
 from pveforensics.index.timeline_index import index_timeline

@@ -4,7 +4,7 @@ import pytest
 from lived_in import lived_in_case
 
 from pveforensics.history.outages import outages_of
-from pveforensics.incidents.candidate_changes import ChangeIndex
+from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.linking.links import units_of
 from pveforensics.incidents.recovery import is_over

@@ -1,6 +1,6 @@
 """A cause is never more certain than its evidence, and has one confidence word in an incident."""
 
-from pveforensics.incidents.certainty import _agree, _limit_to_evidence, claimed_causes
+from pveforensics.incidents.causes.certainty import _agree, _limit_to_evidence, claimed_causes
 from pveforensics.incidents.failures import confidence_word
 from pveforensics.model import Cause, Criticality, Finding
 

@@ -6,7 +6,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from pveforensics.incidents import linking as ordering
-from pveforensics.incidents.guest_outages import add_guest_outages
+from pveforensics.incidents.impact.guest_outages import add_guest_outages
 from pveforensics.model import (
     Case,
     Cause,

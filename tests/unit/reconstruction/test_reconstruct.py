@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from pveforensics import reconstruction
-from pveforensics.history.trackers.registry import TRACKERS
+from pveforensics.history.registry import TRACKERS
 from pveforensics.model import Cluster, Event, Member, Timeline
 from pveforensics.reconstruction import reconstruct
 from pveforensics.setup.quorum_votes import choose_cluster_configuration, quorum_by_votes, with_votes_counted

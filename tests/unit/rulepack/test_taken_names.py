@@ -5,7 +5,7 @@ import pytest
 from pveforensics.authoring.lint import lint_pack
 from pveforensics.authoring.run_examples import EXAMPLE_OPTIONS, MemoryBundle, example_files, run_examples
 from pveforensics.errors import RulePackError
-from pveforensics.findings.accepted import AcceptEntry
+from pveforensics.findings.acceptance.accepted import AcceptEntry
 from pveforensics.model import Acceptance
 from pveforensics.pipeline import make_case
 from pveforensics.resources import read_table

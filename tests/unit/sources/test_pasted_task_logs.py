@@ -3,7 +3,7 @@
 import pytest
 
 import pveforensics
-from pveforensics.sources.documents.dumps.task_text import read_task_text, stated_time
+from pveforensics.sources.documents.dumps.tasks.task_text import read_task_text, stated_time
 
 FAILED = "ERROR: Backup of VM 300 failed - could not take the snapshot, because:"
 

@@ -5,7 +5,7 @@ from itertools import pairwise
 from msgspec.structs import replace
 
 from pveforensics.incidents.at_end import add_state_at_end
-from pveforensics.incidents.guest_outages import add_guest_outages
+from pveforensics.incidents.impact.guest_outages import add_guest_outages
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.start_times import mark_stored_starts
 from pveforensics.model import (

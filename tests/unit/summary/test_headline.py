@@ -7,7 +7,7 @@ from invariants import SUMMARY_CHECKS
 from msgspec.structs import replace
 from small_cases import NIC_HANG, NO_QUORUM, NODES, account, chain, downtime, fact, finding, line, node, rebooted, reset
 
-from pveforensics.incidents.downtime_rows import add_downtimes
+from pveforensics.incidents.impact.downtime_rows import add_downtimes
 from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline, Reason
 from pveforensics.summary.headline import quote_error
 from pveforensics.timebase import Meaning

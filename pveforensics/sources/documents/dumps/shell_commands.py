@@ -15,7 +15,7 @@ from pveforensics.rulepack.reasons import (
     is_refusal,
 )
 from pveforensics.sources.documents.dumps.command_output import prompt_command
-from pveforensics.sources.documents.dumps.task_files import is_guest_command
+from pveforensics.sources.documents.dumps.tasks.task_files import is_guest_command
 from pveforensics.sources.documents.page import LOG_LINE, DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from pveforensics.incidents.certainty import claimed_causes, doubt_about
+from pveforensics.incidents.causes.certainty import claimed_causes, doubt_about
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.model.wording import sort_names

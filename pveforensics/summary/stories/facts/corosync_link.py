@@ -1,6 +1,6 @@
 """The facts about nodes that lost their corosync connection."""
 
-from pveforensics.incidents.certainty import claimed_causes
+from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.outlook.cluster_state.network import links_of_member
 from pveforensics.outlook.cluster_state.settings import corosync_settings
 from pveforensics.setup.dated import setup_of

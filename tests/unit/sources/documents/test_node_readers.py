@@ -1,5 +1,5 @@
 from pveforensics.sources.documents import read_document, score_document
-from pveforensics.sources.documents.dumps.task_files import upid_of_file
+from pveforensics.sources.documents.dumps.tasks.task_files import upid_of_file
 
 POOLS = """root@alpha:~# zpool status
   pool: rpool

@@ -1,0 +1,139 @@
+"""Finds the guests whose own firewall drops all traffic in one direction (pve-firewall:src/PVE/Firewall.pm).
+
+Whatever cannot be evaluated counts in favor of the traffic.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.changes.edits import find_edits
+from pveforensics.history.guests.guest_explanations import end_of_logs_us
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.web_requests import web_requests
+from pveforensics.model import Evidence
+from pveforensics.setup.collected.interfaces import parse_ip, parse_subnets
+from pveforensics.setup.dependencies.firewall import uses_nftables
+from pveforensics.setup.dependencies.listings import ListedRow, last_change_of, listing_of
+from pveforensics.setup.options import is_set
+from pveforensics.setup.parts import Guest
+from pveforensics.setup.references import parse_properties
+from pveforensics.setup.versions.settings import CLUSTER_FIREWALL
+from pveforensics.timebase import MINUTE, Instant
+
+OUTBOUND_ONLY = "outbound_only"
+"""The default policy drops incoming connections but not replies, which suits a guest that offers no service."""
+
+_Sections = Mapping[str, Sequence[ListedRow]]
+_DEFAULT_POLICIES = {"IN": "DROP", "OUT": "ACCEPT"}
+_CONDITIONS = ("macro", "source", "dest", "proto", "dport", "other")
+
+
+class FirewallBlock(NamedTuple):
+    """`how` is `firewall_in`, `firewall_out`, `ip_filter` or `OUTBOUND_ONLY`."""
+
+    how: str
+    evidence: tuple[Evidence, ...]
+
+
+def find_firewall_block(view: TimelineIndex, guest: Guest, key: str) -> FirewallBlock | None:
+    """Return what drops the traffic of the network device `key`, if the firewall is enabled on all three levels."""
+    files = _firewall_files(view, guest.node)
+    cluster, own = files.get("", {}), files.get(guest.vmid, {})
+    device = parse_properties(guest.options[key])
+    switches = [row.line for file in (own, cluster) if (row := _option(file, "enable")) and row["value"] != "0"]
+    if len(switches) < 2 or not _is_applied(view, guest.node) or not is_set(device, "firewall"):
+        return None
+    allowed = own.get(f"ipset ipfilter-{key}", ())
+    # pve-firewall adds the configured address to the set, whereas proxmox-firewall takes the set as it is written.
+    if uses_nftables(view, guest.node) and _excludes(allowed, device.get("ip", "")):
+        return FirewallBlock("ip_filter", distinct_lines(allowed[0].line, *switches))
+    return _find_closed_direction(own, cluster, key, switches)
+
+
+def _find_closed_direction(
+    own: _Sections, cluster: _Sections, key: str, switches: Sequence[Evidence | None]
+) -> FirewallBlock | None:
+    if drop := _find_drop(own, _rules(own, cluster, key), "IN"):
+        has_services = any(_offers_service(rule, cluster) for rule in own.get("rules", ()))
+        if has_services or _find_drop(own, _rules(own, cluster, key), "OUT"):
+            return FirewallBlock("firewall_in", distinct_lines(drop.line, *switches))
+        return FirewallBlock(OUTBOUND_ONLY, distinct_lines(drop.line, *switches))
+    if drop := _find_drop(own, _rules(own, cluster, key), "OUT"):
+        return FirewallBlock("firewall_out", distinct_lines(drop.line, *switches))
+    return None
+
+
+def _offers_service(rule: ListedRow, cluster: _Sections) -> bool:
+    """Return whether a rule, even a disabled one, suggests that its guest is meant to accept connections."""
+    members = cluster.get(f"group {rule['action'].lower()}", ()) if rule["direction"] == "GROUP" else [rule]
+    return any((member["direction"], member["action"]) == ("IN", "ACCEPT") for member in members)
+
+
+def _is_applied(view: TimelineIndex, node: str) -> bool:
+    """Return whether the configured rules are in effect. A service that cannot load them logs that every 10 seconds."""
+    if "stopped" in listing_of(view, node, "firewall_status", "state").rows:
+        return False
+    errors = view.events_of(node, "service.firewall_not_applied")[-1:]
+    times = filter(None, (error.last or error.at for error in errors))
+    return all(end_of_logs_us(view) - failed.us > 2 * MINUTE for failed in times)
+
+
+@remembered
+def times_of_enabling(view: TimelineIndex, node: str) -> Sequence[Instant]:
+    """Return when the firewall of the datacenter may have been enabled. Most edits of its file only change rules."""
+    times = [edit.at for edit in find_edits(view) if (edit.subject, edit.key) == ("firewall:cluster", "enable")]
+    times += (request.at for request in web_requests(view) if request.path == "cluster/firewall/options")
+    rows = [row for section in _firewall_files(view, node).get("", {}).values() for row in section]
+    if all(row["key"] == "enable" for row in rows):
+        times.append(last_change_of(view, node, CLUSTER_FIREWALL.removeprefix("/")))
+    return list(filter(None, times))
+
+
+@remembered
+def _firewall_files(view: TimelineIndex, node: str) -> Mapping[str, _Sections]:
+    """Return the sections of the complete files by VMID. That of the datacenter has an empty one."""
+    return {
+        dump.fields["owner"]: group_by_key((row["section"], ListedRow(row, dump)) for row in dump.rows)
+        for dump in view.snapshots_of(node, "firewall_config")
+        if dump.fields["scope"] != "host" and "is_cut" not in dump.fields
+    }
+
+
+def _option(file: _Sections, key: str) -> ListedRow | None:
+    return next((row for row in file.get("options", ()) if row["key"] == key), None)
+
+
+def _rules(own: _Sections, cluster: _Sections, key: str) -> Iterator[ListedRow]:
+    """Yield the enabled rules of a network device in their order, with each security group expanded once."""
+    expanded = set()
+    for rule in own.get("rules", ()):
+        if rule["enabled"] != "yes" or rule["iface"] not in ("", key):
+            continue
+        group = f"group {rule['action'].lower()}"
+        if rule["direction"] != "GROUP":
+            yield rule
+        elif group not in expanded:
+            expanded.add(group)
+            yield from (member for member in cluster.get(group, ()) if member["enabled"] == "yes")
+
+
+def _find_drop(own: _Sections, rules: Iterator[ListedRow], direction: str) -> ListedRow | None:
+    """Return the rule or option that drops everything in a direction before any rule accepts something."""
+    for rule in (rule for rule in rules if rule["direction"] == direction):
+        if rule["action"] == "ACCEPT":
+            return None
+        if not any(rule[condition] for condition in _CONDITIONS):
+            return rule
+    policy = _option(own, f"policy_{direction.lower()}")
+    action = policy["value"] if policy else _DEFAULT_POLICIES[direction]
+    return None if action == "ACCEPT" else policy or _option(own, "enable")
+
+
+def _excludes(members: Sequence[ListedRow], address: str) -> bool:
+    """Return whether an IP set without aliases lacks the static address of a container."""
+    ip = parse_ip(address.partition("/")[0])
+    networks = parse_subnets(member["value"] for member in members)
+    return ip is not None and 0 < len(networks) == len(members) and not any(ip in network for network in networks)

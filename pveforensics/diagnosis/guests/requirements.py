@@ -1,0 +1,157 @@
+"""Reports the guests that should run and do not, and the unmet requirements of all guests."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.diagnosis.guests.corrections import find_correction, find_dependent_limit
+from pveforensics.diagnosis.guests.disk_contents import find_unusable_disks
+from pveforensics.diagnosis.guests.obstacles import (
+    Obstacle,
+    ObstacleRole,
+    explain_symptom,
+    is_error_outdated,
+    own_unmet,
+)
+from pveforensics.diagnosis.guests.rejected_settings import find_rejected_settings
+from pveforensics.diagnosis.guests.states import has_own_finding, state_of_obstacle
+from pveforensics.diagnosis.guests.symptoms import GuestSymptom, SymptomFinder, SymptomKind
+from pveforensics.diagnosis.guests.task_errors import TaskError
+from pveforensics.history.guests.guest_explanations import end_of_logs_us
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.paused_guests import paused_guests
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Interval
+from pveforensics.model.dependencies import RequirementPurpose, ResourceKind
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dated import setup_of
+from pveforensics.setup.dependencies.build import dependencies_of_view
+from pveforensics.setup.dependencies.network_users import is_inactive_uplink
+from pveforensics.setup.parts import Guest
+from pveforensics.timebase import FOREVER_US, HOUR
+
+
+def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `guest:<sid>@<n>` unstarted and paused, and `need:<kind>@<n>` unmet."""
+    dependencies = dependencies_of_view(view)
+    finder = SymptomFinder(view, configuration, intervals)
+    symptoms = {symptom.guest: symptom for symptom in finder.find_all()}
+    for sid, symptom in symptoms.items():
+        obstacles = list(explain_symptom(dependencies, symptom, _own_fault(view, configuration, symptom)))
+        cause = next((str(found.unmet.resource) for found in obstacles if found.role is ObstacleRole.CAUSE), "")
+        if symptom.kind is SymptomKind.PAUSED:
+            yield _pause(view, symptom, cause)
+        elif symptom.kind is not SymptomKind.WENT_DOWN and (cause or symptom.kind is not SymptomKind.STOPPED):
+            yield from _missing_start(view, configuration, symptom, cause, is_managed=finder.is_managed(sid))
+        yield from (_requirement(view, configuration.guests[sid], obstacle) for obstacle in obstacles)
+    for sid, guest in configuration.guests.items():
+        if sid not in symptoms:
+            yield from _without_symptom(view, finder, guest)
+
+
+def _own_fault(view: TimelineIndex, configuration: Configuration, symptom: GuestSymptom) -> Obstacle | None:
+    """Return the disk or setting that the last failed start points to, unless its option has been edited since."""
+    guest = configuration.guests.get(symptom.guest)
+    if guest is None or not symptom.failed_starts or guest.node != symptom.node:
+        return None
+    task = symptom.failed_starts[-1]
+    error = TaskError.of_task(task)
+    faults = (*find_unusable_disks(view, guest, error), *find_rejected_settings(guest, error))
+    if not faults or task.end is None:
+        return next(iter(faults), None)
+    return None if setup_of(view).was_edited_since(guest.sid, faults[0].unmet.key, task.end.plus(1)) else faults[0]
+
+
+def _without_symptom(view: TimelineIndex, finder: SymptomFinder, guest: Guest) -> Iterator[Interval]:
+    """Yield the states of a guest that is running, or that nothing has tried to start."""
+    dependencies = dependencies_of_view(view)
+    user = dependencies.guest(guest.sid)
+    pause = paused_guests(view).get(guest.sid)
+    if pause is not None and not guest.lock and pause.status != "prelaunch":
+        yield Interval(str(user), "paused", None, None, {"status": pause.status, "unwanted": "no"}, pause.evidence)
+    is_needed = not guest.template and (finder.is_running(guest.sid) or finder.should_run(guest.sid))
+    role = ObstacleRole.RISK if is_needed else ObstacleRole.DORMANT
+    # The volumes of a guest that is being created, moved or removed are not where its configuration says.
+    if guest.lock not in ("create", "clone", "migrate", "destroyed"):
+        yield from (_requirement(view, guest, Obstacle(unmet, role)) for unmet in own_unmet(dependencies, user))
+
+
+def _requirement(view: TimelineIndex, guest: Guest, obstacle: Obstacle) -> Interval:
+    unmet = obstacle.unmet
+    correction = obstacle.correction or find_correction(guest, unmet)
+    details = {"guest": guest.sid, "candidate": correction.candidate, "new_value": correction.new_value}
+    details |= find_dependent_limit(guest, unmet.key, correction.new_value)
+    if correction.removes and (line := unmet.chain[0].evidence):
+        details["removes"] = f"{line.line}{{/^{unmet.key}/d}}"  # This is an expression for sed.
+    # A guest that HA took away from its disks has findings and repairs that know where its data is.
+    is_disk = unmet.resources[1].kind is ResourceKind.VOLUME and unmet.purpose is RequirementPurpose.RUN
+    is_stranded = is_disk and bool(guest.landed or guest.came_from)
+    is_reported = is_stranded or has_own_finding(unmet) or is_inactive_uplink(view, unmet.resource)
+    return state_of_obstacle(obstacle, unmet.user.node, details, is_reported=is_reported)
+
+
+def _why_cleared(view: TimelineIndex, configuration: Configuration, symptom: GuestSymptom) -> str:
+    """Return `storage_returned` or `corrected` if what the last start lacked is there now, or an empty string."""
+    guest = configuration.guests.get(symptom.guest)
+    if guest is None or not symptom.failed_starts or not symptom.evidence:
+        return ""
+    error = TaskError.of_task(symptom.failed_starts[-1])
+    if error.is_one_of("errors_about_locks"):
+        return "" if guest.lock else "corrected"
+    statuses = {configuration.status_of(symptom.node, disk.storage)[0] for disk in guest.disks if disk.storage}
+    if error.is_one_of("errors_about_late_storage") and statuses == {"active"}:
+        return "storage_returned"
+    return "corrected" if is_error_outdated(dependencies_of_view(view), guest.sid, error) else ""
+
+
+def _missing_start(
+    view: TimelineIndex, configuration: Configuration, symptom: GuestSymptom, cause: str, *, is_managed: bool
+) -> Iterator[Interval]:
+    """Yield the state `unstarted`. A mere trial is an outage only while its user can still be waiting for the guest."""
+    cleared = "" if cause else _why_cleared(view, configuration, symptom)
+    if cleared and symptom.is_trial:
+        return
+    attempts = filter(None, (task.end for task in symptom.failed_starts))
+    is_abandoned = symptom.is_trial and all(end_of_logs_us(view) - failed.us > HOUR for failed in attempts)
+    fields = {
+        "guest": symptom.guest,
+        "symptom": str(symptom.kind),
+        "managed": "yes" if is_managed else "no",
+        "down": "yes" if symptom.evidence and not is_abandoned else "no",
+        "blocked_by": cause,
+        "cleared": cleared,
+        "waits_for": symptom.delay[0],
+        "delay_s": symptom.delay[1],
+    }
+    errors = (line for task in symptom.failed_starts[-1:] for line in task.evidence[:1])
+    lines = distinct_lines(*errors, *symptom.evidence)
+    yield Interval(f"guest:{symptom.guest}@{symptom.node}", "unstarted", symptom.since, None, fields, lines)
+
+
+def _pause(view: TimelineIndex, symptom: GuestSymptom, cause: str) -> Interval:
+    fields = {"status": symptom.status, "unwanted": "yes", "blocked_by": cause, "why": symptom.status}
+    fields["pid"] = paused_guests(view)[symptom.guest].pid
+    if symptom.status == "paused":
+        last = requests_between(view, symptom.guest, 0, FOREVER_US)[-1:]
+        request = next((task for task in last if task.type == "qmpause" and task.actor), None)
+        fields |= {"why": "request", "actor": request.actor} if request else {"why": ""}
+    return Interval(f"guest:{symptom.guest}@{symptom.node}", "paused", symptom.since, None, fields, symptom.evidence)
+
+
+def mark_blocked_tasks(intervals: Sequence[Interval], diagnosed: Sequence[Interval]) -> list[Interval]:
+    """Give each failed start its resource and problem, so that only failures with one cause are merged."""
+    blocked = {state.fields["guest"]: state for state in diagnosed if state.state == "unstarted"}
+
+    causes = (state.fields for state in diagnosed if state.fields.get("role") == ObstacleRole.CAUSE)
+    problems = {cause.get("guest"): cause["problem"] for cause in causes}
+
+    def mark(task: Interval) -> Interval:
+        unstarted = blocked.get(task.fields.get("guest", ""))
+        failed = task.end or task.start
+        if unstarted is None or (failed and unstarted.start and failed < unstarted.start):
+            return task
+        problem = problems.get(task.fields["guest"]) or TaskError.of_task(task).own_problem
+        return replace(task, fields={**task.fields, "blocked_by": unstarted.fields["blocked_by"], "problem": problem})
+
+    return [mark(state) if state.fields.get("how") == "start" else state for state in intervals]

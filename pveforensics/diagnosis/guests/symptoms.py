@@ -1,0 +1,243 @@
+"""Compares the intended with the collected state, and finds the guests that should run and do not."""
+
+from collections.abc import Iterator, Sequence
+from enum import StrEnum
+
+from msgspec import Struct
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.guest_explanations import end_of_logs_us
+from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests, requests_between
+from pveforensics.history.guests.paused_guests import ERROR_STATUSES, RunStatus, paused_guests
+from pveforensics.history.guests.records import GuestRecord, guest_records
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import distinct_lines, whole_number
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Evidence, History, Interval
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.references import parse_properties
+from pveforensics.sources.identity import UNKNOWN
+from pveforensics.sources.task_types import STARTING_TASKS
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning
+
+_STALLED_US = 15 * MINUTE
+"""The start at boot has stalled if it has not started another guest for this long."""
+_SETTLING_TASKS = frozenset({*STARTING_TASKS, "qmdestroy", "vzdestroy"})
+_LISTING_HOLDS_US = 5 * MINUTE
+
+
+class SymptomKind(StrEnum):
+    """The ways in which a guest that should run does not."""
+
+    START_FAILED = "start_failed"
+    NOT_STARTED = "not_started"
+    """The last boot of its node should have started it, and made no attempt."""
+    STOPPED = "stopped"
+    """It is set up to run all the time, and no log shows why it is stopped."""
+    WENT_DOWN = "went_down"
+    """Another failure took it down, and no start has been attempted since."""
+    PAUSED = "paused"
+
+
+class GuestSymptom(Struct, frozen=True):
+    """A guest that should run and does not."""
+
+    guest: str
+    node: str
+    kind: SymptomKind
+    since: Instant | None = None
+    evidence: tuple[Evidence, ...] = ()
+    """The lines that show its present state. Without them, only the logs suggest that it is still down."""
+    failed_starts: Sequence[Interval] = ()
+    """The start tasks that have failed since it last ran, in order of time."""
+    status: str = ""
+    """The status of a paused VM."""
+    is_trial: bool = False
+    """Whether a user tried to start a guest that is neither set up to run nor known to have run."""
+    delay: tuple[str, str] = ("", "")
+    """The guest for whose startup delay it is waiting, and the seconds of that delay."""
+
+
+class SymptomFinder:
+    """Decides for each guest whether it should run, and whether it does."""
+
+    def __init__(self, view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> None:
+        self._view = view
+        self._guests = configuration.guests
+        self._records = guest_records(History(view.cluster, tuple(intervals)))
+        self._ha_resources = {resource.sid: resource for resource in configuration.resources or ()}
+        failed_starts = sorted(filter(_is_failed_start, intervals), key=_failed_us)
+        self._failed_starts = group_by_key((task.fields["guest"], task) for task in failed_starts)
+
+    def find_all(self) -> Iterator[GuestSymptom]:
+        """Yield the symptom of each guest that has one."""
+        for sid in dict.fromkeys((*self._guests, *self._failed_starts, *paused_guests(self._view))):
+            is_template = sid in self._guests and self._guests[sid].template
+            if not is_template and (symptom := self._find_symptom(self._record_of(sid))):
+                yield symptom
+
+    def should_run(self, sid: str) -> bool:
+        """Return whether HA or "Start at boot" keeps a guest running. HA overrides that option."""
+        if self.is_managed(sid):
+            return self._ha_resources[sid].state in ("started", "enabled")
+        return sid in self._guests and self._guests[sid].options.get("onboot") == "1"
+
+    def is_managed(self, sid: str) -> bool:
+        """Return whether HA starts and stops a guest."""
+        return sid in self._ha_resources and self._ha_resources[sid].state != "ignored"
+
+    def is_running(self, sid: str) -> bool:
+        """Return whether a list of guests or the logs show that a guest has a process."""
+        record = self._record_of(sid)
+        if record.listings:
+            return any(listing.fields["status"] == "running" for listing in record.listings)
+        return bool(record.runs)
+
+    def _record_of(self, sid: str) -> GuestRecord:
+        return self._records.get(sid) or GuestRecord(sid)
+
+    def _find_symptom(self, record: GuestRecord) -> GuestSymptom | None:
+        if pause := paused_guests(self._view).get(record.guest):
+            return self._unwanted_pause(pause)
+        down = record.open_downtime
+        if self.is_running(record.guest) or (down and down.fields.get("removed")):
+            return None
+        listing = self._current_listing(record)
+        if failed := self._failed_start(record, listing):
+            return failed
+        if listing and (delayed := self._behind_startup_delay(record.guest, listing)):
+            return delayed
+        if down and down.fields["planned"] == "no":
+            return GuestSymptom(record.guest, record.last_node, SymptomKind.WENT_DOWN, down.start)
+        return self._without_attempt(record, listing) if listing and self.should_run(record.guest) else None
+
+    def _behind_startup_delay(self, sid: str, listing: Interval) -> GuestSymptom | None:
+        """Return the symptom of a guest whose start at boot is waiting for an excessive delay of another guest."""
+        node = listing.fields["node"]
+        last = _last_start_at_boot(self._view, node)
+        if last is None or last.guest not in self._guests or self.is_managed(sid) or not self.should_run(sid):
+            return None
+        startup = parse_properties(self._guests[last.guest].options.get("startup", ""))
+        delay_us = whole_number(startup.get("up")) * SECOND
+        is_waiting = delay_us >= _STALLED_US and end_of_logs_us(self._view) < last.at.us + delay_us
+        booted = self._view.boots_of(node)[-1].start
+        if not is_waiting or booted is None or requests_between(self._view, sid, booted.us, FOREVER_US):
+            return None
+        lines = distinct_lines(*listing.evidence, self._guests[last.guest].lines.get("startup"))
+        return GuestSymptom(sid, node, SymptomKind.NOT_STARTED, booted, lines, delay=(last.guest, startup["up"]))
+
+    def _current_listing(self, record: GuestRecord) -> Interval | None:
+        """Return the guest's row in the output that shows the end of the logs. Undated output may be older than a log."""
+        end_us = end_of_logs_us(self._view)
+        for listing in record.listings:
+            if not end_us or (listing.start and end_us - listing.start.us <= _LISTING_HOLDS_US):
+                return listing
+        return None
+
+    def _unwanted_pause(self, pause: RunStatus) -> GuestSymptom | None:
+        """Return a pause unless it is routine. Backups, snapshots and migrations pause a VM while they hold its lock."""
+        guest = self._guests.get(pause.guest)
+        is_missed = guest is not None and not guest.lock and self.should_run(pause.guest)
+        if guest is not None and pause.status == "prelaunch":  # The target of a migration has this status too.
+            is_missed = is_missed and guest.options.get("freeze") == "1"
+        if pause.status == "frozen" and _is_replicating(self._view, pause):
+            return None
+        if pause.status not in ERROR_STATUSES and not is_missed:
+            return None
+        node = pause.node or (guest.node if guest else pause.evidence[0].node)
+        seen = pause.at.meant_as(Meaning.OUTPUT) if pause.at else None
+        return GuestSymptom(pause.guest, node, SymptomKind.PAUSED, seen, pause.evidence, status=pause.status)
+
+    def _failed_start(self, record: GuestRecord, listing: Interval | None) -> GuestSymptom | None:
+        """Return the failed starts since the guest last ran, unless its user gave up more than a day ago."""
+        tasks = self._failures_since_last_run(record)
+        if not tasks or self._is_elsewhere(record.guest, tasks[-1].node):
+            return None
+        last_us = _failed_us(tasks[-1])
+        if end_of_logs_us(self._view) - last_us > DAY and not self.should_run(record.guest):
+            return None
+        is_listed_later = listing is not None and listing.start is not None and listing.start.us >= last_us
+        lines = listing.evidence if listing and is_listed_later else ()
+        since = tasks[0].end or tasks[0].start
+        is_trial = not self.should_run(record.guest) and not record.downtimes
+        return GuestSymptom(
+            record.guest, tasks[-1].node, SymptomKind.START_FAILED, since, lines, tasks, is_trial=is_trial
+        )
+
+    def _is_elsewhere(self, sid: str, node: str) -> bool:
+        """Return whether a guest belongs to another node, as after a start that failed on the target of a migration."""
+        home = self._guests[sid].node if sid in self._guests else node
+        return home != node and UNKNOWN not in (home, node) and not self.is_managed(sid)
+
+    def _failures_since_last_run(self, record: GuestRecord) -> list[Interval]:
+        """Return the failed starts since a guest was last started, stopped or removed. An order of HA does not count."""
+        if record.guest not in self._failed_starts:
+            return []
+        requests = requests_between(self._view, record.guest, 0, FOREVER_US)
+        times = [task.end or task.at for task in requests if task.type in _SETTLING_TASKS and task.has_succeeded]
+        times += (down.start for down in record.downtimes if down.start and down.fields["state"] == "stopped")
+        ran_us = max((at.us for at in times), default=0)
+        return [task for task in self._failed_starts[record.guest] if _failed_us(task) > ran_us]
+
+    def _without_attempt(self, record: GuestRecord, listing: Interval) -> GuestSymptom | None:
+        """Return the symptom of a stopped guest that should run, unless somebody stopped it or its start is still due."""
+        guest = self._guests.get(record.guest)
+        if guest is None or guest.lock:
+            return None
+        node = listing.fields["node"]
+        lines = distinct_lines(*listing.evidence, guest.lines.get("onboot"))
+        down = record.open_downtime
+        if down is None and not record.before_first_start and not record.downtimes:
+            seen = listing.start.meant_as(Meaning.OUTPUT) if listing.start else None
+            return GuestSymptom(guest.sid, node, SymptomKind.STOPPED, seen, lines)
+        booted = None if self.is_managed(guest.sid) else self._boot_without_attempt(record, listing)
+        return GuestSymptom(guest.sid, node, SymptomKind.NOT_STARTED, booted, lines) if booted else None
+
+    def _boot_without_attempt(self, record: GuestRecord, listing: Interval) -> Instant | None:
+        """Return the start of the boot that has not brought back a guest which was stopped with its node."""
+        down = record.open_downtime
+        if down is None or down.start is None or down.fields.get("request") != "node_shutdown" or listing.start is None:
+            return None
+        if requests_between(self._view, record.guest, down.start.us + 1, FOREVER_US):
+            return None
+        booted = _boot_that_is_over(self._view, listing.fields["node"], listing.start)
+        return booted if booted and booted > down.start else None
+
+
+@remembered
+def _boot_that_is_over(view: TimelineIndex, node: str, at: Instant) -> Instant | None:
+    """Return the start of a node's last boot if that had finished, or had stalled, at a time."""
+    booted = next((boot.start for boot in view.boots_of(node)[-1:]), None)
+    if booted is None:
+        return None
+    if view.times_of(node, "boot_finished").any_between(booted.us, at.us):
+        return booted
+    last = _last_start_at_boot(view, node)
+    progress = last.at if last else booted
+    return booted if at.us - progress.us > _STALLED_US else None
+
+
+@remembered
+def _last_start_at_boot(view: TimelineIndex, node: str) -> GuestRequest | None:
+    """Return the newest task with which a node's last boot has started a guest."""
+    booted = next((boot.start for boot in view.boots_of(node)[-1:]), None)
+    own = (task for task in reversed(guest_requests(view)) if (task.node, task.program) == (node, "pve-guests"))
+    last = next(own, None)
+    return last if last and booted and last.at > booted else None
+
+
+def _is_replicating(view: TimelineIndex, pause: RunStatus) -> bool:
+    """Return whether a replication, which freezes a container without locking it, began just before a pause."""
+    runs = view.events_with(pause.node, "vmid", pause.guest.partition(":")[2], "replication.run_guest")
+    return any(pause.at and abs(pause.at.us - began.us) <= MINUTE for began, _ in runs)
+
+
+def _is_failed_start(task: Interval) -> bool:
+    is_start = task.state == "failed" and task.fields.get("how") == "start"
+    return is_start and len(task.fields["guest"].split()) == 1 and not task.fields.get("ordinary")
+
+
+def _failed_us(task: Interval) -> int:
+    """Return when a task failed. An undated one was pasted because it is the current problem."""
+    failed = task.end or task.start
+    return failed.us if failed else FOREVER_US

@@ -1,0 +1,287 @@
+"""What command output shows of pools, storages, services, quorum, jobs, guests and the web interface."""
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.history.cluster.ha_dumps import DEAD
+from pveforensics.history.storage.storage_signs import is_healthy_pool
+from pveforensics.index.evidence import line_of_field, lines_of_rows, whole_number
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Evidence, Interval, Snapshot
+from pveforensics.model.outages import (
+    Aspect,
+    Capability,
+    Effect,
+    Observation,
+    SeenIn,
+)
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.service_table import PROXY, unit_of
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
+
+_MOST_PERCENT_USED = 95
+
+_POLLING = frozenset({"pvestatd", "pvescheduler", "pve-ha-crm", "pve-ha-lrm", "pve-firewall"})
+_ROUNDS_S = 90
+"""These daemons repeat their work within this time, and with it any error that persists."""
+_WORKERS = {Aspect.WEB: PROXY, Aspect.PMXCFS: "pmxcfs", Aspect.QUORUM: "corosync"}
+"""The daemons whose work the output shows directly."""
+
+_FAILED_STARTS = (
+    "ha_service_start_failed",
+    "ha_service_relocating",
+    "ha_service_recovery_failed",
+    "guest.container_start_failed",
+    "task.guest_of_all",
+)
+_SETTLED_HA_STATES = ("started", "stopped", "disabled", "ignored")
+
+_CACHE_EXPIRES_S = 300
+"""pmxcfs serves the last good status of a storage for this long (RRDEXPIRE in pve-cluster:src/pmxcfs/status.c)."""
+
+_QUIET_S = 60
+"""`df` does not show a lack of inodes, so free space ends only write errors that had stopped this long before."""
+
+_POLL_S = 30
+"""A running pvestatd has checked every storage, and has logged each one that is offline, within this time."""
+
+
+class _OutputReading(NamedTuple):
+    """What one output shows, which may be undated or up to `age_s` older than `at`."""
+
+    capability: Capability
+    is_working: bool
+    at: Instant | None
+    lines: tuple[Evidence, ...]
+    age_s: float = 0
+
+
+def observe_output(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield what each output shows. An undated one proves no success, and its fault may be newer than anything else."""
+    configuration = configuration_of_view(view)
+    readings = (
+        *_pools(view),
+        *_storages(view),
+        *_storages_of_started_guests(view, configuration, intervals),
+        *_system_disks(view),
+        *_units(view),
+        *_web_pages(view),
+        *_writing_pmxcfs(view),
+        *_members(view),
+        *_replication_jobs(configuration),
+        *_started_guests(view, intervals),
+        *_ha_services(view, intervals),
+        *_guest_locks(view, configuration, intervals),
+    )
+    for capability, is_working, at, lines, age_s in readings:
+        if not is_working:
+            yield Observation(capability, at or Instant(FOREVER_US), Effect.FAILING, lines[:1], SeenIn.OUTPUT)
+        elif at is not None and lines:
+            success = Observation(capability, at, None, lines[:1], SeenIn.OUTPUT, age_s)
+            yield success
+            yield from _work_of_daemon(view, success)
+
+
+def _work_of_daemon(view: TimelineIndex, shown: Observation) -> Iterator[Observation]:
+    """Yield the time in which a daemon was at work and the log would have its errors.
+
+    One that waits for requests may be active and silent only because nobody has tried again.
+    """
+    capability = shown.capability
+    is_polling = capability.aspect is Aspect.SERVICE and capability.name in _POLLING
+    daemon = capability.name if is_polling else _WORKERS.get(capability.aspect)
+    log_end = view.last_sign(capability.node) if daemon else None
+    if daemon and log_end:
+        age_s = max(shown.age_s, shown.at.seconds_since(log_end)) + _ROUNDS_S
+        work = Capability(Aspect.WORK, daemon, capability.node)
+        yield Observation(work, shown.at.meant_as(Meaning.OUTPUT), None, shown.evidence, age_s=age_s)
+
+
+def _web_pages(view: TimelineIndex) -> Iterator[_OutputReading]:
+    """Yield `web`, which works if pveproxy served its pages to the collection script."""
+    for dump in view.dumps("web_response"):
+        if {row["status"] for row in dump.rows} == {"200"}:
+            web = Capability(Aspect.WEB, node=dump.node)
+            yield _OutputReading(web, is_working=True, at=dump.at, lines=lines_of_rows(dump, *dump.rows))
+
+
+def _pools(view: TimelineIndex) -> Iterator[_OutputReading]:
+    """Yield `pool:<name>` for each ZFS pool. It works if it is online and no device is missing or counts errors."""
+    for dump in view.dumps("zpool_status"):
+        is_working = is_healthy_pool(dump) and "is_cut" not in dump.fields
+        capability = Capability(Aspect.POOL, dump.fields.get("pool", ""), dump.node)
+        yield _OutputReading(capability, is_working, dump.at, line_of_field(dump, "state"))
+
+
+def _storages(view: TimelineIndex) -> Iterator[_OutputReading]:
+    """Yield `storage:<id>`, which works if it is active, and `space:<id>`, which also needs free space."""
+    for dump in view.dumps("pvesm_status"):
+        age_s = _age_of_storage_status(view, dump)
+        for row in dump.rows:
+            is_active = row.get("status") == "active"
+            lines = lines_of_rows(dump, row)
+            name = row.get("storage", "")
+            yield _OutputReading(Capability(Aspect.STORAGE, name, dump.node), is_active, dump.at, lines, age_s)
+            yield _OutputReading(
+                Capability(Aspect.SPACE, name, dump.node), is_active and _has_space(row), dump.at, lines, age_s
+            )
+
+
+def _age_of_storage_status(view: TimelineIndex, status: Snapshot) -> int:
+    """Return how old a status can be. `pvesm status` asks the storage, but the API repeats what pvestatd last sent."""
+    if not status.fields.get("is_cached") or status.at is None:
+        return 0
+    rows = (row for dump in view.dumps("metrics") for row in dump.rows if row["name"] == status.node)
+    sent = filter(None, (row_time(view, status.node, row["time"]) for row in rows))
+    # On a busy node, the last report of pvestatd is copied long before the status is asked for.
+    gap_s = min((math.ceil(abs(status.at.seconds_since(at))) for at in sent), default=_CACHE_EXPIRES_S)
+    return _POLL_S if gap_s <= _POLL_S else min(gap_s + _POLL_S, _CACHE_EXPIRES_S)
+
+
+def _storages_of_started_guests(
+    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[_OutputReading]:
+    """Yield `storage:<id>` for the disks of each guest that came up after a failed start, which activates them."""
+    guests = {f"guest:{sid}": configuration.guests.get(sid) for sid in _guests_not_started(view, intervals)}
+    for down in intervals:
+        guest = guests.get(down.subject)
+        if guest is None or down.state != "down" or down.fields.get("end_basis") != "start_logged":
+            continue
+        storages = {disk.storage for disk in guest.disks if disk.kind in ("disk", "rootfs", "mount")}
+        for storage in sorted(storages):
+            capability = Capability(Aspect.STORAGE, storage, down.fields.get("node_after", ""))
+            yield _OutputReading(capability, is_working=True, at=down.end, lines=down.evidence[-1:])
+
+
+def _has_space(row: Mapping[str, str]) -> bool:
+    percent = row.get("percent", "").rstrip("%").partition(".")[0]
+    return percent.isdecimal() and whole_number(percent) < _MOST_PERCENT_USED
+
+
+def _system_disks(view: TimelineIndex) -> Iterator[_OutputReading]:
+    """Yield `system-disk`, which works if the root file system and those below /var have free space."""
+    for dump in view.uncut_dumps("df"):
+        root = [row for row in dump.rows if row["mount"] == "/"]
+        below_var = [row for row in dump.rows if f"{row['mount']}/".startswith("/var/")]
+        if root:
+            has_space = all(map(_has_space, (*root, *below_var)))
+            yield _OutputReading(
+                Capability(Aspect.SYSTEM_DISK, node=dump.node), has_space, dump.at, lines_of_rows(dump, *root), _QUIET_S
+            )
+
+
+def _units(view: TimelineIndex) -> Iterator[_OutputReading]:
+    """Yield `service:<unit>` for each tracked unit whose state systemd shows."""
+    for dump in view.dumps("unit_status"):
+        for row in dump.rows:
+            unit = "corosync" if row["unit"] == "corosync.service" else unit_of(row["unit"])
+            if unit and row["active"]:
+                capability = Capability(Aspect.SERVICE, unit, dump.node)
+                # pve-guests runs only at boot and refuses a manual start, so its repair leaves it inactive.
+                is_cleared = unit == "pve-guests" and row["active"] == "inactive"
+                yield _OutputReading(
+                    capability, row["active"] == "active" or is_cleared, dump.at, lines_of_rows(dump, row)
+                )
+
+
+def _writing_pmxcfs(view: TimelineIndex) -> Iterator[_OutputReading]:
+    """Yield `pmxcfs`, which works if the node's LRM has just written its status. An active unit does not prove that."""
+    for dump in view.dumps("ha_status"):
+        for row in dump.rows:
+            if row.get("type") != "lrm" or view.resolve(row["name"]) != dump.node:
+                continue
+            written = row_time(view, dump.node, row.get("at", ""))
+            is_working = written is not None and dump.fields.get("quorate") == "yes" and DEAD not in row["status"]
+            age_s = max(0, dump.at.seconds_since(written)) if dump.at and written else 0
+            yield _OutputReading(
+                Capability(Aspect.PMXCFS, node=dump.node), is_working, dump.at, lines_of_rows(dump, row), age_s
+            )
+
+
+def _members(view: TimelineIndex) -> Iterator[_OutputReading]:
+    """Yield `quorum` for each node of a partition, and `member` if it shares a quorate partition with another node."""
+    for dump in view.dumps("quorum_status"):
+        if not dump.fields.get("quorate"):
+            continue  # `pvecm nodes` lists the members without the state of the quorum.
+        is_quorate = dump.fields["quorate"] == "yes"
+        rows = [row for row in dump.rows if row.get("nodeid", "0") != "0"]  # The QDevice has the ID 0.
+        for row in rows:
+            node = view.resolve(row["nodeid"])
+            lines = lines_of_rows(dump, row)
+            yield _OutputReading(Capability(Aspect.QUORUM, node=node), is_quorate, dump.at, lines)
+            yield _OutputReading(Capability(Aspect.MEMBER, node=node), is_quorate and len(rows) > 1, dump.at, lines)
+
+
+def _replication_jobs(configuration: Configuration) -> Iterator[_OutputReading]:
+    """Yield `job:<id>` and its node's `replication`, which worked during the last run if no failure has followed."""
+    ids = {(job.vmid, job.target): job.id for job in configuration.jobs or ()}
+    for sync in configuration.syncs:
+        job_id = sync.jobid or ids.get((sync.vmid, sync.target))
+        if job_id and sync.evidence is not None:
+            is_working = not sync.failures and not sync.error
+            duration_s = math.ceil(sync.duration_s or 0)
+            finished = sync.last.plus(duration_s) if is_working and sync.last else None
+            yield _OutputReading(Capability(Aspect.JOB, job_id), is_working, finished, (sync.evidence,), duration_s)
+            if finished:
+                yield _OutputReading(
+                    Capability(Aspect.REPLICATION, node=sync.source), is_working, finished, (sync.evidence,), duration_s
+                )
+
+
+def _started_guests(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
+    """Yield `running:<guest>` for the guests whose start failed and that a guest list shows."""
+    subjects = {f"guest:{guest}" for guest in _guests_not_started(view, intervals)}
+    for listing in intervals:
+        if listing.state == "listed" and listing.subject in subjects:
+            capability = Capability(Aspect.RUNNING, listing.subject.removeprefix("guest:"))
+            yield _OutputReading(capability, listing.fields["status"] == "running", listing.start, listing.evidence)
+
+
+def _guests_not_started(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[str]:
+    """Yield the guests that a task, HA or a backup failed to start. Other guests are too many."""
+    for task in (interval.fields for interval in intervals if interval.state == "failed"):
+        yield from task.get("left_stopped", "").split()
+        if task.get("how") == "start":
+            yield task.get("guest", "")
+    for _, event in view.events_of_all(*_FAILED_STARTS):
+        kind = event.fields.get("gtype", "ct").lower()
+        yield event.fields.get("sid") or f"{kind}:{event.fields.get('vmid', '')}"
+
+
+def _services_in_error(view: TimelineIndex, intervals: Sequence[Interval]) -> list[str]:
+    """Return the HA services that a log or a status shows in the error state."""
+    changes = (event.fields for _, event in view.events_of_all("crm_service_state_changed"))
+    entered = (fields for fields in changes if fields.get("to") == "error")
+    reports = (event.fields for _, event in view.events_of_all("ha_service_error_state", "ha_service_in_error"))
+    shown = (interval.fields for interval in intervals if interval.state == "error")
+    return sorted({fields.get("sid", "") for fields in (*entered, *reports, *shown)} - {""})
+
+
+def _ha_services(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
+    """Yield `ha-service:<sid>` for the services that were in the error state."""
+    sids = _services_in_error(view, intervals)
+    for dump in view.dumps("ha_status"):
+        if dump.fields.get("quorate") != "yes":
+            continue
+        services = {row["name"]: row for row in dump.rows if row.get("type") == "service"}
+        for sid in sids:
+            if row := services.get(sid):
+                is_cleared = row.get("status") in _SETTLED_HA_STATES
+                yield _OutputReading(Capability(Aspect.HA_SERVICE, sid), is_cleared, dump.at, lines_of_rows(dump, row))
+
+
+def _guest_locks(
+    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[_OutputReading]:
+    """Yield `unlocked:<guest>` for the guests with a refused action or a failed task. Other guests are too many."""
+    collected = min(filter(None, (dump.at for dump in view.dumps("collect_manifest"))), default=None)
+    refused = {interval.fields.get("guest", "") for interval in intervals if interval.state in ("met", "failed")}
+    for sid in sorted(refused & configuration.guests.keys()):
+        guest = configuration.guests[sid]
+        if guest.evidence is not None:
+            yield _OutputReading(
+                Capability(Aspect.UNLOCKED, sid), not guest.lock, guest.evidence.at or collected, (guest.evidence,)
+            )

@@ -1,0 +1,140 @@
+"""Determines what became of the data that only a failed node had, after its guest was restarted on a replica."""
+
+import re
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+from pveforensics.history.guests.data_ages import RecoveredGuest
+from pveforensics.history.guests.moves import MoveKind, moves_of
+from pveforensics.history.jobs.replication import FAILED, QUIET_US, REFUSED
+from pveforensics.index.logged_runs import logged_runs
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.collected.successful_runs import runs_copied_to
+from pveforensics.setup.parts import Disk, NodeDatasets, copied_runs
+from pveforensics.timebase import SECOND, Instant
+
+_DISKS_WITH_DATA = ("disk", "rootfs", "mount")
+_FIRST_RUN_S = 300
+"""A job normally runs about a minute after its target has returned."""
+
+
+class SavedVolumes(NamedTuple):
+    """The volumes on the old node that hold the guest's former disks under other names.
+
+    `saved` is `yes` if snapshots prove that for every disk, `likely` if only the names suggest it, and otherwise `no`.
+    """
+
+    saved: str = "no"
+    names: tuple[str, ...] = ()
+
+
+def was_replicated_back(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> bool:
+    """Return whether the guest's disks have been replicated or migrated to the old node since the recovery.
+
+    Any run from the new node after the failure counts, however late the first sign of the restart is. A snapshot does
+    not show the direction of its run, so it counts only if the guest had left the old node by then.
+    """
+    if found.left_by is None:
+        return False
+    if any(run.us > found.left_by.us for run in runs_copied_to(configuration, found.before, found.job.id)):
+        return True
+    since = found.lost or found.left_by
+    has_run = any(run.us > since.us for run in _runs_from_new_node(view, configuration, found))
+    # A migration to the old node runs the job.
+    migrations = moves_of(view, found.sid).between(MoveKind.MIGRATION, found.left_by.us + 1)
+    return has_run or any(move.target == found.before for move in migrations)
+
+
+def _runs_from_new_node(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> Iterator[Instant]:
+    """Yield a time within each successful run of the job that the new node has logged or recorded."""
+    if recorded := configuration.sync(found.job.vmid, found.after, found.before).last:
+        yield recorded
+    for at, _ in view.events_with(found.after, "jobid", found.job.id, "replication.run_ok"):
+        yield at
+    # The first run back uses a snapshot from the old node as its base, which can be later than that node's last line.
+    for run in logged_runs(view, found.after, found.job.id):
+        if found.left_by is not None and run.us > found.left_by.us:
+            yield run
+
+
+def has_no_job_left(configuration: Configuration, found: RecoveredGuest) -> bool:
+    """Return whether all replication jobs of the guest have been deleted since its recovery."""
+    return configuration.jobs is not None and not configuration.jobs_of(found.job.vmid)
+
+
+def _has_lost_volumes(configuration: Configuration, found: RecoveredGuest) -> bool:
+    """Return whether the old node lists no volume of the guest. Deleting a job deletes the volumes on its target."""
+    listing = configuration.listing(found.before)
+    is_listed = listing.datasets_of_job(found.job.id) or any(f"-{found.job.vmid}-" in name for name in listing.datasets)
+    return bool(listing.datasets) and not is_listed
+
+
+def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> bool:
+    """Return whether the job has had time to run back to the old node, although no file would show that.
+
+    A successful run leaves no line in the journal, and neither does a disabled job. Without the job's state, a long
+    silence after the return of the old node can mean either. Without the log of the new node, not even a failed
+    run would show, so it is enough that another log continues for a few minutes.
+    """
+    job = found.job
+    if has_no_job_left(configuration, found) and _has_lost_volumes(configuration, found):
+        return True
+    if found.returned is None or job.disabled or configuration.sync(job.vmid, found.after, found.before).last_known:
+        return False
+    if runs_copied_to(configuration, found.before, job.id):
+        return False  # A run back would have left a newer snapshot.
+    soon = found.returned, found.returned.plus(_FIRST_RUN_S)
+    if not view.boots_of(found.after):
+        return any(view.covered(node, *soon) for node in view.nodes)
+    failures = (at for at, _ in view.events_with(found.after, "jobid", job.id, FAILED, *REFUSED))
+    quiet_since = max((found.returned, *failures))
+    return view.covered(found.after, quiet_since, quiet_since.plus(QUIET_US / SECOND))
+
+
+def find_saved_volumes(configuration: Configuration, found: RecoveredGuest, *, is_replaced: bool) -> SavedVolumes:
+    """Return the volumes in which an administrator has set aside the guest's disks on the old node.
+
+    A disk that still has its name there and has not been replaced (`is_replaced`) is the original, so any similar
+    volume is merely a copy of unknown age.
+    """
+    guest = configuration.guests.get(found.sid)
+    listing = configuration.listing(found.before)
+    disks = [disk for disk in (guest.disks if guest else ()) if _is_replicated_data(configuration, disk)]
+    volumes: dict[str, bool] = {}
+    for disk in disks:
+        if is_replaced or configuration.holds(found.before, disk) is False:
+            others = (
+                name for name in listing.possible_copies(disk, found.job.id) if name != configuration.dataset(disk)
+            )
+            volumes |= _former_disk(listing, others, disk, found, is_only_disk=len(disks) == 1)
+    if not volumes or len(volumes) < len(disks):
+        return SavedVolumes(names=tuple(volumes))
+    return SavedVolumes("yes" if all(volumes.values()) else "likely", tuple(volumes))
+
+
+def _is_replicated_data(configuration: Configuration, disk: Disk) -> bool:
+    return disk.kind in _DISKS_WITH_DATA and disk.replicated and bool(configuration.dataset(disk))
+
+
+def _former_disk(
+    listing: NodeDatasets, names: Iterable[str], disk: Disk, found: RecoveredGuest, *, is_only_disk: bool
+) -> dict[str, bool]:
+    """Return the dataset that holds a disk as it was at the failure, and whether a snapshot proves it.
+
+    A renamed volume keeps the snapshot of the last sync. One with an older snapshot was set aside on another occasion,
+    and one without later writes may be a backup of that snapshot. The result is empty if no dataset fits.
+    """
+    has_disk_name = re.compile(rf"{re.escape(disk.name)}(?!\d)").search
+    suggested: dict[str, bool] = {}
+    for name in names:
+        newest_run = max(copied_runs(listing.snapshots.get(name, ()), found.job.id), default=0)
+        if not has_disk_name(name) and not (newest_run and is_only_disk):
+            continue
+        is_last_sync = found.last is not None and abs(newest_run * SECOND - found.last.us) <= SECOND
+        has_later_writes = listing.datasets.get(name, {}).get("written") not in ("0", "0B")
+        if is_last_sync and has_later_writes:
+            return {name: True}
+        if is_last_sync or not listing.snapshots:
+            suggested = {name: False}
+    return suggested

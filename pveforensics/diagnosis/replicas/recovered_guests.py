@@ -1,0 +1,128 @@
+"""Reports the guests that were recovered onto a replica or a leftover disk, with the state of their newer data."""
+
+import math
+from collections.abc import Iterator, Sequence
+
+from pveforensics.diagnosis.replicas.data_on_old_node import (
+    find_saved_volumes,
+    has_no_job_left,
+    may_have_run_unseen,
+    was_replicated_back,
+)
+from pveforensics.diagnosis.replication_runs import GRACE_S, INTERVALS
+from pveforensics.history.guests.data_ages import RecoveredGuest, find_recovery, name_of_guest
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import ClosedBy, Interval, join_names
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.earlier.guests import RESTORES, tasks_since
+from pveforensics.setup.parts import ReplicationJob
+from pveforensics.setup.schedules import longest_interval
+from pveforensics.timebase import duration_words, upper_bound_words
+
+_LEFT_OVER_FIELDS = ("guest", "vmid", "name", "node_before", "node_after", "age", "data")
+
+
+def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield a state of `guest:<sid>@<new node>` for each guest that was recovered onto local disks.
+
+    The state is `restored` for a replica and `left_over` for a disk that no job updates. It ends if the guest is later
+    restored from a backup. `overwritten` is `yes` once the guest has been replicated back to the old node, and
+    `possibly` if that may have happened without a trace. The state is then known to last only until that node returned.
+    """
+    diverged_jobs = _jobs_without_common_snapshot(intervals)
+    for down in intervals:
+        found = find_recovery(view, down)
+        if found is None:
+            continue
+        subject = f"guest:{found.sid}@{found.after}"
+        end = next((restore.end for restore in tasks_since(view, found.job.vmid, down.end, *RESTORES)), None)
+        fields = _recovery_fields(view, configuration, found)
+        if found.left_over:
+            if not _is_back_on_own_disks(configuration, found):
+                fields = {name: fields[name] for name in _LEFT_OVER_FIELDS}
+                yield Interval(subject, "left_over", down.end, end, fields, down.evidence)
+            continue
+        fields["blocked"] = (
+            _is_job_blocked(configuration, found, diverged_jobs) if fields["overwritten"] == "no" else "unknown"
+        )
+        if fields["overwritten"] == "possibly" and end is None:
+            end = max(filter(None, (found.returned, down.end)))
+            fields["closed_by"] = ClosedBy.QUIET
+        synced = (sync.evidence for sync in configuration.syncs_of(found.job.vmid) if sync.last is not None)
+        lines = (
+            *distinct_lines(next(synced, None), found.job.evidence or next(iter(found.evidence), None)),
+            *down.evidence,
+        )
+        yield Interval(subject, "restored", down.end, end, fields, lines)
+
+
+def _is_back_on_own_disks(configuration: Configuration, found: RecoveredGuest) -> bool:
+    guest = configuration.guests.get(found.sid)
+    return guest is not None and (guest.landed or guest.node) == found.before
+
+
+def _is_job_blocked(configuration: Configuration, found: RecoveredGuest, diverged_jobs: set[str]) -> str:
+    """Return `yes` for a job without a common snapshot, which fails before it changes anything."""
+    if has_no_job_left(configuration, found):
+        return "unknown"
+    return "yes" if f"job:{found.job.id}@{found.after}" in diverged_jobs else "no"
+
+
+def _jobs_without_common_snapshot(intervals: Sequence[Interval]) -> set[str]:
+    failures = (state for state in intervals if state.state == "failed" and state.end is None)
+    return {failure.subject for failure in failures if failure.fields.get("cause") == "diverged"}
+
+
+def _recovery_fields(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> dict[str, str]:
+    """Return the state fields that describe the age of the guest's data and what the old node still has."""
+    sid = found.sid
+    job = found.job
+    # The age is an upper bound. It is rounded up like `data_age_s`, so that every sentence gives the same number.
+    age = math.ceil(found.age) if found.age is not None else None
+    age_text = upper_bound_words(age) if age is not None else ""
+    differing_ages = found.disks if len(set(found.disks.values())) > 1 else {}
+    return {
+        "guest": sid,
+        "vmid": job.vmid,
+        "name": name_of_guest(view, sid),
+        "node_before": found.before,
+        "node_after": found.after,
+        "jobid": job.id,
+        "age": age_text,
+        "age_s": f"{age:.0f}" if age is not None else "",
+        "last": found.last.utc_words() if found.last is not None else "",
+        # A later sync may be missing from the bundle, and the loss is often dated by its detection.
+        "data": f"data up to {age_text} old" if age_text else "data of unknown age",
+        "allowed": _exceeded_interval(job, age),
+        "disks": ", ".join(
+            f"{key} up to {upper_bound_words(seconds + found.unseen_s)}" for key, seconds in differing_ages.items()
+        ),
+        **_fields_of_old_node(view, configuration, found),
+        "job_basis": found.basis.value,
+    }
+
+
+def _fields_of_old_node(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> dict[str, str]:
+    """Return whether the old node is back, and what became of the newer data on it."""
+    is_replaced = was_replicated_back(view, configuration, found)
+    overwritten = "yes" if is_replaced else "no"
+    if not is_replaced and may_have_run_unseen(view, configuration, found):
+        overwritten = "possibly"
+    volumes = find_saved_volumes(configuration, found, is_replaced=is_replaced)
+    old_volumes = configuration.listing(found.before)
+    return {
+        "returned": "no" if found.returned is None else "yes",
+        "overwritten": overwritten,
+        "saved": volumes.saved,
+        "saved_in": join_names(list(volumes.names), None),
+        "volumes_listed": "yes" if old_volumes.datasets or old_volumes.snapshots else "no",
+    }
+
+
+def _exceeded_interval(job: ReplicationJob, age_s: float | None) -> str:
+    """Return the job's interval in words if the data is much older than that, or an empty string otherwise."""
+    interval_s = longest_interval(job.schedule)
+    if interval_s is None or age_s is None or age_s <= INTERVALS * interval_s + GRACE_S:
+        return ""
+    return duration_words(interval_s)

@@ -1,0 +1,1 @@
+"""The known findings that a user accepts with `--accept`."""

@@ -1,0 +1,1 @@
+"""The error lines that have no rule of their own."""

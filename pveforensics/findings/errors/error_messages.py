@@ -1,0 +1,85 @@
+"""The kinds of error messages of each node, with their first and last times. Leads and quotations come from these."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex
+from pveforensics.findings.errors.unexplained import pattern_of
+from pveforensics.model import Benign, Event, Evidence
+from pveforensics.rulepack import RulePack
+from pveforensics.rulepack.alarms import TROUBLE
+from pveforensics.rulepack.routine import routine_messages
+from pveforensics.rulepack.signatures import match_line, shared_index
+from pveforensics.timebase import Instant
+
+
+class ErrorMessage(NamedTuple):
+    """The first of the lines that differ only in numbers, paths and quoted names. An unknown one has no `signature`."""
+
+    at: Instant
+    last: Instant
+    node: str
+    program: str
+    text: str
+    evidence: tuple[Evidence, ...]
+    weight: int = 0
+    signature: str = ""
+
+
+class ErrorMessages:
+    """Looks up messages by time. Only those that are asked for are weighed."""
+
+    def __init__(self, lines: Sequence[Event], benign: Iterable[Benign], pack: RulePack) -> None:
+        self._lines = lines
+        self._pack = pack
+        self._benign = {location for entry in benign for location in entry.places}
+        self._weighed: dict[ErrorMessage, ErrorMessage] = {}
+
+    def first_logged(self, first_us: int, last_us: int) -> list[ErrorMessage]:
+        """Return the errors that their node logged for the first time in a period, in order."""
+        return self._errors_among(self._by_first_line.touching(first_us, last_us))
+
+    def logged_since(self, first_us: int) -> list[ErrorMessage]:
+        """Return the errors that were still being logged at a time or later, in the order of their first lines."""
+        return self._errors_among(message for message in self._kinds if message.last.us >= first_us)
+
+    @cached_property
+    def _kinds(self) -> list[ErrorMessage]:
+        kinds = group_by_key(((line.node, line.program, pattern_of(line.text)), line) for line in self._dated_lines())
+        return [min(alike, key=_position)._replace(last=max(line.last for line in alike)) for alike in kinds.values()]
+
+    @cached_property
+    def _by_first_line(self) -> SpanIndex[ErrorMessage]:
+        return SpanIndex(self._kinds, lambda message: (message.at.us, message.at.us))
+
+    def _dated_lines(self) -> Iterator[ErrorMessage]:
+        for line in self._lines:
+            if line.at and line.program and "stray_host" not in line.fields:
+                text = line.fields["message"].strip()
+                yield ErrorMessage(line.at, line.last or line.at, line.node, line.program, text, line.evidence[:1])
+
+    def _errors_among(self, messages: Iterable[ErrorMessage]) -> list[ErrorMessage]:
+        errors = []
+        for message in sorted(messages, key=_position):
+            if message not in self._weighed:
+                self._weighed[message] = self._weigh(message)
+            if self._weighed[message].weight >= TROUBLE:
+                errors.append(self._weighed[message])
+        return errors
+
+    def _weigh(self, message: ErrorMessage) -> ErrorMessage:
+        """Return a message with its weight, which stays 0 if it is known to be harmless."""
+        weight = self._pack.alarms.weigh(message.program, message.text)
+        if weight < TROUBLE or any((line.path, line.line) in self._benign for line in message.evidence):
+            return message
+        known, _ = match_line(shared_index(self._pack.signatures), message.program, "", message.text) or (None, None)
+        if known is not None:
+            return message._replace(weight=weight, signature=known.id) if known.is_error else message
+        routine = routine_messages(self._pack).find(message.program, message.text)
+        return message if routine and routine.is_harmless else message._replace(weight=weight)
+
+
+def _position(message: ErrorMessage) -> tuple[int, int]:
+    return message.at.us, message.evidence[0].line

@@ -1,0 +1,1 @@
+"""What happened to corosync, quorum and the HA manager."""

@@ -1,0 +1,57 @@
+"""Nodes that command output lists as members of a quorate cluster, which shows that they were online at that time."""
+
+from collections.abc import Iterator, Mapping
+
+from pveforensics.history.cluster.lrm_modes import UNFLAGGED_MODES, is_outdated_mode
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Interval, Snapshot
+
+_LIVE_LRM = ("active", "idle", *UNFLAGGED_MODES)
+
+
+def track(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return `node:<name>` `listed` for each member, without a time if the output has none.
+
+    The node that printed a list of members gets `members_counted`, with or without quorum.
+    """
+    return (*corosync_listings(view), *live_resource_managers(view), *_counts(view))
+
+
+def _counts(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield the number of nodes in each output of `pvecm status` or `pvecm nodes`."""
+    for dump in view.dumps("quorum_status"):
+        if members := member_rows(dump):
+            fields = {"members": str(len(members))}
+            yield Interval(f"node:{dump.node}", "members_counted", dump.at, dump.at, fields, dump.evidence[:1])
+
+
+def member_rows(dump: Snapshot) -> list[Mapping[str, str]]:
+    """Return the rows of a quorum status that are nodes."""
+    return [row for row in dump.rows if row.get("nodeid", "0") != "0"]  # The QDevice has the id 0.
+
+
+def live_resource_managers(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield the nodes whose LRM `ha-manager status` shows as working.
+
+    Such a node is online, because an LRM needs quorum to write its status.
+    """
+    for dump in view.dumps("ha_status"):
+        if dump.fields.get("quorate") != "yes":
+            continue
+        for row in dump.rows:
+            if row.get("type") == "lrm" and row.get("status") in _LIVE_LRM and not is_outdated_mode(view, dump, row):
+                subject = f"node:{view.resolve(row['name'])}"
+                at = dump.at or row_time(view, dump.node, row.get("at", ""))
+                yield Interval(subject, "listed", at, at, evidence=lines_of_rows(dump, row))
+
+
+def corosync_listings(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield the members in each quorum status that is quorate."""
+    for dump in view.dumps("quorum_status"):
+        if dump.fields.get("quorate") != "yes":
+            continue
+        for row in member_rows(dump):
+            subject = f"node:{view.resolve(row['nodeid'])}"
+            yield Interval(subject, "listed", dump.at, dump.at, evidence=lines_of_rows(dump, row))

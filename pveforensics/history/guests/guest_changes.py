@@ -1,0 +1,431 @@
+"""Reads the changes of guests from HA, task and qmeventd messages, and finds guests that ran on two nodes at once."""
+
+import enum
+import re
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator, Mapping
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.guests.vm_processes import simultaneous_processes
+from pveforensics.history.nodes.states import state_at, unproven_fence, was_up_when_lost, went_down
+from pveforensics.index.by_node import remembered
+from pveforensics.index.sorted_times import SortedTimes, TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
+from pveforensics.setup.dated import setup_of
+from pveforensics.sources.task_types import CONSOLE_TASKS, MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
+from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
+
+DOWN = frozenset({"fence", "recovery", "error"})
+"""States of a service in which its guest does not run (pve-ha-manager:src/PVE/HA/Manager.pm)."""
+
+ENDED = frozenset({"started", "stopped", "request_stop", "freeze", "ignored"})
+
+STOPS = frozenset(
+    {
+        "qmstop",
+        "qmshutdown",
+        "qmreboot",
+        "qmdestroy",
+        "qmrollback",
+        "vzstop",
+        "vzshutdown",
+        "vzreboot",
+        "vzdestroy",
+        "vzrollback",
+    }
+)
+"""The tasks that stop a guest on request (UPID types of qemu-server and pve-container)."""
+
+ORDER_HOLDS_US = {"stop": 15 * MINUTE, "move": HOUR, "backup": 6 * HOUR}
+"""The end of a guest's process is attributed to a request for this long after it."""
+
+
+class GuestChangeKind(enum.StrEnum):
+    """What a log line shows about a guest."""
+
+    STATE = "state"  # Its HA service went from `was` to `to`.
+    RECOVERED = "recovered"  # HA took it from a fenced node.
+    PLACED = "placed"  # HA began to manage it.
+    STARTED = "started"  # `to` is `boot` if it started with its node, and `ha` if the LRM started it.
+    FAILED = "failed"  # HA could not start it.
+    ORDER = "order"  # `to` says whether a `stop`, a `move` or a `backup` was requested.
+    STOPPED = "stopped"  # A requested stop finished.
+    MOVED = "moved"  # A requested migration finished.
+    MOVE_ABORTED = "move_aborted"  # A requested migration was aborted.
+    ENDED = "ended"  # Its process ended for any reason, according to qmeventd.
+    UNIT_ENDED = "unit_ended"  # Its process ended for any reason, according to systemd.
+    SEEN = "seen"  # A replication job or a listing found it running.
+    KILLED = "killed"  # `to` is `killed` for the OOM killer and `crashed` for a crash of QEMU.
+
+
+_FIXED_MEANINGS = {
+    "ha_service_stop": (GuestChangeKind.ORDER, "stop"),
+    "ha_service_migrate": (GuestChangeKind.ORDER, "move"),
+    "backup.guest_start": (GuestChangeKind.ORDER, "backup"),
+    "task.vm_started": (GuestChangeKind.STARTED, ""),
+    "guest.cleanup": (GuestChangeKind.ENDED, ""),
+    "noise.unit_done": (GuestChangeKind.UNIT_ENDED, ""),
+    "ha_service_start_failed": (GuestChangeKind.FAILED, ""),
+    "ha_service_relocating": (GuestChangeKind.FAILED, ""),
+}
+"""The `what` and `to` of the events whose meaning does not depend on their fields."""
+
+_KINDS = (
+    *_FIXED_MEANINGS,
+    "crm_service_state_changed",
+    "ha_service_recovered",
+    "ha_service_added",
+    "ha_service_location_updated",
+    "ha_service_started",
+    "task.start",
+    "task.end",
+)
+_NUMBER = re.compile(r"[1-9]\d{0,8}", re.ASCII)
+_UNIT = LazyPattern(r"(?:(?P<vm>[1-9]\d{0,8})\.scope|pve-container@(?P<ct>[1-9]\d{0,8})\.service)", re.ASCII)
+
+
+class GuestChange(Struct, frozen=True):
+    """One change that a log line shows for a guest on `node`."""
+
+    at: Instant
+    guest: str
+    what: GuestChangeKind
+    node: str = ""
+    was: str = ""
+    to: str = ""
+    evidence: tuple[Evidence, ...] = ()
+
+
+@remembered
+def guest_changes(view: TimelineIndex) -> list[GuestChange]:
+    """Return the changes of all guests, sorted by time."""
+    lines = ((at, event) for node in sorted(view.nodes) for at, event in view.dated_events(node, *_KINDS))
+    changes = (_change_of_event(view, at, event) for at, event in lines)
+    return sorted((change for change in changes if change is not None), key=lambda change: change.at.us)
+
+
+@remembered
+def changes_by_guest(view: TimelineIndex) -> Mapping[str, list[GuestChange]]:
+    """Return the changes of each guest that has any, sorted by time."""
+    return dict(group_by_key((change.guest, change) for change in guest_changes(view)))
+
+
+def name_guest(view: TimelineIndex, number: str, task: str = "") -> str:
+    """Return `ct:105` if the task type or any other source shows a container, and otherwise `vm:105`."""
+    is_container = number in container_numbers(view) or _is_task_of_containers(task)
+    return f"{'ct' if is_container else 'vm'}:{number}"
+
+
+def _is_task_of_containers(task: str) -> bool:
+    """Return whether a task type applies only to containers. Despite its name, `vzdump` also backs up VMs."""
+    return task == "move_volume" or (task.startswith(("vz", "pct")) and task != "vzdump")
+
+
+@remembered
+def container_numbers(view: TimelineIndex) -> frozenset[str]:
+    """Return the IDs that configurations, tasks or HA show to be containers. Many messages give only the number."""
+    numbers = setup_of(view).container_numbers
+    for node in view.nodes:
+        for event in view.events_of(node, "task.start", "task.end", "ha_service_started", "crm_service_state_changed"):
+            sid = event.fields.get("sid", "")
+            if sid.startswith("ct:"):
+                numbers.add(sid[3:])
+            elif _is_task_of_containers(event.fields.get("type", "")):
+                numbers.add(event.fields.get("tid", ""))
+    return frozenset(numbers.union(*map(_containers_in_output, view.timeline.snapshots)) - {""})
+
+
+def _containers_in_output(dump: Snapshot) -> set[str]:
+    """Return the numbers that a task log, a list or an HA status shows to be containers."""
+    if dump.kind == "pct_list":
+        return {row.get("vmid", "") for row in dump.rows}
+    if dump.kind in ("task_log", "task_list"):
+        records = (dump.fields, *dump.rows)
+        guests = dump.fields.get("guests", "").split()
+        numbers = {each.get("tid", "") for each in records if _is_task_of_containers(each.get("type", ""))}
+        return numbers | {guest[3:] for guest in guests if guest.startswith("ct:")}
+    services = (row.get("name", "") for row in dump.rows if dump.kind in ("ha_status", "manager_status"))
+    return {sid[3:] for sid in services if sid.startswith("ct:")}
+
+
+def settle_guest_types(view: TimelineIndex, guests: str) -> str:
+    """Return the guest IDs with their actual types. Many messages call a container `VM 105` or `vm-105-disk-0`."""
+    return " ".join(name_guest(view, guest[3:]) if guest.startswith("vm:") else guest for guest in guests.split())
+
+
+def _change_of_event(view: TimelineIndex, at: Instant, event: Event) -> GuestChange | None:
+    """Return the change of a guest that an event shows, if any."""
+    fields, kind = event.fields, event.kind
+    if kind in ("task.start", "task.end"):
+        return _change_of_task(view, at, event)
+    guest = _guest_of_event(view, event)
+    # qmeventd logs the start and the finish of a cleanup, and only the start marks the end of the process.
+    if not guest or (kind == "guest.cleanup" and fields.get("what") != "Starting"):
+        return None
+    change = GuestChange(at, guest, GuestChangeKind.STATE, event.node, evidence=event.evidence[:1])
+    match kind:
+        case "crm_service_state_changed":
+            found = re.search(r"\bnode = (?P<node>[^,\s)]+)", fields.get("params", ""))
+            node = view.resolve(found["node"]) if found else ""
+            return replace(change, node=node, was=fields.get("from", ""), to=fields.get("to", ""))
+        case "ha_service_recovered":
+            source, target = (view.resolve(fields.get(key) or fields.get("node", "")) for key in ("from", "to"))
+            return replace(change, what=GuestChangeKind.RECOVERED, node=target, was=source, to=target)
+        case "ha_service_added" | "ha_service_location_updated":
+            return replace(change, what=GuestChangeKind.PLACED, node=view.resolve(fields.get("node", "")))
+        case "ha_service_started" if fields.get("state") == "started":
+            return replace(change, what=GuestChangeKind.STARTED, to="ha")
+        case "ha_service_started":
+            return replace(change, what=GuestChangeKind.STOPPED)
+    what, to = _FIXED_MEANINGS[kind]
+    return replace(change, what=what, to=to)
+
+
+def _guest_of_event(view: TimelineIndex, event: Event) -> str:
+    """Return the guest that an event names by HA service ID, systemd unit or VMID, or an empty string."""
+    if event.kind.startswith(("ha_", "crm_")):
+        return event.fields.get("sid", "")
+    if unit := _UNIT.fullmatch(event.fields.get("unit", "")):
+        return f"vm:{unit['vm']}" if unit["vm"] else f"ct:{unit['ct']}"
+    number = event.fields.get("vmid", "")
+    return name_guest(view, number) if _NUMBER.fullmatch(number) else ""
+
+
+def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestChange | None:
+    """Return the request that the start of a task shows, or the outcome that its end shows."""
+    kind, number = event.fields.get("type", ""), event.fields.get("tid", "")
+    if event.kind == "task.start":
+        to = _order_of_task(kind)
+        what = GuestChangeKind.ORDER if to else None
+    else:
+        what = outcome_of_task(kind, event.fields.get("status", ""))
+        to = "boot" if what == GuestChangeKind.STARTED and event.program == "pve-guests" else ""
+    if not what or not _NUMBER.fullmatch(number):
+        return None
+    return GuestChange(at, name_guest(view, number, kind), what, event.node, to=to, evidence=event.evidence[:1])
+
+
+def _order_of_task(kind: str) -> str:
+    """Return what a task of this type requests for its guest: `stop`, `move`, or an empty string."""
+    if kind in STOPS:
+        return "stop"
+    return "move" if kind in MOVING_TASKS or kind == "hamigrate" else ""
+
+
+def outcome_of_task(kind: str, status: str) -> GuestChangeKind | None:
+    """Return what a finished task did to its guest, or None if it changed nothing for certain."""
+    if not status.startswith(("OK", "WARNINGS")):
+        # After "migration problems" the guest may be on either node.
+        return GuestChangeKind.MOVE_ABORTED if kind in MOVING_TASKS and status.startswith("migration aborted") else None
+    if kind in STARTING_TASKS:
+        return GuestChangeKind.STARTED
+    if kind in MOVING_TASKS:
+        return GuestChangeKind.MOVED
+    return GuestChangeKind.STOPPED if kind in STOPPING_TASKS else None
+
+
+SLACK_S = 30.0
+"""This exceeds the errors of both clocks, so that a stop on one node and a start on another never seem to overlap."""
+
+RECOVERY_US = 15 * MINUTE
+"""A recovered guest is started within this time."""
+
+
+def track(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return `guest:<sid>@<second node>` doubled, from the start on the second node to the end on the first.
+
+    The fields are `guest`, `vmid`, `other` (the first node) and `by`, which is `recovery` if HA recovered the guest
+    from a node that was still running.
+    """
+    by_guest = changes_by_guest(view)
+    taken = [interval for found in by_guest.values() for interval in _recovered_from_running_node(view, found)]
+    known = {interval.subject for interval in taken}
+    return (
+        # Across a forced split, the watchdog had no reason to reset the node. Those guests have their own tracker.
+        *(
+            each
+            for each in taken
+            if not (each.start and unproven_fence(view, each.node, each.fields["other"], each.start))
+        ),
+        *(
+            interval
+            for found in by_guest.values()
+            for interval in _ran_twice(view, found)
+            if interval.subject not in known
+        ),
+        *(interval for interval in _running_twice(view) if interval.subject not in known),
+    )
+
+
+_WITHOUT_NEW_PROCESS = STOPS | CONSOLE_TASKS
+_PROCESS_ENDED = frozenset({GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED})
+
+
+def _running_twice(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield an open period for each VM in the process lists of two nodes, unless it was migrating or has ended."""
+    for first, second in simultaneous_processes(view):
+        changes = changes_by_guest(view).get(first.guest, [])
+        moves = SortedTimes.build(change.at for change in changes if change.to == "move")
+        ends = SortedTimes.build(change.at for change in changes if change.what in _PROCESS_ENDED)
+        since_us = second.started.us
+        is_migrating = moves.any_between(first.started.us, first.listed.us)
+        has_ended = bool(changes) and ends.any_between(since_us + 1, changes[-1].at.us)
+        # A log with a gap could hide the request of a migration.
+        is_logged = view.covered(first.node, first.started, second.started)
+        if is_logged and not is_migrating and not has_ended:
+            start = GuestChange(second.started, second.guest, GuestChangeKind.STARTED, second.node)
+            yield _doubled_interval(start, first.node, None, "", (*first.evidence, *second.evidence))
+
+
+def _ran_twice(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Interval]:
+    """Yield the periods in which one guest had a process on two nodes.
+
+    Whenever a process ends, its lifetime is compared with the latest start on each other node.
+    """
+    moves = SortedTimes.build(
+        change.at for change in changes if change.what == GuestChangeKind.MOVED or change.to == "move"
+    )
+    first_start_by_node: dict[str, GuestChange] = {}
+    last_start_by_node: dict[str, GuestChange] = {}
+    reported_starts: set[Instant] = set()
+    nodes_with_end: set[str] = set()
+    for change in changes:
+        if change.what == GuestChangeKind.STARTED:
+            last_start_by_node[change.node] = change
+            first_start_by_node.setdefault(change.node, change)
+        elif change.what in _PROCESS_ENDED:
+            since = first_start_by_node.pop(change.node, None)
+            # Only the first process that ends on a node can have been running since before its log.
+            if since is None and change.node not in nodes_with_end:
+                since = _runs_since_log_begins(view, change)
+            if since is None:
+                continue
+            nodes_with_end.add(change.node)
+            for start in last_start_by_node.values():
+                # During a migration, both the source and the target legitimately have a process.
+                moved = moves.any_between(start.at.us - 6 * HOUR, change.at.us)
+                if (
+                    start.node != change.node
+                    and start.at not in reported_starts
+                    and not moved
+                    and _starts_during_process(view, since, start, change)
+                ):
+                    reported_starts.add(start.at)
+                    yield _doubled_interval(
+                        start, change.node, change.at, "", (*since.evidence, *start.evidence, *change.evidence)
+                    )
+
+
+def _runs_since_log_begins(view: TimelineIndex, end: GuestChange) -> GuestChange | None:
+    """Return a substitute start for a process whose start is not logged: the beginning of the node's complete log.
+
+    `end` is the end of a guest's process. A complete log would show its start, so the process must be older than that
+    log. The result is None if no complete log covers `end`, or if an earlier task may have created the process, as a
+    failed start, a restore or a backup does.
+    """
+    number = end.guest.partition(":")[2]
+    tasks = view.events_with(end.node, "tid", number, "task.start", "task.guest_action")
+    backups = view.events_with(end.node, "vmid", number, "backup.guest_start")
+    if any(
+        at.us <= end.at.us and event.fields.get("type") not in _WITHOUT_NEW_PROCESS for at, event in (*tasks, *backups)
+    ):
+        return None
+    begins = next((first for first, last in view.whole_coverage(end.node) if first.us <= end.at.us <= last.us), None)
+    return replace(end, at=begins, evidence=()) if begins is not None else None
+
+
+def _doubled_interval(
+    start: GuestChange, other: str, end: Instant | None, by: str, lines: tuple[Evidence, ...]
+) -> Interval:
+    """Return the interval in which a guest ran twice, from its second `start` while it also ran on node `other`."""
+    fields = {"guest": start.guest, "vmid": start.guest.partition(":")[2], "other": other, "by": by}
+    return Interval(f"guest:{start.guest}@{start.node}", "doubled", start.at, end, fields, tuple(dict.fromkeys(lines)))
+
+
+def _recovered_from_running_node(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Interval]:
+    """Yield the periods after HA recovered a guest from a node that kept running and logged no stop of that guest."""
+    recoveries = [change for change in changes if change.what == GuestChangeKind.RECOVERED]
+    if not recoveries:
+        return
+    by_node = group_by_key((change.node, change) for change in changes)
+    ends_by_node = {
+        node: TimeSequence((change for change in own if change.what in _PROCESS_ENDED), lambda change: change.at)
+        for node, own in by_node.items()
+    }
+    for taken in recoveries:
+        if taken.was == taken.node:
+            continue
+        start = start_after_recovery(changes, taken)
+        on_old_node = by_node.get(taken.was, [])
+        end = ends_by_node[taken.was].first_from(taken.at.us - RECOVERY_US) if on_old_node else None
+        if start is None or (end is not None and end.at.us <= start.at.us):
+            continue
+        boot = _boot_that_survived(view, on_old_node, taken, start)
+        if boot is not None:
+            yield _doubled_by_recovery(view, taken, start, end, boot)
+
+
+def start_after_recovery(changes: list[GuestChange], taken: GuestChange) -> GuestChange | None:
+    """Return the start of a guest on the node to which HA recovered it. `changes` are sorted by time."""
+    first = bisect_left(changes, taken.at.us, key=lambda change: change.at.us)
+    after = changes[first : bisect_right(changes, taken.at.us + RECOVERY_US, key=lambda change: change.at.us)]
+    return next(
+        (change for change in after if change.node == taken.node and change.what == GuestChangeKind.STARTED), None
+    )
+
+
+def _boot_that_survived(
+    view: TimelineIndex, on_old_node: list[GuestChange], taken: GuestChange, start: GuestChange
+) -> Boot | None:
+    """Return the boot of a guest's old node if that node kept running while HA started the guest elsewhere.
+
+    `taken` is HA's recovery of the guest, `start` its start on the new node, and `on_old_node` its changes on the old
+    node. The boot must have lasted until clearly after `start`. It must also be shown to be old enough to have been
+    running the guest: it was up at the guest's last start there, or 15 minutes before the recovery. If its start is
+    unknown, it is also enough that it was up when the node was lost.
+    """
+    status = state_at(view, taken.was, start.at.plus(SLACK_S))
+    boot = status.boot
+    if boot is None or not status.is_alive:
+        return None
+    # HA recovers the guests of a lost node minutes later. By then the node may be up again, without them.
+    starts = (change.at for change in on_old_node if change.what == GuestChangeKind.STARTED)
+    earlier_times = [Instant(taken.at.us - RECOVERY_US), *(at for at in starts if at.us < taken.at.us)]
+    is_older = state_at(view, taken.was, max(earlier_times)).boot is boot
+    return boot if is_older or (boot.start is None and was_up_when_lost(view, boot, taken.at)) else None
+
+
+def _doubled_by_recovery(
+    view: TimelineIndex, taken: GuestChange, start: GuestChange, end: GuestChange | None, boot: Boot
+) -> Interval:
+    """Return the time with two instances, which ends with the old process or when either node goes down."""
+    ends: list[tuple[Instant, tuple[Evidence, ...]]] = []
+    if end is not None:
+        ends.append((end.at, end.evidence))
+    if boot.has_ended and boot.end is not None:
+        ends.append((boot.end, ()))
+    new_node_down = went_down(view, start.node, start.at)
+    if new_node_down is not None and new_node_down.since is not None:
+        ends.append((new_node_down.since, new_node_down.evidence[:1]))
+    over, last_lines = min(ends, key=lambda ending: ending[0].us, default=(None, ()))
+    return _doubled_interval(start, taken.was, over, "recovery", (*taken.evidence, *start.evidence, *last_lines))
+
+
+def _starts_during_process(view: TimelineIndex, since: GuestChange, start: GuestChange, end: GuestChange) -> bool:
+    """Return whether `start` on another node is clearly between the start (`since`) and the `end` of a process.
+
+    It is not if the first node rebooted meanwhile, because that would have ended the process without a message.
+    """
+    doubt = SLACK_S + (start.at.error_us + end.at.error_us) / SECOND
+    rebooted = view.starts_of_boots(end.node).any_between(since.at.us + 1, end.at.us)
+    # A clock step or a guessed time zone makes the order of events unreliable.
+    stepped = any(
+        each.subject == f"clock:{start.node}" and each.state == "stepped" for each in view.timeline.clock_states
+    )
+    is_reliable = start.at.error_us <= SLACK_S * SECOND and not stepped and not rebooted
+    return is_reliable and start.at.seconds_since(since.at) > doubt and end.at.seconds_since(start.at) > doubt

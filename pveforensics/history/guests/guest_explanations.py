@@ -1,0 +1,251 @@
+"""Explains the downtimes of guests: who requested each, whether nobody did, and why a guest is still down."""
+
+from collections.abc import Iterator
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.history.actions.actors import actor_of
+from pveforensics.history.episodes import is_stopping
+from pveforensics.history.guests.automated_guests import is_scheduled_run, is_swapped_out
+from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, STOPS
+from pveforensics.history.guests.guest_requests import GuestRequest, is_stop_for_unlogged_reboot, requests_between
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event, Evidence, Interval
+from pveforensics.model.actions import HA
+from pveforensics.sources.task_types import REBOOTING_TASKS, STARTING_TASKS
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
+
+_REMOVING_TASKS = ("qmdestroy", "vzdestroy")
+_OTHER_CAUSES = ("guest.vcpu_stopped", "oom_kill", "host.oom_detail", "service.oom_killed")
+_SAME_END_US = 30 * SECOND
+_REBOOT_TAKES_S = 30
+"""A guest that is back this soon without HA was rebooted from inside."""
+_MISSED_WITHIN_US = 7 * DAY
+"""A guest that nobody has started for this long is not missed, even if it is set to start at boot."""
+
+
+class GuestSetup(Struct, frozen=True):
+    """What decides whether a guest is started again. `starts_at_boot` is None without its configuration."""
+
+    guest: str
+    starts_at_boot: bool | None
+    has_ha: bool
+
+    @property
+    def should_run(self) -> bool:
+        """Whether the guest is set up to run all the time."""
+        return self.has_ha or bool(self.starts_at_boot)
+
+
+def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Interval:
+    """Return a downtime with `actor` and `request` if it was requested, and with `unrequested` if it is a failure."""
+    since = down.start
+    if since is None or down.fields["state"] not in ("stopped", "ended") or down.fields["planned"] == "no":
+        return down
+    node = down.fields["node_before"]
+    if request := _request_to_stop(view, setup.guest, since):
+        purpose = "reboot" if request.type in REBOOTING_TASKS else "stop"
+        if _is_for_node_shutdown(view, request, node, since):
+            purpose = "node_shutdown"
+        lines = distinct_lines(*down.evidence[:1], *request.evidence, *down.evidence[1:])
+        return _with_fields(replace(down, evidence=lines), planned="yes", request=purpose, actor=request.actor)
+    if is_stopping(view, node, since):
+        return _with_fields(down, planned="yes", request="node_shutdown")
+    if down.fields["state"] == "stopped":
+        return _with_fields(down, request="stop", actor=actor_of(*down.evidence[:1]) or "")
+    if backup := _backup_at(view, setup.guest, node, since):
+        return _with_fields(down, planned="yes", request="backup", actor=actor_of(*backup) or "")
+    if down.fields["planned"]:
+        return down
+    return _explain_exit(view, down, setup, since)
+
+
+def _with_fields(down: Interval, **fields: str) -> Interval:
+    return replace(down, fields={**down.fields, **fields})
+
+
+def _is_for_node_shutdown(view: TimelineIndex, request: GuestRequest, node: str, stopped: Instant) -> bool:
+    """Return whether `stopall` or HA requested a stop because the node was shutting down."""
+    is_stop_of_all = request.program == "pve-guests" or is_stop_for_unlogged_reboot(view, request)
+    return is_stop_of_all or (request.actor == HA and is_stopping(view, node, stopped))
+
+
+def _request_to_stop(view: TimelineIndex, guest: str, since: Instant) -> GuestRequest | None:
+    """Return the task that stopped a guest. If HA ran it for a user, that user's task is returned."""
+    found = None
+    until_us = since.us + SECOND
+    for request in requests_between(view, guest, since.us - ORDER_HOLDS_US["stop"], until_us):
+        if request.type in STARTING_TASKS and request.has_succeeded and request.at.us < since.us:
+            found = None
+        elif found is not None and request.type in _REMOVING_TASKS:
+            break
+        elif request.type in (*STOPS, "hastop", "qmsuspend"):
+            is_for_user = found is not None and found.type == "hastop" and request.actor == HA
+            found = found if is_for_user else request
+    return found
+
+
+def _backup_at(view: TimelineIndex, guest: str, node: str, at: Instant) -> tuple[Evidence, ...]:
+    """Return the first line of a backup of the guest that was in progress at a time, or had just ended."""
+    lines: tuple[Evidence, ...] = ()
+    for logged_at, event in _backup_events(view, guest, node).between(at.us - ORDER_HOLDS_US["backup"], at.us):
+        if event.kind == "backup.guest_start":
+            lines = event.evidence[:1]
+        elif at.us - logged_at.us > _SAME_END_US:
+            lines = ()
+    return lines
+
+
+@remembered
+def _backup_events(view: TimelineIndex, guest: str, node: str) -> TimeSequence[tuple[Instant, Event]]:
+    kinds = ("backup.guest_start", "backup.guest_end", "backup.guest_failed")
+    return TimeSequence(view.events_with(node, "vmid", guest.partition(":")[2], *kinds), lambda dated: dated[0])
+
+
+def _explain_exit(view: TimelineIndex, down: Interval, setup: GuestSetup, since: Instant) -> Interval:
+    """Explain the end of a process for which no request is known."""
+    node = down.fields["node_before"]
+    around = since.us - _SAME_END_US, since.us + SECOND
+    signals = view.events_between(node, *around, "guest.process_ended")
+    if any(event.fields.get("by", "").endswith("qmeventd") for _, event in signals):
+        return _with_fields(down, planned="yes", request="guest")  # qmeventd ends a VM that has powered itself off.
+    if view.events_between(node, *around, *_OTHER_CAUSES) or _may_have_task(view, setup.guest, node, since):
+        return down
+    if not _is_missed(view, down, setup, since):
+        return down
+    if setup.starts_at_boot is False and not setup.has_ha and is_scheduled_run(view, setup.guest, since):
+        return _with_fields(down, planned="yes", request="guest")
+    return _with_fields(down, planned="no", unrequested="yes")
+
+
+def _may_have_task(view: TimelineIndex, guest: str, node: str, at: Instant) -> bool:
+    """Return whether a task of the guest was running at a time, or the log would not show such a task."""
+    shows_tasks = view.times_of(node, "task.start", "task.end", "task.guest_action").any_between(0, at.us)
+    if not shows_tasks or not view.covered(node, _earliest_request(view, guest, at), at):
+        return True
+    for request in requests_between(view, guest, at.us - DAY, at.us - 1):
+        is_start = request.type in STARTING_TASKS
+        if is_start and (request.has_succeeded or not request.status):
+            continue
+        end_us = request.end.us if request.end else request.at.us + ORDER_HOLDS_US["stop"]
+        if end_us + _SAME_END_US >= at.us:
+            return True
+    return False
+
+
+def _earliest_request(view: TimelineIndex, guest: str, ended: Instant) -> Instant:
+    """Return from when on a task can have ended a guest. One that exits right after its start needs no older log."""
+    earliest = Instant(ended.us - MINUTE)
+    recent = requests_between(view, guest, earliest.us, ended.us)
+    return next((task.at for task in recent if task.type in STARTING_TASKS and task.has_succeeded), earliest)
+
+
+def _is_missed(view: TimelineIndex, down: Interval, setup: GuestSetup, since: Instant) -> bool:
+    """Return whether the end of a process counts as a failure, although a power-off from inside looks the same.
+
+    A guest that need not run all the time counts only if it ended just before someone collected the logs.
+    """
+    if down.end is not None:
+        is_reboot = not setup.has_ha and down.end.seconds_since(since) <= _REBOOT_TAKES_S
+        return setup.should_run and not is_reboot
+    if _removal(view, setup.guest, since):
+        return False
+    return end_of_logs_us(view) - since.us <= (_MISSED_WITHIN_US if setup.should_run else HOUR)
+
+
+@remembered
+def end_of_logs_us(view: TimelineIndex) -> int:
+    """Return the time of the last line of any node."""
+    return max((sign.us for sign in map(view.last_sign, view.nodes) if sign), default=0)
+
+
+def _removal(view: TimelineIndex, guest: str, since: Instant) -> GuestRequest | None:
+    """Return the task that removed a guest, unless a later one has used its ID again."""
+    requests = requests_between(view, guest, since.us - MINUTE, FOREVER_US)
+    last = next((request for request in reversed(requests) if request.has_succeeded), None)
+    return last if last is not None and last.type in _REMOVING_TASKS else None
+
+
+def explain_open_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup, *, is_node_down: bool) -> Interval:
+    """Return the last downtime of a guest with `stays_down`, the reason why no start has ended it."""
+    if down.start is None or down.end is not None or down.fields.get("unseen_on"):
+        return down
+    if removal := _removal(view, setup.guest, down.start):
+        removed = replace(down, evidence=distinct_lines(*down.evidence, *removal.evidence))
+        return _with_fields(removed, stays_down="removed", removed="yes", removed_by=removal.actor)
+    if is_node_down and not down.fields["recovered_to"] and down.fields["state"] != "error":
+        return _with_fields(down, stays_down="node_down")
+    reason, lines = _why_not_started(view, down, setup, down.start)
+    was_meant_to_return = setup.starts_at_boot and down.fields.get("request") == "node_shutdown"
+    if reason == "start_at_boot_failed" and was_meant_to_return:
+        down = _with_fields(down, planned="no")
+    return _with_fields(replace(down, evidence=distinct_lines(*down.evidence, *lines)), stays_down=reason)
+
+
+def _why_not_started(
+    view: TimelineIndex, down: Interval, setup: GuestSetup, since: Instant
+) -> tuple[str, tuple[Evidence, ...]]:
+    """Return why a guest on a running node is still down, with any further line that shows it."""
+    later = requests_between(view, setup.guest, since.us, FOREVER_US)
+    if starts := [request for request in later if request.type in STARTING_TASKS]:
+        has_failed = starts[-1].status and not starts[-1].has_succeeded
+        return ("start_failed" if has_failed else ""), ()
+    node = down.fields["node_before"]
+    has_booted = view.starts_of_boots(node).any_between(since.us, FOREVER_US)
+    if has_booted and not setup.has_ha:
+        return _why_not_started_at_boot(view, down, setup)
+    if down.fields.get("request") == "stop":
+        return "stopped_on_request", ()
+    has_exited = down.fields["state"] in ("ended", "killed", "crashed") and down.fields["planned"] != "yes"
+    return ("not_restarted" if has_exited and not setup.has_ha else ""), ()
+
+
+def _why_not_started_at_boot(
+    view: TimelineIndex, down: Interval, setup: GuestSetup
+) -> tuple[str, tuple[Evidence, ...]]:
+    """Return why the last boot of its node did not start a guest."""
+    if down.fields.get("request") == "stop" and not setup.starts_at_boot:
+        return "stopped_on_request", ()
+    if setup.starts_at_boot is False:
+        return "no_onboot", ()
+    node = down.fields["node_before"]
+    booted = view.boots_of(node)[-1].start
+    failures = view.events_with(node, "unit", "pve-guests.service", "service.failed", "service.dependency_failed")
+    if booted is not None and failures and failures[-1][0].us >= booted.us:
+        return "start_at_boot_failed", failures[-1][1].evidence[:1]
+    return "", ()
+
+
+def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Iterator[Interval]:
+    """Yield `guest:<sid>@<n>` exited for a process that ended unrequested, or left_stopped after a user's recent stop.
+
+    The state is stayed_off if the guest recently stopped with its node or from inside, and nothing starts it again.
+    """
+    node = down.fields["node_before"]
+    subject = f"{down.subject}@{node}"
+    fields = {"guest": setup.guest, "managed": "yes" if setup.has_ha else "no"}
+    if down.fields.get("unrequested"):
+        fields |= {"type": setup.guest.partition(":")[0], "closed_by": down.fields["closed_by"]}
+        yield replace(down, subject=subject, state="exited", fields=fields)
+        return
+    actor = down.fields.get("actor", "")
+    is_stopped_by_user = down.fields.get("stays_down") == "stopped_on_request" and "@" in actor
+    is_recent = down.start is not None and end_of_logs_us(view) - down.start.us <= DAY
+    if is_stopped_by_user and is_recent and setup.should_run and not is_swapped_out(view, setup.guest, node):
+        yield replace(down, subject=subject, state="left_stopped", fields={**fields, "actor": actor})
+    elif is_recent and (why := _why_left_off(down, setup)):
+        yield replace(down, subject=subject, state="stayed_off", fields={"why": why})
+
+
+def _why_left_off(down: Interval, setup: GuestSetup) -> str:
+    """Return why a guest that nobody asked to stop is still off although nothing failed, or an empty string."""
+    request = down.fields.get("request")
+    stays_down = down.fields.get("stays_down")
+    if (request, stays_down) == ("node_shutdown", "no_onboot"):
+        return "no_onboot"
+    has_powered_off = (request, stays_down) == ("guest", "")
+    return "guest" if has_powered_off and setup.starts_at_boot and not setup.has_ha else ""

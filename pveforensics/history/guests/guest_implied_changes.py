@@ -1,0 +1,155 @@
+"""Adds the starts and ends of guests that no single line states."""
+
+from collections.abc import Iterator, Sequence
+from itertools import zip_longest
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.episodes import is_stopping
+from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, GuestChange, GuestChangeKind
+from pveforensics.history.guests.guest_listings import listed_as_stopped
+from pveforensics.history.guests.guest_requests import (
+    GuestRequest,
+    guest_requests,
+    is_stop_for_unlogged_reboot,
+    requests_between,
+)
+from pveforensics.index.by_node import sort_times_by_name
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
+from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
+
+_START_TAKES_US = 5 * MINUTE
+_SAME_END_US = 30 * SECOND
+_PROMPT_CLEANUP_US = 2 * SECOND
+_STATED_ENDS = (GuestChangeKind.ENDED, GuestChangeKind.STOPPED, GuestChangeKind.KILLED, GuestChangeKind.MOVED)
+_SIGNS_OF_PROCESS = (*_STATED_ENDS, GuestChangeKind.STARTED, GuestChangeKind.UNIT_ENDED, GuestChangeKind.SEEN)
+
+
+def with_implied_changes(view: TimelineIndex, logged: Sequence[GuestChange]) -> list[GuestChange]:
+    """Return the changes by time, with the starts at boot and the ends that only systemd or a task list recorded."""
+    changes = sorted((*logged, *_starts_at_boot(view, logged)), key=lambda change: change.at.us)
+    ends = (*_ends_of_units(view, changes), *_stops_after_end_of_log(view, changes))
+    return sorted((*_backdate_late_cleanups(changes), *ends), key=lambda change: change.at.us)
+
+
+def _stops_after_end_of_log(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
+    """Yield the stops for a reboot that only the task list recorded, for the guests that the node started again.
+
+    A start on another node does not count, because the guest may have run unseen until a later failure.
+    """
+    starts = (change for change in changes if change.what is GuestChangeKind.STARTED)
+    last_starts_us = {(start.guest, start.node): start.at.us for start in starts}
+    for request in guest_requests(view):
+        if request.end is None or not request.has_succeeded or not is_stop_for_unlogged_reboot(view, request):
+            continue
+        if last_starts_us.get((request.guest, request.node), 0) > request.end.us:
+            yield GuestChange(
+                request.end, request.guest, GuestChangeKind.STOPPED, request.node, evidence=request.evidence
+            )
+
+
+def _backdate_late_cleanups(changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
+    """Yield the changes, in which a cleanup that qmeventd began late has the time at which the guest's unit ended."""
+    unit_ends: dict[tuple[str, str], GuestChange] = {}
+    for change in changes:
+        process = change.guest, change.node
+        end = unit_ends.pop(process, change)
+        delay_us = change.at.us - end.at.us
+        if change.what is GuestChangeKind.UNIT_ENDED:
+            # The CPU time of a unit is logged right after its end.
+            unit_ends[process] = end if delay_us <= SECOND else change
+        if change.what is GuestChangeKind.ENDED and _PROMPT_CLEANUP_US < delay_us <= _SAME_END_US:
+            yield replace(change, at=end.at, evidence=(*end.evidence, *change.evidence))
+        else:
+            yield change
+
+
+def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Iterator[GuestChange]:
+    """Yield the starts by the task `startall`, which logs no result for a guest unless its start fails."""
+    starts = sort_times_by_name(
+        (change.guest, change.at) for change in logged if change.what is GuestChangeKind.STARTED
+    )
+    for request in guest_requests(view):
+        if request.type not in STARTING_TASKS or request.program != "pve-guests":
+            continue
+        until_us = (request.end or request.at).us + _START_TAKES_US
+        next_boot = _next_boot(view, request.node, request.at)
+        if next_boot is not None:
+            until_us = min(until_us, next_boot.us)
+        is_logged = request.guest in starts and starts[request.guest].any_between(request.at.us, until_us)
+        if not is_logged and _has_started(view, request):
+            yield GuestChange(
+                _time_of_start(request),
+                request.guest,
+                GuestChangeKind.STARTED,
+                request.node,
+                to="boot",
+                evidence=request.evidence,
+            )
+
+
+def _time_of_start(request: GuestRequest) -> Instant:
+    """Return the end of a start task, unless that is unknown or its task list is on another clock than the log."""
+    if request.end is not None and 0 <= request.end.us - request.at.us <= _START_TAKES_US:
+        return request.end
+    return request.at
+
+
+def _next_boot(view: TimelineIndex, node: str, at: Instant) -> Instant | None:
+    boot = view.boot_at(node, at)
+    return boot.next_start if boot else None
+
+
+def _has_started(view: TimelineIndex, request: GuestRequest) -> bool:
+    """Return whether a start succeeded according to its result, or because `startall` ended without reporting it."""
+    if request.status:
+        return request.has_succeeded
+    failures = view.events_with(request.node, "vmid", request.guest.partition(":")[2], "task.guest_of_all")
+    ends = view.events_with(request.node, "type", "startall", "task.end")
+    until = _next_boot(view, request.node, request.at) or Instant(request.at.us + HOUR)
+    has_failed = any(request.at.us <= at.us <= until.us for at, _ in failures)
+    return not has_failed and any(request.at.us <= at.us <= until.us for at, _ in ends)
+
+
+def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
+    """Yield an end for each unit of a guest that ended, if a shutdown, start or listing shows that it stayed off.
+
+    The line alone proves little, because the unit of a container also ends when it is rebooted from inside.
+    """
+    stopped = {listing.guest: listing for listing in listed_as_stopped(view)}
+    stated_ends = sort_times_by_name((change.guest, change.at) for change in changes if change.what in _STATED_ENDS)
+    by_guest = group_by_key((change.guest, change) for change in changes if change.what in _SIGNS_OF_PROCESS)
+    for guest, signs in by_guest.items():
+        for end, following in zip_longest(signs, signs[1:]):
+            if end.what is not GuestChangeKind.UNIT_ENDED:
+                continue
+            if guest in stated_ends and stated_ends[guest].any_between(end.at.us - _SAME_END_US, end.at.us):
+                continue
+            if following is not None and following.what is not GuestChangeKind.STARTED:
+                continue
+            if _has_stayed_off(view, end, following or stopped.get(guest)):
+                yield replace(end, what=GuestChangeKind.ENDED)
+
+
+def _has_stopped_with_node(view: TimelineIndex, end: GuestChange) -> bool:
+    """Return whether a unit ended at the request of `stopall`, which logs no result for a guest."""
+    if not is_stopping(view, end.node, end.at):
+        return False
+    requests = requests_between(view, end.guest, end.at.us - ORDER_HOLDS_US["stop"], end.at.us)
+    return any(request.type in STOPPING_TASKS and request.program == "pve-guests" for request in requests[-1:])
+
+
+def _has_stayed_off(view: TimelineIndex, end: GuestChange, proof: GuestChange | None) -> bool:
+    """Return whether a guest ran until its unit ended, and was off from then until a start, a listing or a shutdown."""
+    if proof is None:
+        return _has_stopped_with_node(view, end)
+    if proof.node != end.node or proof.at.us <= end.at.us:
+        return False
+    for request in requests_between(view, end.guest, end.at.us - _START_TAKES_US, end.at.us):
+        is_under_way = request.end is not None and request.end.us + SECOND >= end.at.us
+        if request.type in STARTING_TASKS and is_under_way:
+            return False  # The unit belongs to a failed start, or was left over from an earlier run.
+    has_rebooted = view.starts_of_boots(end.node).any_between(end.at.us, proof.at.us)
+    return not has_rebooted or is_stopping(view, end.node, end.at)

@@ -1,0 +1,92 @@
+"""The tasks that acted on each guest, with who requested them."""
+
+from collections.abc import Iterator, Mapping
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.actions.actors import actor_of
+from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, name_guest
+from pveforensics.history.jobs.tasks import tasks_of_node, upid_of
+from pveforensics.index.by_node import remembered
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import BootManner, Evidence
+from pveforensics.sources.task_types import CONSOLE_TASKS, STOPPING_TASKS
+from pveforensics.timebase import SECOND, Instant
+
+
+class GuestRequest(Struct, frozen=True):
+    """One task of a guest. `status` is empty if no result is known, and `program` if no log shows its start."""
+
+    at: Instant
+    guest: str
+    node: str
+    type: str
+    evidence: tuple[Evidence, ...]
+    program: str = ""
+    end: Instant | None = None
+    status: str = ""
+
+    @property
+    def has_succeeded(self) -> bool:
+        """Whether the task is known to have ended without an error."""
+        return self.status.startswith(("OK", "WARNINGS"))
+
+    @property
+    def actor(self) -> str:
+        """Who requested the task, or an empty string."""
+        return actor_of(*self.evidence) or ""
+
+
+def requests_between(view: TimelineIndex, guest: str, first_us: int, last_us: int) -> list[GuestRequest]:
+    """Return the tasks of a guest that began in a period on any node, by time."""
+    requests = _requests_by_guest(view).get(guest)
+    return requests.between(first_us, last_us) if requests else []
+
+
+def is_stop_for_unlogged_reboot(view: TimelineIndex, request: GuestRequest) -> bool:
+    """Return whether a task stopped a guest during the last reboot of its node, after the log of that boot ends."""
+    if request.program or request.type not in STOPPING_TASKS:
+        return False
+    for boot in view.boots_of(request.node)[-2:-1]:
+        if boot.manner == BootManner.CLEAN and boot.end is not None and boot.next_start is not None:
+            until_us = min(boot.next_start.us, boot.end.us + ORDER_HOLDS_US["stop"])
+            return boot.end.us - SECOND <= request.at.us < until_us
+    return False
+
+
+@remembered
+def guest_requests(view: TimelineIndex) -> list[GuestRequest]:
+    """Return the tasks of all guests by time, without consoles."""
+    nodes = {*view.nodes, *(dump.node for dump in view.dumps("task_list"))}
+    requests = (request for node in sorted(nodes) for request in _requests_on_node(view, node))
+    return sorted(
+        (request for request in requests if request.type not in CONSOLE_TASKS), key=lambda request: request.at.us
+    )
+
+
+@remembered
+def _requests_by_guest(view: TimelineIndex) -> Mapping[str, TimeSequence[GuestRequest]]:
+    by_guest = group_by_key((request.guest, request) for request in guest_requests(view))
+    return {guest: TimeSequence(requests, lambda request: request.at) for guest, requests in by_guest.items()}
+
+
+def _requests_on_node(view: TimelineIndex, node: str) -> Iterator[GuestRequest]:
+    """Yield each task once. The line of its start dates it, because the time in a UPID may be on another clock."""
+    logged: dict[str, GuestRequest] = {}
+    for at, event in view.dated_events(node, "task.start", "task.guest_action"):
+        task_type = event.fields.get("type", "")
+        number = event.fields.get("tid", "")
+        if number.isdecimal():
+            guest = name_guest(view, number, task_type)
+            request = GuestRequest(at, guest, node, task_type, event.evidence[:1], event.program)
+            logged.setdefault(upid_of(event.fields), request)
+    for task in tasks_of_node(view, node):
+        if begun := logged.pop(task.upid, None):
+            yield replace(begun, end=task.end, status=task.status)
+        elif task.guest and task.start is not None:
+            at = min(task.start, task.end or task.start)
+            yield GuestRequest(at, task.guest, node, task.type, task.evidence[:1], end=task.end, status=task.status)
+    yield from logged.values()

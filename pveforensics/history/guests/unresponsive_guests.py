@@ -1,0 +1,123 @@
+"""Finds the VMs whose QEMU process did not respond to QMP commands."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.episodes import Episode, NodeEpisodes
+from pveforensics.history.storage.storages import guest_in_backup
+from pveforensics.index.by_node import for_every_node
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event, Interval
+from pveforensics.timebase import MINUTE
+
+WINDOW_US = 15 * MINUTE
+"""Timeouts of one guest that are at most this far apart belong to one episode."""
+
+CONTINUATION_US = 30 * MINUTE
+"""Once timeouts have been frequent, a single one within this time continues the episode."""
+
+QUIET_US = 5 * MINUTE
+"""pvestatd queries every VM in each round, so the messages have stopped once there is none for this long."""
+
+LEAST_TIMEOUTS = 4
+"""Fewer timeouts on one node within the window are normal while a VM starts or stops."""
+
+_QEMU_THREADS = ("kvm", "CPU ", "iou-wrk")
+_MOST_LINES = 10_000
+_ROUND_US = MINUTE
+_TIMEOUT = LazyPattern(r"got timeout|socket - timeout")
+
+
+@for_every_node
+def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield a `guest:<sid>@<n>` unresponsive interval for each period in which QMP commands to a VM timed out.
+
+    A period counts only if the node logged enough timeouts during it, for any of its VMs, or a blocked QEMU
+    process. `sporadic` is `yes` if the timeouts paused in between. `backing_up` names the guest if it was being backed
+    up at its first timeout.
+    """
+    events = view.dated_events(node, "guest.qmp_timeout", "guest.qmp_error")
+    timeouts = [(at, event) for at, event in events if _is_qmp_timeout(event)]
+    node_times = sorted(us for _, event in timeouts for us in _line_times(event))
+    least = _least_timeouts(view, node)
+
+    def is_grave(episode: Episode) -> bool:
+        return _is_repeated(episode, node_times, least) or _is_repeated_during_stall(view, node, episode)
+
+    for vmid, own in group_by_key((event.fields["vmid"], (at, event)) for at, event in timeouts).items():
+        guest = f"vm:{vmid}"
+        episodes = NodeEpisodes(view, node, WINDOW_US, is_polled=True, is_grave=is_grave)
+        last_pause_us = 0
+        for at, event in own:
+            episodes.close_if_over((f"guest:{guest}@{node}", "unresponsive"), at)
+            previous_timeout_at = next((episode.last for episode in episodes.going_on.values()), None)
+            episode = episodes.add(at, event, f"guest:{guest}@{node}", "unresponsive", {"guest": guest})
+            _extend_if_repeated(episode, node_times)
+            fields = episode.fields
+            if previous_timeout_at is None:
+                fields["backing_up"] = guest if guest_in_backup(view, node, at) == guest else ""
+            times = [(previous_timeout_at or at).us, *_line_times(event)]
+            if any(later - earlier > QUIET_US for earlier, later in pairwise(times)):
+                fields["sporadic"] = "yes"
+            last_pause_us = times[-1] - times[-2]
+        for episode in episodes.going_on.values():
+            # A silence that is no longer than the pause before it does not show that the timeouts have stopped.
+            episode.quiet_us = max(QUIET_US, last_pause_us + _ROUND_US)
+        yield from episodes.close()
+
+
+def _extend_if_repeated(episode: Episode, node_times: Sequence[int]) -> None:
+    """Let an episode continue across longer pauses once its timeouts have been frequent."""
+    if episode.quiet_us != CONTINUATION_US and _is_repeated(episode, node_times, LEAST_TIMEOUTS):
+        episode.quiet_us = CONTINUATION_US
+
+
+def _is_repeated_during_stall(view: TimelineIndex, node: str, episode: Episode) -> bool:
+    """Return whether a VM timed out more than once while the kernel reported a blocked QEMU process."""
+    if episode.start is None or episode.last is None or episode.count < 2:
+        return False
+    blocked = view.events_between(node, episode.start.us - QUIET_US, episode.last.us + QUIET_US, "hung_task")
+    return any(event.fields.get("comm", "").startswith(_QEMU_THREADS) for _, event in blocked)
+
+
+def _least_timeouts(view: TimelineIndex, node: str) -> int:
+    """Return how many timeouts it takes to report a guest.
+
+    One fewer is enough in an excerpt shorter than a minute that shows no task, such as a start, to explain them.
+    """
+    edges = [edge.us for span in view.coverage_of(node) for edge in (span.start, span.end)]
+    is_brief = bool(edges) and max(edges) - min(edges) < _ROUND_US
+    has_task = bool(view.events_of(node, "task.start", "task.end"))
+    return LEAST_TIMEOUTS - 1 if is_brief and not has_task else LEAST_TIMEOUTS
+
+
+def _is_qmp_timeout(event: Event) -> bool:
+    """Return whether QEMU itself did not respond. A silent guest agent or an error reply does not show that."""
+    is_for_agent = event.fields.get("sock") == "qga" or event.fields.get("cmd", "").startswith("guest-")
+    has_timed_out = event.kind == "guest.qmp_timeout" or bool(_TIMEOUT.search(event.fields.get("reason", "")))
+    return has_timed_out and not is_for_agent
+
+
+def _line_times(event: Event) -> list[int]:
+    """Return the time of each line that an event stands for, in microseconds.
+
+    An event for a repeated message keeps only its count and its first and last time, so the lines are spread evenly
+    between the two, up to `_MOST_LINES` of them.
+    """
+    if event.at is None:
+        return []
+    length, lines = (event.last or event.at).us - event.at.us, min(event.count, _MOST_LINES)
+    return [event.at.us + length * index // max(1, lines - 1) for index in range(lines)]
+
+
+def _is_repeated(episode: Episode, node_times: Sequence[int], least: int) -> bool:
+    """Return whether the node logged enough timeouts, of any of its guests, during the episode."""
+    if episode.start is None or episode.last is None:
+        return False
+    first = bisect_left(node_times, episode.start.us - _ROUND_US)
+    times = node_times[first : bisect_right(node_times, episode.last.us + _ROUND_US)]
+    # Each pair is the first and the last of `least` consecutive timeouts.
+    return any(last - start <= WINDOW_US for start, last in zip(times, times[least - 1 :], strict=False))

@@ -1,0 +1,1 @@
+"""What happened to tasks, backups and replication."""

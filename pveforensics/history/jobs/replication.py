@@ -1,0 +1,305 @@
+"""Finds the runs of storage replication that failed, and those whose log has no end."""
+
+from bisect import bisect_right
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache, partial
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds
+from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.moves import MoveKind, moves_of
+from pveforensics.history.nodes.states import is_off_on_purpose
+from pveforensics.index.by_node import boot_end_after, for_every_node
+from pveforensics.index.logged_runs import logged_runs
+from pveforensics.index.meanings import replication_cause
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import ClosedBy, Event, Evidence, Interval
+from pveforensics.rulepack.reasons import FailureReason, find_reason, is_relayed, is_specific, is_vague, ssh_target
+from pveforensics.timebase import HOUR, SECOND, Instant
+
+FAILED = "replication.job_failed"
+REFUSED = (
+    "replication.config_error",
+    "replication.clock_problem",
+    "replication.location_conflict",
+    "replication.target_full",
+    "replication.divergence",
+    "replication.remote_failed",
+    "migration.network_missing",
+)
+"""The events that a service logs instead of FAILED for a known reason. In a job's own log, FAILED still follows."""
+
+RUN = (
+    "replication.run_start",
+    "replication.run_guest",
+    "replication.run_volumes",
+    "replication.snapshot_create",
+    "replication.sync_full",
+    "replication.sync_incremental",
+    "replication.remote_output",
+    "replication.run_ok",
+)
+
+QUIET_US = HOUR
+"""A failed job is retried after 5 to 30 minutes, so an hour of silence shows that it succeeded.
+
+See pve-guest-common:src/PVE/ReplicationState.pm.
+"""
+
+TARGET_MAY_BE_DOWN = ("unreachable", "command_failed")
+"""The causes that a job reports when its target is down. Only the first proves a connection error."""
+
+_LASTING_CAUSES = ("diverged", "target_full", "ssh_key")
+"""The causes for which every run fails until an administrator intervenes."""
+_SAME_ERROR_US = 3 * SECOND
+"""The journal and the job log report one error within this time of each other."""
+
+_STREAM_ERROR = "replication.transfer_broken"
+_NO_STREAM = "failed to read from stream"
+"""The receiver logs this whenever the sender fails, so it is never the reason."""
+_STEP_FAILED = "command.failed"
+_REASONS = (
+    _STREAM_ERROR,
+    _STEP_FAILED,
+    "replication.remote_output",
+    "replication.target_full",
+    "replication.target_conflict",
+    "replication.divergence",
+)
+_LONGEST_ERROR = 300
+_RUN_ENDS_US = 30 * SECOND
+"""A run logs its end within this time after its error."""
+_BOOT_GRACE_S = 120
+"""A node may still refuse connections for this long after its boot."""
+_CLEANUP = LazyPattern(r"(?i)\b(?:delete|removing|stale|warning)\b")
+_JOB_LOG_LINE = LazyPattern(r"\b(?P<jobid>\d{3,9}-\d{1,9}): (?P<reason>.+)")
+
+
+@for_every_node
+def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
+    """Return the intervals `job:<id>@<n>` failed and unfinished.
+
+    The `cause` of a failure is one from `errors.yaml`, `conflict` (a volume on the target blocks the job), or
+    `target_stopped`. A failure has `failed_again` if a successful run or migration separates it from the next one.
+    An unfinished run has `died` if the node's boot ended after its last line.
+    """
+    return (*_failures(view, node), *_runs_without_end(view, node))
+
+
+def _failures(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return the times when each replication job kept failing, with the most specific error that was logged."""
+    episodes = NodeEpisodes(view, node, QUIET_US, outlives_boot=True)
+    successes_of = cache(partial(_successes, view, node))
+    for at, event in events_of_kinds(view, node, FAILED, *REFUSED):
+        jobid = event.fields.get("jobid", "")
+        # A refusal counts only if a service logged it for a job. In the job's own log, FAILED follows and is counted.
+        if event.kind in REFUSED and not (event.program and jobid):
+            continue
+        reason = _reason_fields(view, at, _error_of(event))
+        fields = {"jobid": jobid, "guest": jobid.partition("-")[0], **reason}
+        key = (f"job:{jobid}@{node}", "failed")
+        earlier = episodes.going_on.get(key)
+        moves = moves_of(view, name_guest(view, fields["guest"]))  # A job moves with its guest.
+        if earlier and (success := _success_between(successes_of(jobid), earlier.last, at)):
+            earlier.fields.update(recovered="yes", failed_again="yes", succeeded_at=success.utc_words())
+            episodes.end(key, earlier.last, ClosedBy.SUCCEEDED)
+        elif earlier and earlier.last and at and moves.between(MoveKind.MIGRATION, earlier.last.us, at.us):
+            earlier.fields["failed_again"] = "yes"
+            episodes.end(key, earlier.last, ClosedBy.LAST_MESSAGE)
+        elif earlier and _is_another_fault(earlier, at, reason["cause"]):
+            episodes.end(key, earlier.last, ClosedBy.LAST_MESSAGE)
+        episode = episodes.add(at, event, *key, fields)
+        if _is_more_informative(reason["cause"], episode.fields["cause"]):
+            episode.fields.update(reason)
+    reasons = _reasons_of_last_runs(view, node)
+    return [_with_error_from_job_log(each, reasons) for each in episodes.close()]
+
+
+def _successes(view: TimelineIndex, node: str, jobid: str) -> list[Instant]:
+    """Return the sorted times of the runs of a job that the node's logs show to have succeeded."""
+    ended = (at for at, _ in view.events_with(node, "jobid", jobid, "replication.run_ok"))
+    return sorted({*logged_runs(view, node, jobid), *ended})
+
+
+def _success_between(successes: Sequence[Instant], failed: Instant | None, again: Instant | None) -> Instant | None:
+    """Return the first successful run between two failures of a job, which makes them separate problems."""
+    if failed is None or again is None:
+        return None
+    index = bisect_right(successes, failed.us + failed.error_us, key=lambda at: at.us)
+    return successes[index] if index < len(successes) and successes[index].us < again.us else None
+
+
+def _error_of(event: Event) -> str:
+    """Return the error of a failed run. If the event has no field for it, it is in the text of the line."""
+    text = event.evidence[0].text if event.evidence else ""
+    return event.fields.get("error") or text.partition("replication job error - ")[2]
+
+
+def _reason_fields(view: TimelineIndex, at: Instant | None, error: str) -> dict[str, str]:
+    """Return the `error` and `cause` of a failed run, and its `target` if that node had been shut down."""
+    reason = {
+        "error": _without_middle(error),
+        "cause": replication_cause(error),
+        "target": "",
+        "peer": ssh_target(error),
+    }
+    target = ssh_target(error) if reason["cause"] in TARGET_MAY_BE_DOWN else ""
+    # A target that was shut down on purpose, or has only just booted again, is expected to be unreachable.
+    moments = (at, at.plus(-_BOOT_GRACE_S)) if at and target else ()
+    if any(is_off_on_purpose(view, target, moment, least_us=_BOOT_GRACE_S * SECOND) for moment in moments):
+        reason |= {"cause": "target_stopped", "target": target}
+    return reason
+
+
+def _is_another_fault(earlier: Episode, at: Instant | None, cause: str) -> bool:
+    """Return whether a later run fails for a lasting reason that the earlier failures of the job did not have."""
+    is_later_run = at is not None and earlier.last is not None and at.us - earlier.last.us > _SAME_ERROR_US
+    return is_later_run and cause in _LASTING_CAUSES and cause != earlier.fields["cause"]
+
+
+def _is_more_informative(cause: str, known: str) -> bool:
+    """Return whether the cause of a later failure should replace the one that is known so far."""
+    if known == "command_failed":
+        return cause not in ("unknown", "target_stopped", known)
+    return known in ("unknown", "target_stopped")
+
+
+def _without_middle(error: str) -> str:
+    """Return a long error with its beginning, which names the target, and its end, which says how a command failed."""
+    return error if len(error) <= _LONGEST_ERROR else f"{error[:_LONGEST_ERROR]}…{error[_LONGEST_ERROR:][-60:]}"
+
+
+class _RunError(NamedTuple):
+    """The reason in a job's own log, its `cause`, and the line that shows it."""
+
+    at: Instant
+    cause: str
+    reason: FailureReason
+    line: Evidence
+    ends_step: bool
+    """Whether a command of the run exited right after this error."""
+
+
+def _reasons_of_last_runs(view: TimelineIndex, node: str) -> dict[str, _RunError]:
+    """Return the error in the own log of each job. The closing line often states only that a command ended with 255."""
+    found: dict[str, _RunError] = {}
+    for at, event in view.dated_events(node, *_REASONS, FAILED):
+        job_line = _JOB_LOG_LINE.search(event.evidence[0].text) if event.evidence and not event.program else None
+        if job_line is None:
+            continue
+        earlier = found.get(job_line["jobid"])
+        error = _error_of_line(at, event, job_line["jobid"])
+        if error is not None and (earlier is None or _replaces(error, earlier, event.kind)):
+            found[job_line["jobid"]] = error
+    return found
+
+
+def _replaces(error: _RunError, earlier: _RunError, kind: str) -> bool:
+    """Return whether the error from an event of this `kind` explains a job's failure better than an earlier one.
+
+    Once one command of the pipeline has failed, the others fail too, and the cleanup may log further errors.
+    """
+    if error.at.us - earlier.at.us >= _RUN_ENDS_US:
+        return True
+    if kind in (FAILED, _STEP_FAILED):
+        return not earlier.ends_step and earlier.cause == "unknown"
+    return error.cause != "unknown" or (earlier.cause == "unknown" and not earlier.ends_step)
+
+
+def _error_of_line(at: Instant, event: Event, jobid: str) -> _RunError | None:
+    """Return the error that a line in the log of a replication job reports.
+
+    The line that closes a failed run or one of its commands often states only an exit code. If so, the reason is taken
+    from the job's lines above it. The result is None if there is no reason beyond the failure of a command or of the stream.
+    """
+    line = event.evidence[0]
+    if event.kind in (FAILED, _STEP_FAILED):
+        above = [text for text in line.before if f"{jobid}: " in text and _NO_STREAM not in text]
+        reason = _reason_above(above) if is_vague(event.fields.get("error", "")) else FailureReason()
+    elif event.kind == "replication.remote_output":
+        reason = find_reason([line.text])
+    else:
+        reason = find_reason([], line.text)
+    # A stream also breaks off when the sender fails, so only an error with a known meaning is the reason.
+    is_mere_effect = event.kind == _STREAM_ERROR and not is_specific(reason.text)
+    if is_vague(reason.text) or is_mere_effect:
+        return None
+    cause = "conflict" if event.kind == "replication.target_conflict" else replication_cause(reason.text)
+    if cause == "command_failed":
+        return None
+    return _RunError(at, cause, reason, _line_above(line, reason.line), ends_step=event.kind == _STEP_FAILED)
+
+
+def _reason_above(lines: Sequence[str]) -> FailureReason:
+    """Return the error in the lines above a failed command.
+
+    The last line from the target counts even without a word such as "error", because its helper prints nothing but
+    notes on the cleanup unless it fails.
+    """
+    last = lines[-1] if lines else ""
+    is_last_answer = is_relayed(last) and not _CLEANUP.search(last)
+    reason = find_reason(lines)
+    return find_reason([], last) if is_last_answer and not reason.text else reason
+
+
+def _line_above(line: Evidence, text: str) -> Evidence:
+    """Return the line with this text among those just above a line, or else that line itself."""
+    if text not in line.before:
+        return line
+    distance = len(line.before) - line.before.index(text)
+    return replace(line, line=line.line - distance, text=text, match=None, before=(), after=())
+
+
+def _with_error_from_job_log(failed: Interval, reasons: Mapping[str, _RunError]) -> Interval:
+    """Return a replication failure with the more specific error from the job's own log, if there is one.
+
+    `reasons` holds the error of each job's last run by job ID. It is used only if the failure has no cause beyond an
+    unreachable target or a failed command, and if that run was during or shortly after the failure. An error of unknown
+    cause replaces only a vague one.
+    """
+    known = reasons.get(failed.fields["jobid"])
+    if known is None or failed.fields["cause"] not in (*TARGET_MAY_BE_DOWN, "unknown") or failed.start is None:
+        return failed
+    if failed.fields["closed_by"] in (ClosedBy.LAST_MESSAGE, ClosedBy.SUCCEEDED):
+        return failed  # The job's log belongs to the fault that followed.
+    at, cause, reason, line, _ = known
+    if at.us < failed.start.us - _RUN_ENDS_US or (failed.end is not None and at.us > failed.end.us + QUIET_US):
+        return failed
+    if cause == "unknown" and not is_vague(failed.fields["error"]):
+        return failed
+    # The errors of the local ssh client have the same prefix as the output of the target.
+    said_by = ssh_target(failed.fields["error"]) if is_relayed(reason.line) else ""
+    fields = {**failed.fields, "error": reason.text, "cause": cause, "said_by": said_by}
+    return replace(failed, fields=fields, evidence=tuple(dict.fromkeys((line, *failed.evidence[:4]))))
+
+
+def _runs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield each run whose job log has no result.
+
+    A job log holds only the last run. Without a result, that run was interrupted or is still running, or the file is
+    truncated.
+    """
+    runs: dict[tuple[str, str], list[tuple[Instant | None, Event]]] = {}
+    journal_failure_us: dict[str, int] = {}
+    for at, event in events_of_kinds(view, node, *RUN, FAILED, *REFUSED):
+        jobid = event.fields.get("jobid", "")
+        if jobid and event.evidence and not event.program:
+            runs.setdefault((event.evidence[0].path, jobid), []).append((at, event))
+        elif jobid and at is not None:
+            journal_failure_us[jobid] = at.us  # The journal's copy of a line replaces that of the job log.
+    for (_, jobid), lines in runs.items():
+        started, first_event = lines[0]
+        last_at, last_event = lines[-1]
+        has_result = any(line.kind in (FAILED, "replication.run_ok") for _, line in lines)
+        # Each run overwrites the job log, so a failure in the journal after its first line is the result of this run.
+        has_failed_in_journal = started is not None and journal_failure_us.get(jobid, -1) >= started.us
+        if has_result or has_failed_in_journal:
+            continue
+        died = "yes" if boot_end_after(view, node, last_at) else ""
+        last_step = last_event.kind.partition(".")[2]
+        fields = {"jobid": jobid, "guest": jobid.partition("-")[0], "last": last_step, "died": died}
+        evidence = (*first_event.evidence[:1], *last_event.evidence[:1])
+        yield Interval(f"job:{jobid}@{node}", "unfinished", started, None, fields, evidence)

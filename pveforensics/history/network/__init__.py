@@ -1,0 +1,1 @@
+"""What happened to links, NICs and the paths between nodes."""

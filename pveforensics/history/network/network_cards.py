@@ -1,0 +1,450 @@
+"""Finds NICs that hang, drop off their bus, lose their links, or are taken from the host by PCI passthrough."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.span_index import SpanIndex, open_span
+from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_starting, is_stopping
+from pveforensics.history.guests.bridges import bridges_without_uplink
+from pveforensics.history.undated_lines import uptime_us
+from pveforensics.index.by_node import (
+    boot_end_after,
+    first_field,
+    first_lines,
+    for_every_node,
+    group_neighbours,
+    remembered,
+    sort_times_by_name,
+)
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import LAPSED_AT, Boot, BootManner, ClosedBy, Event, Evidence, Interval, join_names
+from pveforensics.resources import read_table
+from pveforensics.setup.dated import setup_of
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
+
+HANGS: dict[str, str] = read_table(__file__, "network_signs.toml")["hangs"]
+"""The condition of the NIC that each kind of event shows, with the most severe one last."""
+
+UNBOUND, LOST, BACK = "nic_unbound", "nic_link_down", "nic_link_up"
+
+_EFFECTS_OF_LOST_LINK = (
+    "knet_link_down",
+    "knet_no_active_links",
+    "totem_token_lost",
+    "corosync_quorum_lost",
+    "pmxcfs_quorum_lost",
+    "storage.nfs_down",
+    "storage.cifs_down",
+    "storage.iscsi_down",
+    "storage.offline",
+)
+
+CARDS_START_US = 4 * MINUTE
+"""NICs are reconfigured repeatedly for this long after a boot, until the last service is running."""
+
+_HANG_QUIET_US = 10 * MINUTE  # A NIC that hangs reports it again within minutes, until it is reset.
+_EXCERPT_GAP_US = DAY  # An excerpt may show only the first and the last message of a hang this long.
+
+_LEAST_FLAPS = 3  # Moving a cable or reconfiguring the network drops a link once or twice.
+
+_PORT_SETUP_US = MINUTE  # With STP, a new bridge port needs half of this time before it forwards.
+
+_LEAST_OCCASIONS = 3
+_LEAST_PORTS = 2
+_LEAST_SHARE = 0.8
+"""A NIC is suspect if its ports drop together this often, and that makes up this share of the node's losses."""
+
+_PORT = LazyPattern(r"(?P<card>en(?:p\d+|s\d+|o\d+)(?:s\d+)?)f\d+(?:np\d+)?(?:d\d+)?$")
+"""Matches the udev name of one port of a multi-port NIC, such as `enp3s0f1` (systemd.net-naming-scheme(7))."""
+
+NOTHING_TOLD = {
+    "peers": "",
+    "links": "",
+    "numbers": "",
+    "token_losses": "0",
+    "token_warnings": "0",
+    "memberships": "0",
+    "retransmits": "0",
+    "flaps": "0",
+    "redundancy": "unknown",
+    "quorum": "unknown",
+    "explained_by": "",
+    "decided": "no",
+    "nic": "",
+    "drops": "0",
+    "closed_by": ClosedBy.LAST_MESSAGE,
+}
+"""The default fields of a `network_trouble` that is known only from a NIC message or a quoted line."""
+
+
+def network_trouble(
+    node: str, start: Instant | None, end: Instant | None, lines: tuple[Evidence, ...], **details: str
+) -> Interval:
+    """Return a `network_trouble` interval with the given details and defaults for all other fields."""
+    return Interval(
+        f"node:{node}", "network_trouble", start, end, {**NOTHING_TOLD, "reporters": node, **details}, lines
+    )
+
+
+@for_every_node
+def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
+    """Return the problems of a node's NICs.
+
+    These are `card:<interface>@<n>` hung and taken (by a `guest`), `card:<name>@<n>` cut_off, and `node:<n>`
+    network_trouble with the shape `nic`.
+    """
+    names = _names_of_cards(view, node)
+    return (
+        *_hang_intervals(view, node, names),
+        *_unbound_intervals(view, node, names),
+        *_cards_losing_ports_together(view, node),
+        *_link_failures_without_dated_loss(view, node),
+    )
+
+
+def _names_of_cards(view: TimelineIndex, node: str) -> dict[str, str]:
+    """Return the interface names by PCI address, for lines that state only the address.
+
+    Some lines state neither. The empty key maps them to the node's only named interface, if there is just one.
+    """
+    named = [
+        (event.fields.get("pci"), _interface_of(event))
+        for event in view.events_of(node, *HANGS, UNBOUND, LOST, "nic_closed")
+    ]
+    interfaces = sorted({name for _, name in named if name})
+    return {"": interfaces[0] if len(interfaces) == 1 else "", **{pci: name for pci, name in named if pci and name}}
+
+
+def _interface_of(event: Event) -> str:
+    return first_field(event, "ifname", "iface", "ifname2")
+
+
+def _card_of(event: Event, names: Mapping[str, str]) -> dict[str, str]:
+    """Return the interface name, driver and PCI address of the NIC that a line is about."""
+    address = event.fields.get("pci", "")
+    name = _interface_of(event) or names.get(address, address)
+    pci = "" if "-" in address else address  # An address with a hyphen is that of a USB port.
+    return {"card": name, "driver": first_field(event, "driver", "driver2"), "pci": pci}
+
+
+def _hang_intervals(view: TimelineIndex, node: str, names: Mapping[str, str]) -> list[Interval]:
+    """Return the times when a NIC hung, was reset by its driver, or dropped off its bus."""
+    episodes = NodeEpisodes(view, node, _HANG_QUIET_US)
+    unplugged = view.times_of(node, LOST)
+    for at, event in events_of_kinds(view, node, *HANGS, BACK):
+        card = _card_of(event, names)
+        key = (f"card:{card['card']}@{node}", "hung")
+        open_hang = episodes.going_on.get(key)
+        if event.kind == BACK:
+            if open_hang is not None and open_hang.fields["how"] == "removed":
+                episodes.end(key, at, ClosedBy.UP)
+            elif open_hang is not None:
+                open_hang.note_lapse()  # The NIC works again, but it may hang again as part of this episode.
+            continue
+        # A first reset is harmless during a boot, when drivers set up their NICs. It is also harmless after a loss of
+        # carrier with packets still queued, which is a matter of the cable.
+        is_first_reset = event.kind == "net.nic_reset" and open_hang is None
+        if (
+            is_first_reset
+            and at is not None
+            and (unplugged.any_between(at.us - 10 * SECOND, at.us) or is_starting(view, node, at))
+        ):
+            continue
+        # A NIC that is known only by its PCI address has no interface name to report.
+        interface = "" if card["card"] == event.fields.get("pci") else card["card"]
+        _bridge_gap_of_excerpt(view, node, open_hang, at)
+        fields = {**card, "interface": interface, "how": HANGS[event.kind], "has_gap": "", "intermittent": ""}
+        _note_hang(episodes.add(at, event, *key, fields), event, card["driver"])
+    return episodes.close()
+
+
+def _bridge_gap_of_excerpt(view: TimelineIndex, node: str, hang: Episode | None, at: Instant | None) -> None:
+    """Keep a NIC's hang open across a gap in the logs, up to its next hang message at `at`.
+
+    A long silence normally ends a hang, but an excerpt may show only its first and last message. The hang is extended
+    and marked with `has_gap` if the NIC showed no recovery, the logs do not cover the time after the previous message,
+    and both messages are from the same boot and at most a day apart.
+    """
+    if hang is None or hang.last is None or at is None or LAPSED_AT in hang.fields:
+        return
+    is_gap = hang.quiet_us < at.us - hang.last.us <= _EXCERPT_GAP_US
+    if not is_gap or view.covered(node, hang.last, hang.last.plus(_HANG_QUIET_US / SECOND)):
+        return
+    if boot_end_after(view, node, hang.last) == boot_end_after(view, node, at):
+        hang.last = at
+        hang.fields["has_gap"] = "yes"
+
+
+def _note_hang(episode: Episode, event: Event, driver: str) -> None:
+    """Update the episode of a hanging NIC with its latest message.
+
+    The field `how` keeps the most severe condition so far. The field `LAPSED_AT`, which `note_lapse` sets, means that
+    the fault may be over, so it is removed whenever a message shows that the fault persists.
+    """
+    fields = episode.fields
+    if event.at is not None:  # An undated copy of a line does not show that the NIC hung again.
+        fields.pop(LAPSED_AT, None)
+    fields["how"] = max(fields["how"], HANGS[event.kind], key=tuple(HANGS.values()).index)
+    fields["condition"] = "detached" if fields["how"] == "removed" else "hung"  # An unplugged NIC did not hang.
+    fields["driver"] = fields["driver"] or driver
+    is_reset_repeatedly = fields["how"] == "reset" and episode.count > 1
+    fields["intermittent"] = "yes" if is_reset_repeatedly or fields["has_gap"] else ""
+    if event.kind == "net.nic_reset":
+        episode.note_lapse()  # The reset may have worked, so only another hang shows that the fault persists.
+    if fields["how"] == "removed":
+        fields.pop(LAPSED_AT, None)
+        episode.quiet_us = FOREVER_US  # It is silent until its link is up again or the node restarts.
+
+
+def _unbound_intervals(view: TimelineIndex, node: str, names: Mapping[str, str]) -> list[Interval]:
+    """Return the times when a NIC was unbound from its driver while the node kept running, as for PCI passthrough."""
+    episodes = NodeEpisodes(view, node, FOREVER_US, outlives_boot=True)
+    for at, event in events_of_kinds(view, node, UNBOUND, BACK):
+        card = _card_of(event, names)
+        if event.kind == BACK:
+            key = (f"card:{card['card']}@{node}", "taken")
+            taken = episodes.going_on.get(key)
+            if taken is not None and taken.last is not None and at is not None and at.us - taken.last.us <= MINUTE:
+                del episodes.going_on[key]  # The driver was only reloaded.
+            episodes.end(key, at, ClosedBy.UP)
+            continue
+        if not is_stopping(view, node, at) and not is_starting(view, node, at):
+            # Name the VM that was being started at that time, if there was exactly one.
+            tasks = view.events_between(node, at.us - MINUTE, at.us, "task.start") if at is not None else ()
+            starts = {task.fields.get("tid", "") for _, task in tasks if task.fields.get("type") == "qmstart"}
+            guest = f"vm:{starts.pop()}" if len(starts) == 1 else ""
+            episodes.add(at, event, f"card:{card['card']}@{node}", "taken", {**card, "guest": guest})
+    return episodes.leave_open()
+
+
+# --- links that are lost ---------------------------------------------------------------------------
+
+
+def _was_spare(view: TimelineIndex, node: str, event: Event) -> bool:
+    """Return whether nothing used a NIC. One that has failed is often taken out of its bridge afterward."""
+    nic = _interface_of(event)
+    spare = setup_of(view).is_spare(node, nic, event.at)
+    was_uplink = spare.value and spare.rewritten and event.at and bridges_without_uplink(view, node, nic, event.at)
+    return bool(spare.value) and not was_uplink
+
+
+def explain_lost_link(view: TimelineIndex, node: str, event: Event) -> str:
+    """Return why a lost link is harmless, or the empty text if it is not.
+
+    The reasons are `startup` (the node boots), `planned_stop` (it or its direct peer shuts down), `reload` (new network
+    settings are applied) and `unused` (nothing uses the NIC).
+    """
+    uptime, at = uptime_us(event), event.at
+    if uptime is not None and uptime <= CARDS_START_US:
+        return "startup"
+    if _was_spare(view, node, event):
+        return "unused"
+    if at is None:
+        return ""
+    if is_stopping(view, node, at) or _ends_at_restarted_node(view, node, event, at.us):
+        return "planned_stop"
+    if view.starts_of_boots(node).any_between(at.us - CARDS_START_US, at.us + SECOND):
+        return "startup"
+    if not any(begin <= at.us <= end for begin, end in _reloads(view, node)):
+        return ""
+    # A reload explains a lost carrier only if the link returns within a minute. Otherwise the fault outlasted it.
+    card = _interface_of(event)
+    ups = (_interface_of(line) for _, line in view.events_between(node, at.us, at.us + MINUTE, BACK))
+    return "reload" if event.kind != LOST or card in ups else ""
+
+
+@remembered
+def returns_by_card(view: TimelineIndex, node: str) -> Mapping[str, SortedTimes]:
+    """Return when the link of each NIC came up. One that flaps for weeks does so thousands of times."""
+    # A link that drops again with the same timestamp has not returned, although the times alone would suggest it.
+    changes = view.dated_events(node, LOST, BACK, "bond_slave_down")  # A bond reports both directions with one kind.
+    last_changes = {(_port_of(event), at.us): (at, event) for at, event in changes}
+    returns = (
+        (at, line) for at, line in last_changes.values() if line.kind == BACK or line.fields.get("state") == "up"
+    )
+    return sort_times_by_name((_port_of(event), at) for at, event in returns)
+
+
+def _port_of(event: Event) -> str:
+    """Return the interface that a driver's line names, or the bond member that a bond's line names."""
+    return _interface_of(event) or first_field(event, "slave", "slave2")
+
+
+@remembered
+def _clean_boots_by_downtime(view: TimelineIndex) -> SpanIndex[Boot]:
+    """Return the boots that ended cleanly, by the time from their end to the next boot."""
+    clean = (boot for boot in view.boots if boot.manner == BootManner.CLEAN and boot.end is not None)
+    return SpanIndex(clean, lambda boot: open_span(boot.end, boot.next_start))
+
+
+def _ends_at_restarted_node(view: TimelineIndex, node: str, event: Event, lost_us: int) -> bool:
+    """Return whether the cable seems to lead directly to a node that was shut down cleanly.
+
+    That is assumed if the link went down when that node did, and came up again with it.
+    """
+    for boot in _clean_boots_by_downtime(view).touching(lost_us - max(MINUTE, CARDS_START_US), lost_us + 10 * SECOND):
+        if boot.node == node or boot.end is None or lost_us < boot.end.us - 10 * SECOND:
+            continue
+        peer_down_us = boot.end.us
+        peer_up_us = boot.next_start.us if boot.next_start is not None else FOREVER_US
+        # A link flaps while the other end boots, and the firmware brings it up before the kernel does.
+        if lost_us <= peer_down_us + MINUTE or peer_up_us - 10 * MINUTE <= lost_us <= peer_up_us + CARDS_START_US:
+            losses = view.events_between(node, peer_down_us - 10 * SECOND, peer_down_us + MINUTE, LOST)
+            interfaces = {_interface_of(loss) for _, loss in losses}
+            if boot.next_start is not None:
+                recoveries = view.events_between(node, lost_us, peer_up_us + CARDS_START_US, BACK)
+                interfaces &= {_interface_of(recovery) for _, recovery in recoveries}
+            if _interface_of(event) in interfaces:
+                return True
+    return False
+
+
+@remembered
+def _reloads(view: TimelineIndex, node: str) -> tuple[tuple[int, int], ...]:
+    """Return the spans in which network settings were applied in the web interface, which resets the changed NICs."""
+    tasks = [
+        (at.us, event.fields["upid"], event.kind)
+        for at, event in view.dated_events(node, "task.start", "task.end")
+        if (event.fields.get("type"), event.fields.get("tid")) == ("srvreload", "networking")
+    ]
+    ends = {upid: at for at, upid, kind in tasks if kind == "task.end"}
+    # A NIC needs a few seconds to negotiate its link, and its driver may log that late.
+    return tuple(
+        (at - SECOND, ends.get(upid, at + MINUTE) + 10 * SECOND) for at, upid, kind in tasks if kind == "task.start"
+    )
+
+
+def _cards_losing_ports_together(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield each NIC whose ports repeatedly lose their links together, while the other NICs keep theirs."""
+    losses = (
+        (at, event)
+        for at, event in view.dated_events(node, LOST)
+        if not is_starting(view, node, at) and not is_stopping(view, node, at)
+    )
+    occasions = list(group_neighbours(losses, lambda group, loss: loss[0].us - group[0][0].us <= 10 * SECOND))
+    by_card: dict[str, list[list[tuple[Instant, Event]]]] = defaultdict(list)
+    for occasion in occasions:
+        if card := _card_with_several_ports([event for _, event in occasion]):
+            by_card[card].append(occasion)
+    for card, own_occasions in by_card.items():
+        if len(own_occasions) >= max(_LEAST_OCCASIONS, _LEAST_SHARE * len(occasions)):
+            yield _cut_off_interval(node, card, own_occasions)
+
+
+def _card_with_several_ports(losses: Sequence[Event]) -> str:
+    """Return the NIC that all of these losses belong to if they affect several of its ports, or the empty text."""
+    cards = {_card_of_port(event) for event in losses}
+    ports = {event.fields.get("ifname") for event in losses}
+    return cards.pop() if len(cards) == 1 and len(ports) >= _LEAST_PORTS else ""
+
+
+def _cut_off_interval(node: str, card: str, occasions: Sequence[Sequence[tuple[Instant, Event]]]) -> Interval:
+    """Return the interval from the first to the last time that the ports of a NIC lost their links together."""
+    ports = sorted({event.fields.get("ifname", "") for occasion in occasions for _, event in occasion})
+    fields = {
+        "card": card,
+        "ports": join_names(ports, 8),
+        "number": str(len(ports)),
+        "count": str(len(occasions)),
+        "closed_by": ClosedBy.LAST_MESSAGE,
+    }
+    cited = (event for occasion in occasions[:6] for _, event in occasion[:2])
+    lines = tuple(line for event in cited for line in event.evidence[:1])
+    start, _ = occasions[0][0]
+    end, _ = occasions[-1][-1]
+    return Interval(f"card:{card}@{node}", "cut_off", start, end, fields, lines)
+
+
+def _card_of_port(event: Event) -> str:
+    """Return the NIC of a port by its PCI address without the function, or by its name; empty if neither shows it."""
+    if pci := event.fields.get("pci"):
+        return pci.rpartition(".")[0]
+    found = _PORT.match(event.fields.get("ifname", ""))
+    return found["card"] if found else ""
+
+
+def _link_failures_without_dated_loss(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return the link failures of a node whose NIC drivers logged no link loss with a timestamp.
+
+    The evidence is then an undated `dmesg` or the messages of a bridge. A bond that lost all of its ports is reported
+    first. Otherwise the result is the NICs that lost their links. The list is empty if a dated loss exists.
+    """
+    if any(view.dated_events(node, LOST)):
+        return []
+    undated = (event for event in view.events_of(node, "bond_all_slaves_down") if event.at is None)
+    dead_bonds = [event for event in undated if not explain_lost_link(view, node, event)]
+    if dead_bonds:
+        # One such line is enough, because no port is left that could carry a packet.
+        details = {"shape": "nic", "nic": dead_bonds[0].fields.get("bond", ""), "drops": "1", "times": ""}
+        return [network_trouble(node, None, None, first_lines(dead_bonds, 4), **details)]
+    # A single loss means nothing in a log of months, but it matters in a few lines that somebody selected.
+    least = _LEAST_FLAPS if _is_long_kernel_log(view, node) else 1
+    # The driver's messages take precedence, because the bridge only reacts to them.
+    return _flaps(view, node, LOST, least) or _failures_of_bridge_ports(view, node)
+
+
+def _failures_of_bridge_ports(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return the flapping of bridge ports, or else each long interruption. Some drivers, such as virtio, log none."""
+    if flaps := _flaps(view, node, "bridge_port_down", _LEAST_FLAPS):
+        return flaps
+    outages = []
+    disabled: dict[str, tuple[Instant, Event]] = {}
+    for at, event in view.dated_events(node, "bridge_port_down", "bridge_port_state"):
+        port = _interface_of(event)
+        if event.kind == "bridge_port_down":
+            disabled.setdefault(port, (at, event))
+        elif event.fields["state"] == "forwarding" and port in disabled:
+            start, loss = disabled.pop(port)
+            is_one_boot = not view.starts_of_boots(node).any_between(start.us, at.us)
+            if at.us - start.us > _PORT_SETUP_US and is_one_boot and not explain_lost_link(view, node, loss):
+                details = {"shape": "nic", "nic": port, "drops": "1", "times": "", "closed_by": ClosedBy.UP}
+                outages.append(network_trouble(node, start, at, first_lines([loss, event], 2), **details))
+    return outages
+
+
+def _is_long_kernel_log(view: TimelineIndex, node: str) -> bool:
+    """Return whether the link messages are from a log that reaches back to the boot or is longer than an excerpt."""
+    changes = view.events_of(node, LOST, BACK)
+    if not changes:
+        return False
+    long_files = {source.path for source in view.timeline.sources if source.lines > 200}
+    for event in changes:
+        uptime = uptime_us(event)
+        if (uptime is not None and uptime <= CARDS_START_US) or event.evidence[0].path in long_files:
+            return True
+    return False
+
+
+def _flaps(view: TimelineIndex, node: str, kind: str, least: int) -> list[Interval]:
+    """Return the flapping of each NIC that at least `least` unexplained events of one kind show."""
+    by_card: dict[str, list[Event]] = defaultdict(list)
+    effects = (event for event in view.events_of(node, *_EFFECTS_OF_LOST_LINK) if event.at is None)
+    files_with_effect = {event.evidence[0].path for event in effects}
+    for event in view.events_of(node, kind):
+        # Without a timestamp or an uptime, the line may be from the boot, unless it was pasted with its effect.
+        is_timed = event.at is not None or uptime_us(event) is not None
+        if (is_timed or event.evidence[0].path in files_with_effect) and not explain_lost_link(view, node, event):
+            by_card[first_field(event, "ifname", "ifname2")].append(event)
+    return [flaps for card, losses in by_card.items() for flaps in _flaps_of_card(node, card, losses, least)]
+
+
+def _flaps_of_card(node: str, card: str, lost: Sequence[Event], least: int) -> Iterator[Interval]:
+    """Yield an interval for each period in which the link of one NIC went down at least `least` times.
+
+    Losses at most an hour apart form one period. If no loss is dated, all of them form one period without times.
+    """
+    dated = ((event.at, event) for event in lost if event.at is not None)
+    groups = group_neighbours(dated, lambda group, item: item[0].us - group[-1][0].us <= HOUR)
+    stretches = [[event for _, event in group] for group in groups]
+    if not stretches:
+        # The same undated line may appear in several files.
+        by_text = {event.evidence[0].text: event for event in lost}
+        stretches = [list(by_text.values())]
+    for stretch in stretches:
+        drops = sum(event.count for event in stretch)
+        end = stretch[-1].last or stretch[-1].at
+        if drops >= least:
+            details = {"shape": "nic", "nic": card, "drops": str(drops), "times": f"{drops} times" if drops > 1 else ""}
+            yield network_trouble(node, stretch[0].at, end, first_lines(stretch, 6), **details)

@@ -1,0 +1,172 @@
+"""When a network episode ended, what shows that end, and how many separate outages it holds."""
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.history.network.network_cards import returns_by_card
+from pveforensics.history.network.network_signs import NetworkSign
+from pveforensics.index.by_node import last_end, sort_times_by_name
+from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import BootManner, ClosedBy
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+
+_LASTING = ("link", "left")  # These signs last until a line shows the recovery. All others are single messages.
+_REBOOT_US = 15 * MINUTE  # A node that stays down for longer is off, whatever the state of its network.
+_QUIET_S = 120  # Token warnings and retransmits repeat more often than this while their cause lasts.
+_NIC_RETURN_US = 10 * MINUTE  # A later link-up may be that of a port that was out of use in between.
+_SAME_OUTAGE_US = 2 * SECOND  # The nodes log one change up to this far apart.
+_APART_US = MINUTE  # A link that fails or returns this far from a loss of membership is a fault of its own.
+
+
+class EpisodeEnd(NamedTuple):
+    """The end of an episode, and the value of `closed_by` that says what it stands for."""
+
+    at: Instant | None
+    closed_by: ClosedBy
+
+
+def find_end(view: TimelineIndex, node: str, signs: Sequence[NetworkSign], *, is_explained: bool) -> EpisodeEnd:
+    """Return when a network problem of a node ended: when connectivity returned, or when the node went down first.
+
+    `signs` are the logged symptoms of the problem, such as lost links and late tokens. `is_explained` is set if the
+    problem has a known explanation.
+    """
+    end = _end_of_signs(view, node, signs)
+    start_us = min(sign.at.us for sign in signs)
+    end_us = FOREVER_US if end.at is None else end.at.us
+    for boot in view.boots_by_end(node).between(start_us + 1, end_us - 1):
+        if boot.manner not in (BootManner.CLEAN, BootManner.UNCLEAN) or boot.end is None:
+            continue
+        is_rebooted = boot.next_start is not None and boot.next_start.us - boot.end.us <= _REBOOT_US
+        # An episode continues across a boot only if it is unexplained, the node was back soon, and a line shows the
+        # recovery. Otherwise it ends with the boot.
+        if is_explained or not is_rebooted or end.closed_by != ClosedBy.UP:
+            return EpisodeEnd(boot.end, ClosedBy.BOOT_END)
+    return end
+
+
+def _end_of_signs(view: TimelineIndex, node: str, signs: Sequence[NetworkSign]) -> EpisodeEnd:
+    """Return when the last symptom (sign) of a network problem ended, and what shows that end.
+
+    `closed_by` is `stopped` if corosync stopped before a recovery, and `up` if a recovery was logged. It is `quiet` if
+    the log continues without further symptoms, and `last_message` if nothing is known after the last one. The time is
+    None if a symptom never ended.
+    """
+    returns = _returns(signs)
+    ends = [_end_of_sign(sign, returns) for sign in signs]
+    last = last_end([end.at for end in ends])
+    if last is None:
+        return EpisodeEnd(None, ClosedBy.NOTHING)
+    reasons = {end.closed_by for end in ends}
+    if ClosedBy.STOPPED in reasons:
+        return EpisodeEnd(last, ClosedBy.STOPPED)
+    # The return of a corosync link does not end a loss of carrier that came after it.
+    ends_with_drop = any(sign.mark == "nic_link_down" and sign.at.us >= last.us for sign in signs)
+    if ClosedBy.UP in reasons and not ends_with_drop:
+        return EpisodeEnd(last, ClosedBy.UP)
+    if any(sign.kind == "nic" for sign in signs):
+        return _end_of_lost_carrier(view, node, signs, last)
+    return EpisodeEnd(last, ClosedBy.QUIET if view.covered(node, last, last.plus(_QUIET_S)) else ClosedBy.LAST_MESSAGE)
+
+
+def _end_of_lost_carrier(view: TimelineIndex, node: str, signs: Sequence[NetworkSign], last: Instant) -> EpisodeEnd:
+    """Return when all NICs had their links again. A NIC logs a loss only once, so silence shows no recovery.
+
+    If a NIC did not return within `_NIC_RETURN_US` of `last`, the episode ends at `last` without a known recovery.
+    """
+    ups = returns_by_card(view, node)
+    last_drops = {sign.card: sign.until or sign.at for sign in signs if sign.kind == "nic"}
+    back = last_end([ups[card].after(at.us) if card in ups else None for card, at in last_drops.items()])
+    if back is None or back.us - last.us > _NIC_RETURN_US:
+        return EpisodeEnd(last, ClosedBy.LAST_MESSAGE)
+    return EpisodeEnd(max(back, last), ClosedBy.UP)
+
+
+def _connections(sign: NetworkSign) -> Iterator[str]:
+    """Yield a key such as `pve1/pve2` for each pair of nodes that lost each other."""
+    return ("/".join(pair) for pair in sign.pairs)
+
+
+def _returns(signs: Sequence[NetworkSign]) -> Mapping[str, SortedTimes]:
+    """Return when each link came up again, and when each pair of nodes shared a membership again."""
+    return sort_times_by_name(
+        (name, sign.until)
+        for sign in signs
+        if sign.kind in _LASTING and sign.until is not None and not sign.is_interrupted
+        for name in ([sign.link] if sign.link else _connections(sign))
+    )
+
+
+def _end_of_sign(sign: NetworkSign, returns: Mapping[str, SortedTimes]) -> EpisodeEnd:
+    """Return when one network symptom (sign) ended. `returns` holds the recovery times by link and by pair of nodes.
+
+    A single message, such as a late token, ends with its last line. A lost link or member ends with the recovery that
+    the reporting node logged, or else with the next one that any node logged for that link or pair. Without either, the
+    result is `stopped`: at the stop of the reporter's corosync, or with no time if it kept running.
+    """
+    if sign.kind not in _LASTING:
+        return EpisodeEnd(sign.until, ClosedBy.LAST_MESSAGE)
+    if sign.until is not None and not sign.is_interrupted:
+        return EpisodeEnd(sign.until, ClosedBy.UP)
+    later = (returns[name].after(sign.at.us) for name in (sign.link, *_connections(sign)) if name in returns)
+    back = min(filter(None, later), default=None)
+    return EpisodeEnd(sign.until, ClosedBy.STOPPED) if back is None else EpisodeEnd(back, ClosedBy.UP)
+
+
+def sign_ends_us(signs: Sequence[NetworkSign]) -> list[float]:
+    """Return when each sign was over, as either end logged it; infinite if it never was."""
+    returns = _returns(signs)
+    ends = (_end_of_sign(sign, returns).at for sign in signs)
+    return [math.inf if end is None else end.us for end in ends]
+
+
+def count_outages(signs: Sequence[NetworkSign]) -> int:
+    """Return the number of times that connectivity was lost, with a recovery between each and the next."""
+    returns = _returns(signs)
+    count, outage_end_us = 0, -math.inf
+    for sign in sorted((sign for sign in signs if sign.kind in _LASTING), key=lambda sign: sign.at.us):
+        # A sign begins a new outage only if all earlier signs were over by then.
+        count += sign.at.us > outage_end_us + _SAME_OUTAGE_US
+        end = _end_of_sign(sign, returns).at
+        outage_end_us = max(outage_end_us, math.inf if end is None else end.us)
+    return count
+
+
+def links_that_failed_apart(signs: Sequence[NetworkSign]) -> list[NetworkSign]:
+    """Return the signs of redundant links that were down long before a loss of membership, or long after it.
+
+    Another link carried the traffic during that time, so it is no part of the node's isolation.
+    """
+    if not any(sign.kind == "left" for sign in signs):
+        return []
+    returns = _returns(signs)
+    first_us, last_us = _span_out_of_membership(signs, returns)
+    links = [sign for sign in signs if sign.kind == "link"]
+    long_down_links = {sign.link for sign in links if _was_down_beyond_isolation(sign, first_us, last_us, returns)}
+    pairs_with_other_link = {sign.pairs for sign in links if sign.link not in long_down_links}
+    return [sign for sign in links if sign.link in long_down_links and sign.pairs in pairs_with_other_link]
+
+
+def _span_out_of_membership(signs: Sequence[NetworkSign], returns: Mapping[str, SortedTimes]) -> tuple[int, float]:
+    """Return when the node first lost its peers, and when it rejoined (infinite if it never did)."""
+    first_us = min(sign.at.us for sign in signs if sign.kind in ("left", "token_lost"))
+    rejoined = last_end([_end_of_sign(sign, returns).at for sign in signs if sign.kind == "left"])
+    return first_us, math.inf if rejoined is None else rejoined.us
+
+
+def _was_down_beyond_isolation(
+    sign: NetworkSign, first_us: int, last_us: float, returns: Mapping[str, SortedTimes]
+) -> bool:
+    """Return whether a link was down while a node was out of the membership, and also well before or after that.
+
+    `sign` is the loss of the link. The node was out from `first_us` to `last_us`. `returns` holds the times at which
+    each link came up again.
+    """
+    back = returns[sign.link].after(sign.at.us) if sign.link in returns else None
+    if sign.at.us > last_us or (back is not None and back.us < first_us):
+        return False
+    # Knet does not always log the first link that comes up, so a missing line does not show that a link stayed down.
+    is_back_late = back is not None and back.us > last_us + _APART_US
+    return is_back_late or sign.at.us < first_us - _APART_US

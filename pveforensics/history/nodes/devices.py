@@ -1,0 +1,154 @@
+"""Tracks failing hardware other than disks (controllers, PCIe devices, interrupts, CPU cores), and kernel faults."""
+
+from collections.abc import Iterator, Mapping
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.episodes import NodeEpisodes, events_of_kinds, is_starting, is_stopping
+from pveforensics.index.by_node import boot_end_after, first_field, first_lines, for_every_node
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import ClosedBy, Event, Evidence, Interval, join_names
+from pveforensics.timebase import HOUR, SECOND, Instant
+
+KINDS: Mapping[str, tuple[str, str]] = {
+    "hardware.controller_error": ("controller", "failed"),
+    "hardware.controller_complaint": ("controller", "few"),
+    "hardware.pcie_error": ("pcie", "uncorrected"),
+    "hardware.pcie_corrected": ("pcie", "few"),
+    "hardware.irq_disabled": ("interrupt", "off"),
+    "hardware.device_stuck": ("passed", "stuck"),
+    "hardware.iommu_fault": ("iommu", "refused"),
+    "hardware.driver_refused": ("refused", "refused"),
+}
+"""The kind of device and of failure for each event kind. `few` marks errors that matter only in large numbers."""
+
+CRASHES, PROGRAMS, SHARE = 4, 3, 0.8
+"""A core is suspect after this many crashes of this many programs, if it accounts for this share of all crashes.
+
+Random crashes and those of one faulty program are distributed differently.
+"""
+
+
+@for_every_node
+def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
+    """Return `device:<name>@<n>` failing, `processor:<core>@<n>` suspect, and `node:<n>` kernel_fault.
+
+    The fields `kind` and `how` of a failing device come from `KINDS`.
+    """
+    return (*_failing_parts(view, node), *_suspect_core(view, node), *_kernel_faults(view, node))
+
+
+def _failing_parts(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield the periods in which a device reported errors, except during a shutdown.
+
+    Minor errors have `how` set to `few`. A serious error in the same period replaces that value. Otherwise, ten or more
+    minor errors become `corrected` for a PCIe device and `complaints` for a controller.
+    """
+    episodes = NodeEpisodes(view, node, HOUR)
+    first_name_by_kind: dict[str, str] = {}
+    for at, event in events_of_kinds(view, node, *KINDS):
+        if is_stopping(view, node, at):
+            continue
+        kind, how = KINDS[event.kind]
+        name = first_field(event, "device", "device2", "device3", "port", "irq", "irq2", "controller")
+        # QEMU does not name the device, but a nearby kernel message does.
+        name = name or first_name_by_kind.get(kind, "")
+        first_name_by_kind.setdefault(kind, name)
+        phase = "starting" if is_starting(view, node, at) else ""
+        fields = {
+            "device": name,
+            "kind": kind,
+            "how": how,
+            "driver": first_field(event, "driver", "driver2"),
+            "phase": phase,
+        }
+        episode = episodes.add(at, event, f"device:{name or kind}@{node}", "failing", fields, kind)
+        if episode.fields["how"] == "few":
+            episode.fields["how"] = how
+    for failing in episodes.close():
+        has_many_minor_errors = failing.fields["how"] == "few" and int(failing.fields["count"]) >= 10
+        how = "corrected" if failing.fields["kind"] == "pcie" else "complaints"
+        yield replace(failing, fields={**failing.fields, "how": how}) if has_many_minor_errors else failing
+
+
+def _suspect_core(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield the CPU core on which unrelated programs keep crashing, possibly over days or weeks."""
+    segfaults = (event for event in view.events_of(node, "process.segfault") if event.fields.get("core"))
+    crashes = group_by_key(((event.fields.get("socket") or "0", event.fields["core"]), event) for event in segfaults)
+    (socket, core), on_core = max(crashes.items(), key=lambda each: len(each[1]), default=(("", ""), []))
+    # A task worker has its UPID in its process name, which would make each task a different program.
+    programs = list(dict.fromkeys(event.fields.get("process", "").partition(" UPID:")[0] for event in on_core))
+    if len(on_core) >= max(CRASHES, SHARE * sum(map(len, crashes.values()))) and len(programs) >= PROGRAMS:
+        cpus = join_names(sorted({event.fields.get("cpu", "") for event in on_core}))
+        fields = {"core": core, "cpu": cpus, "programs": join_names(programs, 6), "count": str(len(on_core))}
+        fields["closed_by"] = ClosedBy.LAST_MESSAGE
+        dated = [event.at for event in on_core if event.at is not None]
+        start, end = (dated[0], dated[-1]) if dated else (None, None)
+        yield Interval(f"processor:{socket}/{core}@{node}", "suspect", start, end, fields, first_lines(on_core, 12))
+
+
+_FAULT, _TRACE_END = "kernel_oops", "kernel_trace_end"
+_LOCATION, _MODULE, _PROCESS = "kernel_fault_place", "kernel_trace_module", "kernel_trace_process"
+
+_FIELDS_BY_EVENT_KIND = {_LOCATION: ("function", "module"), _MODULE: ("module",), _PROCESS: ("comm", "kernel")}
+
+
+def _kernel_faults(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield `node:<n>` kernel_fault for each oops.
+
+    `function` and `module` locate the fault, `comm` is the running process, and `kernel` is the kernel version.
+    `rebooted` states whether that boot has ended.
+    """
+    for report in _fault_reports(view, node):
+        fields, lines = _read_fault_report(report)
+        at = report[0].at
+        fields["rebooted"] = "yes" if boot_end_after(view, node, at) is not None else "no"
+        yield Interval(f"node:{node}", "kernel_fault", at, at, fields, lines)
+
+
+def _fault_reports(view: TimelineIndex, node: str) -> list[list[Event]]:
+    """Return the lines of kernel faults, grouped into one report per fault."""
+    reports: list[list[Event]] = []
+    previous: Event | None = None
+    for event in view.events_of(node, _FAULT, _LOCATION, _MODULE, _PROCESS, _TRACE_END):
+        if reports and _is_same_report(reports[-1][0].at, event.at):
+            reports[-1].append(event)
+        elif event.kind == _FAULT or _is_repeated_location(previous, event):
+            reports.append([event])
+        previous = event
+    return reports
+
+
+def _is_repeated_location(previous: Event | None, event: Event) -> bool:
+    """Return whether a line repeats the location right after the end of a trace.
+
+    The kernel does that only for a fault, which identifies a report whose beginning is missing from the log.
+    """
+    if previous is None or previous.kind != _TRACE_END:
+        return False
+    return event.kind == _LOCATION and _is_same_report(previous.at, event.at)
+
+
+def _read_fault_report(report: list[Event]) -> tuple[dict[str, str], tuple[Evidence, ...]]:
+    """Return the details of one kernel oops (function, module, process and kernel version) and the lines to cite.
+
+    The first value of each field is kept, because the kernel prints the location of the fault before the call trace,
+    which names other functions and modules. The first line and each line that adds a field are cited.
+    """
+    fields: dict[str, str] = {}
+    lines: list[Evidence] = []
+    for event in report:
+        missing = (name for name in _FIELDS_BY_EVENT_KIND.get(event.kind, ()) if name not in fields)
+        new_fields = {name: value for name in missing if (value := event.fields.get(name))}
+        fields |= new_fields
+        if new_fields or not lines:
+            lines += event.evidence[:1]
+    return fields, tuple(lines)
+
+
+def _is_same_report(first: Instant | None, at: Instant | None) -> bool:
+    """Return whether two times fit one report, which the kernel writes at once. Two undated lines also match."""
+    if at is None or first is None:
+        return at is first
+    return 0 <= at.us - first.us <= 5 * SECOND

@@ -1,0 +1,137 @@
+"""Dates and merges the samples of a node's metrics, as recorded by Proxmox VE, `sar`, `atop`, `top` or `vmstat`."""
+
+from bisect import bisect_right
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+from pveforensics.history.nodes.boot_ends import NodeLife
+from pveforensics.history.nodes.node_life import lives_with_ends
+from pveforensics.index.evidence import evidence_of_row
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.metrics.node_load import LOAD_QUANTITIES, node_load
+from pveforensics.metrics.samples import MetricSample, Quantity
+from pveforensics.model import BootManner, Evidence, Snapshot, cite_sample
+from pveforensics.timebase import MINUTE, SECOND, Instant
+
+_COARSEST_S = 1800
+_MIN_SAMPLE_AGE_US = 3 * MINUTE
+MAX_SAMPLE_AGE_US = 20 * MINUTE
+"""The last sample may be this much older than the end of the boot."""
+
+
+class Sample(NamedTuple):
+    """The metrics of a node at one time, with the line that shows them."""
+
+    at: Instant
+    values: Mapping[str, str]
+    source: Evidence | MetricSample | None
+
+    @property
+    def line(self) -> Evidence | None:
+        """The evidence for the values. Few samples are cited, so it is made on demand."""
+        return cite_sample(self.source, *LOAD_QUANTITIES) if isinstance(self.source, MetricSample) else self.source
+
+
+class Recording(NamedTuple):
+    """Samples without a gap or a reboot between them, and the time until which the last one describes the node."""
+
+    samples: Sequence[Sample]
+    end: Instant
+
+
+def split_recordings(samples: Sequence[Sample], boot_starts: Sequence[Instant]) -> Iterator[Recording]:
+    """Yield the continuous parts of a node's samples. A sample is valid for two intervals, or until the next boot."""
+    first = 0
+    for index, sample in enumerate(samples):
+        interval_us = sample.at.us - samples[index - 1].at.us if index > first else MAX_SAMPLE_AGE_US
+        valid_us = min(max(2 * interval_us, _MIN_SAMPLE_AGE_US), MAX_SAMPLE_AGE_US)
+        next_boot = bisect_right(boot_starts, sample.at)
+        end = min([sample.at.plus(valid_us / SECOND), *boot_starts[next_boot : next_boot + 1]])
+        if index + 1 == len(samples) or samples[index + 1].at > end:
+            yield Recording(samples[first : index + 1], end)
+            first = index + 1
+
+
+def read_samples(view: TimelineIndex, node: str) -> list[Sample]:
+    """Return the samples of a node by time, merging those with the same time.
+
+    Load and memory may be in separate files (`sar -q`, `sar -r`). The metrics of Proxmox VE take precedence.
+    """
+    samples = {sample.at.us: sample for sample in _stored_samples(view, node)}
+    for dump in view.snapshots_of(node, "load"):
+        for at, row in _dated_rows(view, node, dump.rows):
+            known = samples.get(at.us, Sample(at, {}, evidence_of_row(dump, row)))
+            samples[at.us] = Sample(at, {**row, **known.values}, known.source)
+    return [samples[us] for us in sorted(samples)]
+
+
+def load_snapshots(view: TimelineIndex) -> Iterator[Snapshot]:
+    """Yield the metrics of each node as the table that custom rules read with `snapshot: load`."""
+    for node in view.nodes:
+        cited = [(sample, line) for sample in _stored_samples(view, node) if (line := sample.line)]
+        if not cited:
+            continue
+        rows = tuple({"at": str(sample.at.us // SECOND), **sample.values, "text": line.text} for sample, line in cited)
+        texts = frozenset(row["text"] for row in rows)
+        _, first_line = cited[0]
+        yield Snapshot("load", node, None, rows=rows, evidence=(first_line,), derived_texts=texts)
+
+
+def _stored_samples(view: TimelineIndex, node: str) -> Iterator[Sample]:
+    """Yield the samples that the charts show too. The current status alone does not show how long a load lasted."""
+    store = view.timeline.metric_store
+    for subject in store.subjects("node"):
+        if view.resolve(subject.name) != node:
+            continue
+        stored = store.samples(subject, coarsest_s=_COARSEST_S)
+        if all(Quantity.UPTIME in sample.values for sample in stored):
+            continue
+        for sample in stored:
+            if load := node_load(sample.values):
+                yield Sample(sample.at, {name: f"{value:.1f}" for name, value in load.items()}, sample)
+
+
+def _dated_rows(
+    view: TimelineIndex, node: str, rows: Sequence[Mapping[str, str]]
+) -> Iterator[tuple[Instant, Mapping[str, str]]]:
+    """Yield the rows whose time can be determined, with that time.
+
+    `top` prints the time of day and the uptime but no date. Its rows are dated by the boot whose end they match.
+    """
+    for row in rows:
+        if row["at"] and (at := row_time(view, node, row["at"])) is not None:
+            yield at, row
+    for boot_rows in _split_at_reboots([row for row in rows if "up" in row]):
+        last = boot_rows[-1]
+        for life, ending in lives_with_ends(view, node):
+            if life.next is None or ending.manner == BootManner.CLEAN:
+                continue
+            if (last_at := _time_at_end_of_boot(view, life, last)) is not None:
+                yield from ((last_at.plus(float(row["up"]) - float(last["up"])), row) for row in boot_rows)
+
+
+def _split_at_reboots(rows: Sequence[Mapping[str, str]]) -> list[Sequence[Mapping[str, str]]]:
+    """Return the rows of `top` in one group per boot. A drop in the uptime begins a new group."""
+    if not rows:
+        return []
+    reboots = [index for index in range(1, len(rows)) if float(rows[index]["up"]) < float(rows[index - 1]["up"])]
+    return [rows[first:end] for first, end in pairwise((0, *reboots, len(rows)))]
+
+
+def _time_at_end_of_boot(view: TimelineIndex, life: NodeLife, row: Mapping[str, str]) -> Instant | None:
+    """Return the time of a row of `top` if its time of day and its uptime both match the end of that boot.
+
+    `life` is one boot of the node. `top` prints no date, so the day before, of and after the end of the boot are tried,
+    and the time closest to that end is taken. It must be within 20 minutes of the end, and subtracting the uptime must
+    lead to the start of the boot, if that is known.
+    """
+    end, booted = life.end, life.opening.at
+    if end is None:
+        return None
+    dates = (end.plus(days * 86_400).iso()[:10] for days in (-1, 0, 1))
+    candidates = filter(None, (row_time(view, life.node, f"{date} {row['time']}") for date in dates))
+    at = min(candidates, key=lambda candidate: abs(candidate.us - end.us), default=Instant(0))
+    is_same_boot = booted is None or abs(at.us - float(row["up"]) * SECOND - booted.us) <= MAX_SAMPLE_AGE_US
+    return at if is_same_boot and abs(at.us - end.us) <= MAX_SAMPLE_AGE_US else None

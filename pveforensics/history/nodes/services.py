@@ -1,0 +1,519 @@
+"""Finds the services that were down through a fault, and the times when pmxcfs was running but blocked.
+
+The sources are systemd, the kernel and the services' own messages.
+"""
+
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.cluster.quorum import windows_without_quorum
+from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_starting, is_stopping
+from pveforensics.index.by_node import boot_end_after, for_every_node, remembered, sort_times_by_name
+from pveforensics.index.corosync_runs import corosync_runs
+from pveforensics.index.sorted_times import SortedSpans, SortedTimes
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import ClosedBy, Event, Interval
+from pveforensics.rulepack.reasons import find_last_error, find_reason_around
+from pveforensics.setup.service_table import PROXMOX_UNITS, RESULTS, unit_of, unit_of_process
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
+
+_PROGRAM = LazyPattern(r"^/usr/s?bin/([\w-]+)$")
+
+_FAILURE_OF_KIND = {
+    "service.restart_gave_up": "start_limit",
+    "service.timeout": "hang",
+    "service.start_failed": "failed",
+    "service.dependency_failed": "failed",
+}
+FAILURES = (
+    *_FAILURE_OF_KIND,
+    "service.exited",
+    "service.failed",
+    "service_failed",
+    "service_state",
+    "process.segfault",
+    "process.trap",
+    "service.daemon_error",
+    "pmxcfs_start_failed",
+)
+RETURNS = (
+    "service.started",
+    "service.daemon_start",
+    "ha_daemon_started",
+    "pmxcfs_cluster_connect",
+    "pmxcfs_quorum_gained",
+)
+
+_END_OF_PROCESS = LazyPattern(r"code=(?P<code>killed|dumped),? status=(?P<status>\d+)(?:/(?P<name>\w+))?")
+
+_CRASHES = frozenset({"SEGV", "ABRT", "BUS", "ILL", "FPE", "TRAP", "SYS", "QUIT"})
+
+_PREFIX = LazyPattern(r"^.*?(?:\[\w+\] crit: |ERROR: |start failed - )")
+
+_BY_SEVERITY = ("unknown", "failed", "crash", "hang", "start_limit")
+"""The kinds of failure, the most significant last. A hang outranks the crash with which systemd ends it."""
+
+
+class _UnitFailure(NamedTuple):
+    """A unit that failed, and how. `soft` failures do not count while the unit is being stopped."""
+
+    unit: str
+    ended: str
+    soft: bool = False
+
+
+@for_every_node
+def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
+    """Return `service:<unit>@<n>` down, `service:pve-cluster@<n>` blocked and `modules:<program>@<n>` broken."""
+    explained = (_with_last_error(view, _with_pmxcfs_error(view, outage)) for outage in _outages(view, node))
+    outages = map(_with_further_reason, explained)
+    return (*outages, *blocked_pmxcfs(view, node), *_broken_modules(view, node))
+
+
+def _with_pmxcfs_error(view: TimelineIndex, outage: Interval) -> Interval:
+    """Add the error with which pmxcfs gave up on its database or its start just before its unit failed."""
+    if outage.fields["unit"] != "pve-cluster" or outage.fields["reason"] or outage.start is None:
+        return outage
+    span = outage.start.us - 5 * SECOND, outage.start.us
+    errors = view.events_between(outage.node, *span, "pmxcfs_db_error", "pmxcfs_start_failed")
+    lines = [line for _, event in errors for line in event.evidence[:1]]
+    reason = find_reason_around(lines).text
+    if not reason:
+        return outage
+    return replace(outage, fields={**outage.fields, "reason": reason}, evidence=(*outage.evidence, lines[0]))
+
+
+def _with_last_error(view: TimelineIndex, outage: Interval) -> Interval:
+    """Add the service's last error before it exited, even if no signature recognizes that message."""
+    if outage.fields["reason"] or find_reason_around(outage.evidence).text:
+        return outage
+    lines = list(outage.evidence)
+    if outage.start is not None:
+        # The exit of a control process is no part of the outage, but it is nearer to the daemon's last lines.
+        exits = view.events_between(outage.node, outage.start.us - 5 * SECOND, outage.start.us, "service.exited")
+        lines += [line for _, event in exits for line in event.evidence[:1]]
+    errors = (find_last_error(outage.fields["unit"], line) for line in lines)
+    return replace(outage, fields={**outage.fields, "reason": next(filter(None, errors), "")})
+
+
+def _with_further_reason(outage: Interval) -> Interval:
+    """Return the outage with the field `further_reason`, which is its `reason` unless that would be a repetition.
+
+    A finding quotes the first evidence line. If that line already contains the reason, the field is empty.
+    """
+    reason = outage.fields.get("reason", "")
+    first_lines = (line.text[slice(*line.match)] if line.match else line.text for line in outage.evidence[:1])
+    is_quoted = any(reason in text for text in first_lines)
+    return replace(outage, fields={**outage.fields, "further_reason": "" if is_quoted else reason})
+
+
+def _broken_modules(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return the Proxmox VE programs that cannot load their Perl modules, as after an unfinished upgrade."""
+    # After an hour without the error, the program either works or was not started again.
+    episodes = NodeEpisodes(view, node, HOUR)
+    for at, event in events_of_kinds(view, node, "service.module_broken", "service.daemon_start"):
+        if event.kind == "service.daemon_start":
+            # Only a new start proves a repair. After a failed reload, the unit stays active with its old modules.
+            episodes.recover((f"modules:{event.program.lower()}@{node}", "broken"), event)
+            continue
+        # A line without its syslog header may still name the program, as the file that failed to compile.
+        named = _PROGRAM.match(event.fields.get("file", ""))
+        name = event.program.lower() or (named[1] if named else "")
+        fields = {"program": name, "file": event.fields.get("file", ""), "why": ""}
+        episode = episodes.add(at, event, f"modules:{name or 'program'}@{node}", "broken", fields)
+        episode.fields["why"] = episode.fields["why"] or event.fields.get("missing", "")
+    return episodes.leave_open()
+
+
+def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield the times when units were down after a failure.
+
+    The field `closed_by` states how each ended: the unit `started`, was `alive` (it logged a line), must have run
+    since it failed `again`, or reached its `boot_end`.
+    """
+    outages: dict[str, Episode] = {}
+    restarts: dict[str, Instant] = {}
+    stop_requests = _stop_requests(view, node)
+    for at, event in events_of_kinds(view, node, *FAILURES, *RETURNS):
+        if event.kind in RETURNS:
+            _note_restart(view, node, event, outages, restarts)
+            continue
+        failure = _failure_of_event(event)
+        if failure is None or not failure.unit:
+            continue
+        if is_stopping(view, node, at) or _is_part_of_stop(failure, at, stop_requests):
+            continue
+        unit = failure.unit
+        if unit in outages and (
+            over := _close_if_over_before_failure(view, node, outages[unit], restarts.pop(unit, None), at, event)
+        ):
+            yield over
+            del outages[unit]
+        if unit not in outages:
+            outages[unit] = _new_outage(node, failure, at)
+        _add_failure(view, node, outages[unit], failure, event)
+    for unit, outage in outages.items():
+        yield (
+            outage.as_interval(restarts[unit], ClosedBy.STARTED)
+            if unit in restarts
+            else _close_outage(view, node, outage)
+        )
+
+
+def _stop_requests(view: TimelineIndex, node: str) -> Mapping[str, SortedTimes]:
+    """Return when systemd began to stop each unit."""
+    return sort_times_by_name(
+        (_unit_named_by(event), at)
+        for at, event in view.dated_events(node, "service.stopped")
+        if event.fields.get("what") == "Stopping"
+    )
+
+
+def _unit_named_by(event: Event) -> str:
+    """Return the tracked unit that a line of systemd names, by its name or by its description."""
+    return unit_of(event.fields.get("unit", ""), event.fields.get("desc", ""))
+
+
+def _is_part_of_stop(failure: _UnitFailure, at: Instant | None, stop_requests: Mapping[str, SortedTimes]) -> bool:
+    """Return whether a soft failure is only the end of a requested stop.
+
+    systemd kills a unit that is still running 90 s after the request (DefaultTimeoutStopSec).
+    """
+    if not failure.soft or at is None or failure.unit not in stop_requests:
+        return False
+    return stop_requests[failure.unit].any_between(at.us - 100 * SECOND, at.us)
+
+
+def _note_restart(
+    view: TimelineIndex, node: str, event: Event, outages: Mapping[str, Episode], restarts: dict[str, Instant]
+) -> None:
+    """Record the first start of a failed unit within the same boot, in its outage and in `restarts`."""
+    if event.kind == "service.started":
+        unit = _unit_named_by(event)
+    else:
+        unit = "pve-cluster" if event.kind.startswith("pmxcfs") else unit_of(event.program.lower())
+    outage = outages.get(unit)
+    if outage is None or unit in restarts:
+        return
+    # A dated and an undated line cannot be ordered, so the start may have come before the failure.
+    is_only_one_dated = (event.at is None) != (outage.start is None)
+    if is_only_one_dated or _boot_ended_between(view, node, outage, event.at):
+        return
+    outage.fields["restarted"] = "yes"
+    if event.at is not None:
+        restarts[unit] = event.at
+
+
+def _new_outage(node: str, failure: _UnitFailure, at: Instant | None) -> Episode:
+    """Return the open `down` episode that the first failure of a unit begins."""
+    fields = {
+        "unit": failure.unit,
+        "ended": failure.ended,
+        "began": failure.ended,
+        "restarted": "no",
+        "restarts": "0",
+        "own": "yes" if failure.unit in PROXMOX_UNITS else "",
+        "reason": "",
+    }
+    return Episode(f"service:{failure.unit}@{node}", "down", at, at, fields=fields)
+
+
+def _add_failure(view: TimelineIndex, node: str, outage: Episode, failure: _UnitFailure, event: Event) -> None:
+    """Add a failure message to an outage, which keeps the most significant kind of failure and the first reason."""
+    fields = outage.fields
+    # systemd reports the result `signal` for a unit that was killed, which does not show a crash.
+    only_repeats_kill = fields["ended"] == "unknown" and event.fields.get("result") and failure.ended == "crash"
+    if not only_repeats_kill:
+        fields["ended"] = max(fields["ended"], failure.ended, key=_BY_SEVERITY.index)
+    fields.update(_exit_fields(event))
+    fields["reason"] = fields["reason"] or _own_error(event)
+    if not fields["reason"] and (helper := _error_of_helper(view, node, event.at)):
+        fields["reason"] = helper.fields["reason"]
+        outage.add(helper.at, helper)
+    outage.add(event.at, event)
+
+
+def _close_if_over_before_failure(
+    view: TimelineIndex, node: str, outage: Episode, back: Instant | None, at: Instant | None, event: Event
+) -> Interval | None:
+    """Return the unit's earlier outage if it was over before this failure, or None if the failure continues it.
+
+    `back` is when the unit was started after that outage, if it was. A start that did not last is counted in the
+    outage's field `restarts`.
+    """
+    if back is not None:
+        # A unit that fails again within a minute of its start never recovered, so this only counts as a restart.
+        if at is None or at.us - back.us > MINUTE:
+            return outage.as_interval(back, ClosedBy.STARTED)
+        outage.fields["restarts"] = str(int(outage.fields["restarts"]) + 1)
+        return None
+    if _boot_ended_between(view, node, outage, at):
+        return _close_outage(view, node, outage)
+    main_process_ended = event.kind in ("service.exited", "process.segfault", "process.trap")
+    # A main process that ends this long after the last failure was running meanwhile, even if no start was logged.
+    if main_process_ended and at is not None and outage.last is not None and at.us - outage.last.us > 10 * MINUTE:
+        return outage.as_interval(outage.last, ClosedBy.AGAIN)
+    return None
+
+
+def _error_of_helper(view: TimelineIndex, node: str, at: Instant | None) -> Event | None:
+    """Return the error that a helper program of a unit, such as a pre-start command, logged just before a failure.
+
+    The search goes by time, because lines of the same second may be in either order.
+    """
+    if at is None:
+        return next(reversed(view.events_of(node, "service.helper_error")), None)
+    return next(
+        (event for _, event in reversed(view.events_between(node, at.us - 10 * SECOND, at.us, "service.helper_error"))),
+        None,
+    )
+
+
+def _exit_fields(event: Event) -> dict[str, str]:
+    """Return the exit `status` of the main process or systemd's `result` of the unit, if the event states one."""
+    if event.fields.get("code") == "exited":
+        return {"status": event.fields.get("status", "").partition("/")[0]}
+    if event.kind == "service.failed" and event.fields.get("result") != "start-limit-hit":
+        return {"result": event.fields.get("result", "")}
+    return {}
+
+
+def _own_error(event: Event) -> str:
+    """Return the error that a service itself logged when it failed. systemd reports only that it ended."""
+    if event.kind not in ("pmxcfs_start_failed", "service.daemon_error") or not event.evidence:
+        return ""
+    line = event.evidence[0]
+    matched = line.text[slice(*line.match)] if line.match else line.text
+    return _PREFIX.sub("", " ".join(matched.split()))[:200]
+
+
+def _boot_ended_between(view: TimelineIndex, node: str, outage: Episode, at: Instant | None) -> bool:
+    """Return whether the boot of the outage's last message ended before that time."""
+    end = boot_end_after(view, node, outage.last)
+    return end is not None and at is not None and end.us < at.us
+
+
+def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
+    """End an outage without a logged restart: at the service's next log line, or else at the end of its boot."""
+    end, unit, last = boot_end_after(view, node, outage.last), outage.fields["unit"], outage.last
+    program = "pmxcfs" if unit == "pve-cluster" else unit
+    logged_at = (
+        event.at
+        for event in view.events_of_program(node, program)
+        if event.at is not None and event.kind not in FAILURES
+    )
+    # A failing process still logs for a moment, so only a line more than two seconds later shows it running again.
+    later = (at for at in logged_at if last is not None and at.us > last.us + 2 * SECOND)
+    alive = next((at for at in later if not _fails_around(view, node, unit, at)), None)
+    if alive is not None and (end is None or alive.us < end.us):
+        outage.fields["restarted"] = "yes"
+        return outage.as_interval(alive, ClosedBy.ALIVE)
+    return outage.as_interval(end, ClosedBy.BOOT_END if end is not None else ClosedBy.NOTHING)
+
+
+def _fails_around(view: TimelineIndex, node: str, unit: str, at: Instant) -> bool:
+    """Return whether a line of a unit belongs to a start that failed. Just before a shutdown, that opens no outage."""
+    events = view.events_between(node, at.us - 2 * SECOND, at.us + 2 * SECOND, *FAILURES)
+    return any(failure.unit == unit for _, event in events if (failure := _failure_of_event(event)))
+
+
+def _failure_of_event(event: Event) -> _UnitFailure | None:
+    """Return the failure that an event shows, or None. Its unit is empty if that unit is not tracked."""
+    fields = event.fields
+    text = event.evidence[0].text if event.evidence else ""
+    unit, process = _unit_named_by(event), fields.get("process", "").strip()
+    match event.kind:
+        case "process.segfault" | "process.trap":
+            return _UnitFailure(unit_of_process(process), "crash")
+        # A control process runs a reload or a pre-start command, so its exit counts only if it was killed.
+        case "service.exited" if fields.get("which", "").lower() != "control" or fields.get("name") == "KILL":
+            return _failure_of_exit(unit, fields.get("code", ""), fields.get("status", ""), fields.get("name", ""))
+        case "service_failed" if event.signature.endswith("pmxcfs.unit_killed"):
+            number, _, name = fields.get("status", "").partition("/")
+            return (
+                _failure_of_exit("pve-cluster", fields["code"], number, name)
+                if fields.get("code")
+                else _UnitFailure("pve-cluster", "hang")
+            )
+        case "service_state":
+            return _failure_of_watchdog_mux(fields.get("result", ""), text)
+        case "service.failed":
+            ended = RESULTS.get(fields.get("result", ""), "failed")
+            return _UnitFailure(unit, ended, soft=ended in ("failed", "crash"))
+        case "service.restart_gave_up" | "service.timeout" | "service.start_failed" | "service.dependency_failed":
+            return _UnitFailure(unit, _FAILURE_OF_KIND[event.kind])
+        case "service.daemon_error" if fields.get("reason"):
+            return _UnitFailure(unit_of(event.program.lower()), "failed")
+        case "pmxcfs_start_failed" if "pmxcfs lock" in text:
+            return None  # pmxcfs was started twice, and the first instance is running.
+        case "pmxcfs_start_failed" if "crit:" in text or "mountpoint" in text:
+            return _UnitFailure("pve-cluster", "failed")
+    return None
+
+
+def _failure_of_watchdog_mux(result: str, text: str) -> _UnitFailure | None:
+    """Return how watchdog-mux failed, by the signal that ended it or else by systemd's result."""
+    if found := _END_OF_PROCESS.search(text):
+        return _failure_of_exit("watchdog-mux", found["code"], found["status"], found["name"] or "")
+    return _UnitFailure("watchdog-mux", RESULTS.get(result, "failed")) if result else None
+
+
+def _failure_of_exit(unit: str, code: str, number: str, name: str) -> _UnitFailure | None:
+    """Return the failure that the end of a main process means, or None if it ended cleanly.
+
+    `code`, `number` and `name` are the parts of systemd's `code=killed, status=9/KILL`. An exit status and SIGKILL are
+    soft failures, because a requested stop can end with either.
+    """
+    if code == "exited":
+        return _UnitFailure(unit, "failed", soft=True) if number != "0" else None
+    # systemd regards these four signals as a clean end (`SuccessExitStatus` in systemd.service(5)).
+    if name in {"TERM", "HUP", "INT", "PIPE"}:
+        return None
+    return _UnitFailure(unit, "crash" if name in _CRASHES or code == "dumped" else "unknown", soft=name == "KILL")
+
+
+SIGNS = (
+    "pmxcfs_cpg_failed",
+    "pmxcfs_internal_error",
+    "pmxcfs_version_error",
+    "pmxcfs_data_divergence",
+    "pmxcfs_db_error",
+    "ha_cluster_fs_unavailable",
+    "ha_round_skipped",
+)
+ALONE = frozenset({"pmxcfs_internal_error", "pmxcfs_version_error", "pmxcfs_data_divergence", "pmxcfs_db_error"})
+"""One of these messages proves a blockage. The other signs also occur once with every membership change."""
+
+REFUSED = "pmxcfs_ipc_failed"
+_HA_ERRORS = ("crm_state_read_failed", "lrm_state_read_failed", "ha_unexpected_error")
+"""These are signs only if their reason is one of `_NO_PMXCFS`."""
+_NO_PMXCFS = ("Connection refused", "Transport endpoint is not connected")
+HEALED = frozenset({"pmxcfs_sync_done", "pmxcfs_started", "pmxcfs_cluster_connect"})
+SETTLES_US = 3 * SECOND
+
+
+@remembered
+def blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return the times when pmxcfs did not serve its clients, as `service:pve-cluster@<n>` blocked intervals.
+
+    The field `how` is `stuck` if pmxcfs ran but did not work, or `refused` if clients could not connect to it. Each has
+    its own episodes, which end after two minutes without an error. A `stuck` one also ends when pmxcfs has synchronized
+    or restarted. `sign` is the kind of the most significant event.
+    """
+
+    def is_grave(episode: Episode) -> bool:
+        """Return whether an episode is worth reporting.
+
+        That takes three errors, or one that proves a blockage. Refusals must also outlast a restart of pmxcfs, as
+        during an upgrade. In a brief excerpt, any refusal counts.
+        """
+        if episode.fields["how"] == "stuck":
+            return episode.count >= 3 or episode.fields["sign"] in ALONE
+        return (episode.count >= 3 and _outlasts_restart(episode)) or view.is_glimpse(node)
+
+    # The HA services work in rounds of 5 to 10 s, and those of the simulator in rounds of 20 s.
+    episodes = NodeEpisodes(view, node, 2 * MINUTE, is_grave=is_grave)
+    subject = f"service:pve-cluster@{node}"
+    for at, event in events_of_kinds(view, node, *SIGNS, *_HA_ERRORS, REFUSED, *HEALED):
+        if event.kind in HEALED:
+            # pmxcfs synchronizes its status data separately, which does not show that /etc/pve works again.
+            if at is not None and event.fields.get("domain") != "status":
+                episodes.end((subject, "blocked", "stuck"), at, ClosedBy.SYNCED)
+        elif how := _how_it_fails(view, node, at, event):
+            episode = episodes.add(
+                at, event, subject, "blocked", {"unit": "pve-cluster", "how": how, "sign": event.kind}, how
+            )
+            if event.kind in ALONE:
+                episode.fields["sign"] = event.kind
+            # After these errors, pmxcfs rejoins its peers only when it is restarted (pve-cluster:src/pmxcfs/dfsm.c,
+            # dfsm_restartable).
+            if event.kind in ("pmxcfs_internal_error", "pmxcfs_version_error"):
+                episode.quiet_us = FOREVER_US
+    _lapse_brief_refusals(episodes)
+    _end_blockage_when_crm_acts(episodes, (subject, "blocked", "stuck"))
+    return [_without_false_recovery(interval) for interval in episodes.close()]
+
+
+def _end_blockage_when_crm_acts(episodes: NodeEpisodes, key: tuple[str, ...]) -> None:
+    """End the open blockage of pmxcfs under `key` if the CRM changed the state of a service soon afterward.
+
+    The CRM cannot do that without pmxcfs, so it shows a recovery. This applies only to a blockage that an HA service
+    reported, which its field `sign` shows.
+    """
+    episode = episodes.going_on.get(key)
+    if episode is None or episode.last is None or not episode.fields["sign"].startswith("ha_"):
+        return
+    span = episode.last.us + SECOND, episode.last.us + episode.quiet_us
+    for _, event in episodes.view.events_between(episodes.node, *span, "crm_service_state_changed"):
+        episodes.recover(key, event)
+        return
+
+
+def _outlasts_restart(episode: Episode) -> bool:
+    """Return whether the errors lasted longer than a restart of pmxcfs takes, or for an unknown time."""
+    return episode.start is None or episode.last is None or episode.last.us - episode.start.us >= 20 * SECOND
+
+
+def _lapse_brief_refusals(episodes: NodeEpisodes) -> None:
+    """Mark brief episodes in which pmxcfs refused connections as possibly over after their last message.
+
+    An ordinary restart of pmxcfs causes such errors, so they do not show that it stayed down. An episode that is
+    followed by the end of its boot is not marked.
+    """
+    for episode in episodes.going_on.values():
+        is_brief = episode.fields["how"] == "refused" and not _outlasts_restart(episode)
+        if is_brief and boot_end_after(episodes.view, episodes.node, episode.last) is None:
+            episode.note_lapse()
+
+
+def _without_false_recovery(blocked: Interval) -> Interval:
+    """Return a blockage of pmxcfs with `closed_by` changed from `quiet` to `last_message` if silence proves nothing.
+
+    pmxcfs does not repeat the errors in `ALONE`, such as a database error, while the fault lasts. A quiet log after one
+    of them therefore does not show a recovery.
+    """
+    if blocked.fields["closed_by"] != ClosedBy.QUIET or blocked.fields["sign"] not in ALONE:
+        return blocked
+    return replace(blocked, fields={**blocked.fields, "closed_by": ClosedBy.LAST_MESSAGE})
+
+
+def _is_ha_refused(event: Event) -> bool:
+    """Return whether an HA service found no pmxcfs. That is no part of a boot, because HA starts after pmxcfs."""
+    is_ha_error = event.kind == "ha_cluster_fs_unavailable" or event.kind in _HA_ERRORS
+    return is_ha_error and event.fields.get("error", "").endswith(_NO_PMXCFS)
+
+
+def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Event) -> str:
+    """Return whether an error shows pmxcfs as `stuck` or its clients as `refused`.
+
+    The result is empty if a boot, a shutdown, a loss of quorum or a stopped corosync explains the error.
+    """
+    if event.kind in ALONE:
+        return "stuck"
+    if is_stopping(view, node, at):
+        return ""
+    if _is_ha_refused(event):
+        return "refused"
+    if event.kind in _HA_ERRORS or is_starting(view, node, at):
+        return ""
+    if event.kind == REFUSED:
+        # Clients get these errors if pmxcfs is not running (pve-cluster:src/PVE/IPCC.xs).
+        return "refused" if event.fields.get("error") in _NO_PMXCFS else ""
+    return "stuck" if at is not None and _had_working_cluster(view, node, at) else ""
+
+
+def _had_working_cluster(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether neither a loss of quorum nor a stopped corosync explains an error of pmxcfs."""
+    windows = view.remember(("inquorate spans", node), lambda: SortedSpans.build(windows_without_quorum(view, node)))
+    if windows.at(at.us) is not None or windows.at(at.us - SETTLES_US) is not None:
+        return False
+    runs = corosync_runs(view, node)
+    ran = any(
+        (run.start is None or run.start.us + SETTLES_US <= at.us) and (run.end is None or at.us < run.end.us)
+        for run in runs
+    )
+    # Without any run of corosync in the logs, nothing suggests that it was stopped.
+    return ran or not runs

@@ -1,0 +1,93 @@
+"""The list of the trackers, in the order in which they run."""
+
+from pveforensics.history.cluster import (
+    announced_stops,
+    crm,
+    failed_joins,
+    ha_daemons,
+    ha_dumps,
+    listed_members,
+    lock_renewal,
+    lost_votes,
+    lrm_restarts,
+    membership,
+    quorum,
+    removed_nodes,
+    stopped_pmxcfs,
+    uncollected_nodes,
+    undated_losses,
+)
+from pveforensics.history.guests import detached_ports, downtimes, guest_changes, second_copies, unresponsive_guests
+from pveforensics.history.jobs import backup_server, replication, tasks, zfs_send
+from pveforensics.history.network import (
+    link_speeds,
+    links,
+    network_cards,
+    network_episodes,
+    packet_sizes,
+    shared_addresses,
+    shared_switches,
+)
+from pveforensics.history.nodes import (
+    devices,
+    end_records,
+    hangs,
+    last_metrics,
+    node_life,
+    resources,
+    services,
+    statistics,
+    usb_hubs,
+)
+from pveforensics.history.storage import ceph, ceph_pools, damaged_data, disks, storages
+
+TRACKERS = tuple(
+    module.track
+    for module in (
+        node_life,
+        quorum,
+        membership,
+        links,
+        network_episodes,
+        network_cards,
+        link_speeds,
+        failed_joins,
+        undated_losses,
+        ha_daemons,
+        crm,
+        lock_renewal,
+        lost_votes,
+        downtimes,
+        guest_changes,
+        second_copies,
+        ha_dumps,
+        lrm_restarts,
+        end_records,
+        last_metrics,
+        storages,
+        unresponsive_guests,
+        services,
+        stopped_pmxcfs,
+        hangs,
+        resources,
+        ceph,
+        ceph_pools,
+        disks,
+        damaged_data,
+        devices,
+        tasks,
+        replication,
+        zfs_send,
+        backup_server,
+        usb_hubs,
+        shared_addresses,
+        shared_switches,
+        packet_sizes,
+        statistics,
+        listed_members,
+        removed_nodes,
+        uncollected_nodes,
+        announced_stops,
+        detached_ports,
+    )
+)

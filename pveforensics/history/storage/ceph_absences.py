@@ -1,0 +1,106 @@
+"""Names the Ceph daemons that were missing during an unhealthy period, and those that were stopped on request."""
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from pveforensics.history.storage.ceph_daemons import daemon_of_unit
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event, Interval, join_names
+from pveforensics.model.wording import sort_names
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+
+MOST_DAEMONS = 3
+"""A sentence names at most this many daemons."""
+_CHECK_DELAY_US = 5 * SECOND
+"""A health check fails within this time after an OSD was marked as down."""
+_STOP_DELAY_US = 2 * MINUTE
+"""Ceph reports the effect of a stopped daemon within this time."""
+_TYPE_OF_COMPLAINT = {"silent": "mon.", "monitor": "mon.", "inactive": "osd.", "osd": "osd."}
+
+
+def name_absent_daemons(view: TimelineIndex, health: Interval, blocked_at: Instant | None) -> Interval:
+    """Return the period with a completed list `lost` of OSDs, and with the fields `stopped` and `absent_monitors`."""
+    fields = {**health.fields, "stopped": "", "absent_monitors": ""}
+    prefix = _TYPE_OF_COMPLAINT.get(fields["how"])
+    if health.start is None or prefix is None:
+        return replace(health, fields=fields)
+    onset_us = (blocked_at or health.start).us
+    stops = _find_stops(view, prefix, health.start.us - _STOP_DELAY_US, onset_us)
+    fields["stopped"] = join_names([_with_host(daemon, stop.node) for daemon, stop in stops.items()], MOST_DAEMONS)
+    end_us = health.end.us if health.end else FOREVER_US
+    reports = _find_reports(view, prefix, health.start.us - _CHECK_DELAY_US, onset_us if blocked_at else end_us)
+    if prefix == "osd.":
+        fields["lost"] = _complete_lost_osds(fields["lost"], reports, stops)
+    else:
+        fields["absent_monitors"] = join_names(sort_names(reports.keys() - stops.keys()), MOST_DAEMONS)
+    exits = _find_exits(view, fields["lost"], health.start.us - _STOP_DELAY_US, onset_us + _CHECK_DELAY_US)
+    lines = [line for event in (*exits.values(), *stops.values(), *reports.values()) for line in event.evidence[:1]]
+    evidence = distinct_lines(*health.evidence[:1], *lines[:4], *health.evidence[1:])
+    return replace(health, fields=fields, evidence=evidence)
+
+
+def date_from_monitor_stop(view: TimelineIndex, health: Interval, spell: Interval) -> Interval:
+    """Start a spell without quorum at the stop that cost the majority. The other monitors complain only later."""
+    if spell.state != "silent" or spell.start is None or health.start is None or not health.fields["mons"]:
+        return spell
+    stops = _find_stops(view, "mon.", max(health.start.us, spell.start.us - _STOP_DELAY_US), spell.start.us)
+    stop = max(stops.values(), key=lambda event: event.at.us if event.at else 0, default=None)
+    if stop is None or stop.at is None:
+        return spell
+    # Each election starts a new list of absent monitors.
+    elections = _events(view, health.start.us, spell.start.us, "storage.ceph_mon_quorum")
+    elected_us = max((event.at.us for event in elections if event.at), default=health.start.us)
+    absent = stops.keys() | _find_reports(view, "mon.", elected_us, stop.at.us).keys()
+    if elected_us > stop.at.us or 2 * len(absent) < int(health.fields["mons"]):
+        return spell
+    return replace(spell, start=stop.at, evidence=distinct_lines(*stop.evidence[:1], *spell.evidence))
+
+
+def _events(view: TimelineIndex, first_us: int, last_us: int, *kinds: str) -> Iterator[Event]:
+    return (event for node in view.nodes for _, event in view.events_between(node, first_us, last_us, *kinds))
+
+
+def _find_reports(view: TimelineIndex, prefix: str, first_us: int, last_us: int) -> dict[str, Event]:
+    """Return a line for each daemon of one type that the monitors named as down."""
+    events = _events(view, first_us, last_us, "storage.ceph_daemon_down")
+    return {event.fields["daemon"]: event for event in events if event.fields["daemon"].startswith(prefix)}
+
+
+def _find_stops(view: TimelineIndex, prefix: str, first_us: int, last_us: int) -> dict[str, Event]:
+    """Return the order to stop each daemon of one type that had not been started again by `last_us`."""
+    stops: dict[str, Event] = {}
+    for event in _events(view, first_us, last_us, "service.started", "service.stopped"):
+        daemon = daemon_of_unit(event.fields.get("unit", ""))
+        if event.kind == "service.started":
+            stops.pop(daemon, None)
+        # systemd also logs "Stopped" before it restarts a unit that crashed.
+        elif daemon.startswith(prefix) and event.fields.get("what") == "Stopping":
+            stops[daemon] = event
+    return stops
+
+
+def _find_exits(view: TimelineIndex, lost: str, first_us: int, last_us: int) -> dict[str, Event]:
+    """Return the first abnormal exit of each lost OSD. The shared line links the failure of its unit to the period."""
+    osds = {name.partition(" on ")[0] for name in lost.split(", ") if name}
+    exits: dict[str, Event] = {}
+    for event in _events(view, first_us, last_us, "service.exited"):
+        daemon = daemon_of_unit(event.fields.get("unit", ""))
+        if daemon in osds:
+            exits.setdefault(daemon, event)
+    return exits
+
+
+def _complete_lost_osds(lost: str, reports: dict[str, Event], stops: dict[str, Event]) -> str:
+    """Add the OSDs that no peer reported as failed, such as those that marked themselves down."""
+    names = {name.partition(" on ")[0]: name for name in lost.split(", ") if name}
+    for osd, report in reports.items():
+        host = stops[osd].node if osd in stops else report.fields.get("host", "")
+        names.setdefault(osd, _with_host(osd, host))
+    # For a long list, the count in the health check says more.
+    return ", ".join(names.values()) if len(names) <= MOST_DAEMONS else lost
+
+
+def _with_host(daemon: str, host: str) -> str:
+    return f"{daemon} on {host}" if host and daemon != f"mon.{host}" else daemon

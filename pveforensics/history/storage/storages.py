@@ -1,0 +1,440 @@
+"""Finds the storages that were offline, slow, degraded or full on a node.
+
+The sources are the kernel, the storage services, pvestatd and command output such as `zpool status`.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cache, partial
+from itertools import filterfalse, islice
+
+from msgspec.structs import replace
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_starting, is_stopping
+from pveforensics.history.guests.paused_guests import paused_guests
+from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
+from pveforensics.history.storage.named_storages import storages_of_sign
+from pveforensics.history.storage.pool_repairs import PoolRepairs, is_repaired_pool
+from pveforensics.history.storage.scheduled_runs import ScheduledRuns
+from pveforensics.history.storage.storage_signs import (
+    REFUSALS,
+    STORAGE_EVENTS,
+    WAITS,
+    WINDOWS_SHARE,
+    StorageSign,
+    read_storage_reports,
+    read_storage_sign,
+)
+from pveforensics.index.bundle_time import newest_time
+from pveforensics.index.by_node import for_every_node, remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.storage_outputs import is_unmounted, mount_table
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, join_names
+from pveforensics.setup.dated import setup_of
+from pveforensics.setup.parts import Storage
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
+
+QUIET_US = 5 * MINUTE
+"""pvestatd repeats its error every 10 s while a storage is offline, so a silence this long shows a recovery."""
+
+TELLS_ITS_END = frozenset(
+    {"nfs", "iscsi", "iscsidirect", "multipath", "zfs", "zfspool", "lvm", "lvmthin", "raid", "fc", "lun"}
+)
+"""The storage types whose recovery the kernel or a service logs. For these, silence does not show a recovery."""
+
+SURE_SOURCES = frozenset({"kernel", "zed"})
+"""The sources that report what failed. pvestatd reports only that a storage is unavailable."""
+
+
+_LONGEST_BACKUP_US = 12 * HOUR
+_BACKUP_EVENTS = ("backup.guest_start", "backup.guest_end", "backup.guest_failed", "backup.job_end")
+
+
+_PLACEHOLDERS = {"vg": ("LVM",), "thin": ("LVM",), "server": ("ceph", "rbd", "iscsi", "backup-server")}
+"""The generic names that a sign gets if its line has none, by what the name refers to."""
+
+_NOT_MOUNTED = LazyPattern(
+    r"directory (?:is expected to be a mount point but is not mounted: '[^']+'|'[^']+' does not exist or is unreachable)"
+    r"|Host is down"
+)
+
+
+@for_every_node
+def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield `storage:<s>@<n>` offline, slow, degraded and full. `closed_by` is `back`, `quiet` or `boot_end`."""
+    unmounted = list(_unmounted_storages(view, node))
+    reported = _confirm_startup_outages(_reported_troubles(view, node), unmounted)
+    yield from reported
+    still_offline = {each.subject for each in reported if each.state == "offline" and each.end is None}
+    yield from (each for each in unmounted if each.subject not in still_offline)
+
+
+def _confirm_startup_outages(troubles: list[Interval], collected: Iterable[Interval]) -> list[Interval]:
+    """Stop excusing an outage as part of the boot if the storage was still offline when its state was collected."""
+    offline = {each.subject for each in collected if each.state == "offline" and each.fields["source"] == "dump"}
+    return [_without_boot_phase(each) if each.subject in offline else each for each in troubles]
+
+
+def _without_boot_phase(trouble: Interval) -> Interval:
+    if trouble.end is not None or not trouble.fields["phase"]:
+        return trouble
+    fields = {name: value for name, value in trouble.fields.items() if name != LAPSED_AT}
+    return replace(trouble, fields={**fields, "phase": ""})
+
+
+def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return the storage problems that the logs and the command output of a node report."""
+    troubles = (_add_unusable_devices(view, node, trouble) for trouble in _find_troubles(view, node))
+    found = [_add_what_waited(view, node, _add_mount_error(trouble)) for trouble in troubles]
+    for sign, lines in read_storage_reports(view, node):
+        found = list(map(partial(_confirm_degraded_pool, sign, lines), found))
+        fields = {**_describe_trouble(view, node, sign, newest_time(view)), "count": "1", "closed_by": ""}
+        found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))
+    found = _confirm_startup_outages(found, found)
+    dated = {(each.subject, each.state) for each in found if _replaces_undated_sign(each)}
+    dated |= _full_thin_pools(found)
+    # LVM reports a missing disk in one line, and names its volume group in another.
+    faults_with_name = {each.fields["how"] for each in found if each.fields["storage"] != "LVM"}
+    distinct = (
+        each for each in found if each.fields["storage"] != "LVM" or each.fields["how"] not in faults_with_name - {""}
+    )
+    return [each for each in distinct if each.start is not None or (each.subject, each.state) not in dated]
+
+
+def _full_thin_pools(troubles: Iterable[Interval]) -> set[tuple[str, str]]:
+    """Return the subject and state under which the storage status repeats each thin pool that is still full."""
+    outages = (trouble for trouble in troubles if trouble.state == "offline" and trouble.end is None)
+    return {(outage.subject, "full") for outage in outages if outage.fields["how"] == "full"}
+
+
+def _replaces_undated_sign(trouble: Interval) -> bool:
+    """Return whether a problem is reported with its time, so that an undated sign of it adds nothing."""
+    is_part_of_boot = trouble.state == "offline" and trouble.fields["phase"] and trouble.end is not None
+    return trouble.start is not None and not is_repaired_pool(trouble) and not is_part_of_boot
+
+
+def _unmounted_storages(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield an undated outage for each storage whose required mount point is missing from the mount table."""
+    table = mount_table(view, node)
+    if table is None:
+        return
+    for storage in setup_of(view).storages_on(node, table.saved):
+        if is_unmounted(view, node, storage.required_mount_point):
+            sign = StorageSign(name=storage.id, by="id", kind=storage.type, state="offline", source="dump")
+            fields = {**_describe_trouble(view, node, sign, newest_time(view)), "count": "1", "closed_by": ""}
+            yield Interval(f"storage:{storage.id}@{node}", "offline", None, None, fields, table.evidence)
+
+
+def _end_outages_when_mounted(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:
+    """End the outages whose only fault was a missing mount that a later mount table shows."""
+    table = mount_table(view, node)
+    if table is None or table.saved is None:
+        return
+    mounted = {row["mount"] for row in table.rows if row["type"] != "autofs"}
+    for storage in setup_of(view).storages_on(node, table.saved):
+        episode = episodes.going_on.get(key := (f"storage:{storage.id}@{node}", "offline", "dated"))
+        if episode is None or episode.last is None or episode.last.us >= table.saved.us:
+            continue
+        # A share that hangs is in the table too.
+        lacked_only_mount = all("but is not mounted" in line.text for line in episode.evidence)
+        if lacked_only_mount and storage.required_mount_point in mounted:
+            episodes.end(key, episode.last, ClosedBy.QUIET)
+
+
+def _confirm_degraded_pool(sign: StorageSign, lines: tuple[Evidence, ...], trouble: Interval) -> Interval:
+    """Turn an unrepaired device fault from zed into a degraded pool if `zpool status` (`sign`) shows that state."""
+    if trouble.fields["how"] != "device_event" or is_repaired_pool(trouble):
+        return trouble
+    shows_degraded_pool = sign.kind == "zfs" and sign.state == "degraded" and sign.how in ("", "rebuilding")
+    if not shows_degraded_pool or sign.name != trouble.fields["pool"]:
+        return trouble
+    return replace(trouble, fields={**trouble.fields, "how": ""}, evidence=(*trouble.evidence, *lines[:1]))
+
+
+def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
+    """Return the storage problems that the logs of a node show, each from its first sign to its recovery."""
+    episodes = NodeEpisodes(view, node, QUIET_US, is_polled=True)
+    repairs = PoolRepairs(episodes)
+    runs = ScheduledRuns(episodes)
+    describe = cache(partial(_describe_trouble, view, node))  # A storage that stays offline repeats one sign.
+    for at, event in events_of_kinds(view, node, *STORAGE_EVENTS):
+        repairs.read(event)
+        sign = read_storage_sign(event)
+        if sign is None or not sign.name or is_stopping(view, node, at):
+            continue
+        sign = _with_smb_server(view, node, sign, at)
+        fields = dict(describe(sign, setup_of(view).storages_since(at)))
+        subject = f"storage:{fields['storage']}@{node}"
+        if sign.state == "full" and at is not None:
+            _end_outage_when_reported_full(episodes, subject)
+        # A sign without a state is a recovery. Undated signs get an episode of their own, apart from the dated one.
+        if sign.state:
+            fields["phase"] = "starting" if is_starting(view, node, at) else ""
+            runs.bridge_pause((subject, sign.state, "dated"), event)
+            outage = episodes.add(at, event, subject, sign.state, fields, "dated" if at is not None else "")
+            # A problem that continues after the boot is not caused by the boot.
+            outage.fields["phase"] = outage.fields["phase"] and fields["phase"]
+            _refine_with_sign(outage, sign)
+            _start_with_stated_silence(outage, event)
+            outage.fields["error"] = outage.fields["error"] or sign.error
+            outage.fields["refused"] = "yes" if outage.fields["how"] in REFUSALS else ""
+            continue
+        _end_with_recovery(episodes, subject, event)
+    _end_outages_when_mounted(view, node, episodes)
+    _note_lapsed_shares(view, node, episodes)
+    troubles = _resolve_multipath_sessions(view, node, episodes.close())
+    return [_start_with_first_storage(each, troubles) for each in troubles]
+
+
+def _with_smb_server(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> StorageSign:
+    """Return the sign of an unnamed SMB share with the server that the other lines of the same attempt name."""
+    if sign.name != WINDOWS_SHARE or at is None:
+        return sign
+    attempt = view.events_between(node, at.us - SECOND, at.us + SECOND, "storage.cifs_down")
+    servers = {event.fields.get("server", "") for _, event in attempt} - {""}
+    return sign._replace(name=servers.pop()) if len(servers) == 1 else sign
+
+
+def _start_with_stated_silence(outage: Episode, event: Event) -> None:
+    """Move the start back if the SMB client states for how long the server has not responded."""
+    seconds = event.fields.get("seconds", "") if event.kind == "storage.cifs_down" else ""
+    if not seconds.isdecimal() or event.at is None or outage.start is None:
+        return
+    silent_since = event.at.plus(-int(seconds))
+    if silent_since.us < outage.start.us:
+        outage.start = silent_since
+        outage.fields["dated_by"] = "timeout"
+
+
+def _end_with_recovery(episodes: NodeEpisodes, subject: str, event: Event) -> None:
+    """End the problems of a storage that is back. A pool or array that lacks a device still lacks it."""
+    for state in ("offline", "slow", "degraded"):
+        episode = episodes.going_on.get(key := (subject, state, "dated"))
+        if episode is not None and (state != "degraded" or episode.fields["kind"] in ("multipath", "lun")):
+            episodes.recover(key, event)
+
+
+def _end_outage_when_reported_full(episodes: NodeEpisodes, subject: str) -> None:
+    """End the outage of a storage that now reports a lack of space, which it can do only while it is reachable."""
+    episode = episodes.going_on.get(key := (subject, "offline", "dated"))
+    # Only an outage that a service reported without a reason ends here. One with a known fault needs its own recovery.
+    if episode is not None and episode.fields["source"] == "daemon" and not episode.fields["how"]:
+        episodes.end(key, episode.last, ClosedBy.LAST_MESSAGE)
+
+
+def _note_lapsed_shares(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:
+    """Mark the open NFS outages as possibly over if nothing confirms them in the last minutes of the node's log.
+
+    The kernel does not log every recovery of an NFS server. No outage is marked if any storage was still reported
+    offline, or something was waiting for one, in those minutes.
+    """
+    end = view.last_sign(node)
+    if end is None or view.events_between(node, end.us - QUIET_US, end.us, *WAITS, "storage.offline"):
+        return
+    for episode in episodes.going_on.values():
+        if episode.fields["kind"] == "nfs" and episode.last is not None and end.us - episode.last.us > QUIET_US:
+            episode.note_lapse()
+
+
+def _start_with_first_storage(outage: Interval, troubles: list[Interval]) -> Interval:
+    """Return the outage of a server with several storages, moved back to when the first of them went offline.
+
+    pvestatd reports a storage as offline before the kernel reports its server. Such an outage in `troubles` counts if
+    it began at most `QUIET_US` earlier and had not ended yet. The field `also` is set only if the server has several
+    storages, and `ids` lists them.
+    """
+    if not outage.fields["also"] or outage.state != "offline" or outage.start is None:
+        return outage
+    ids = outage.fields["ids"].split()
+    noticed_us = outage.start.us
+    first, first_us = outage, noticed_us
+    for trouble in troubles:
+        is_on_server = trouble.state == "offline" and trouble.fields["storage"] in ids
+        has_lasted = trouble.end is None or trouble.end.us >= noticed_us
+        if is_on_server and has_lasted and trouble.start and noticed_us - QUIET_US <= trouble.start.us < first_us:
+            first, first_us = trouble, trouble.start.us
+    if first is outage:
+        return outage
+    lines = distinct_lines(*first.evidence[:1], *outage.evidence[:3], *outage.evidence[-1:])
+    return replace(outage, start=first.start, evidence=lines)
+
+
+def _resolve_multipath_sessions(view: TimelineIndex, node: str, troubles: list[Interval]) -> list[Interval]:
+    """Replace the loss of an iSCSI or FC session by the state of the multipath device above it, if there is one.
+
+    The session is only one path. The device is degraded if paths remain. If none does, its own outage covers the loss.
+    """
+    found = []
+    for each in troubles:
+        # multipathd logs the number of remaining paths within two minutes of the loss.
+        # An undated loss gets a time beyond every log, so it matches no such line.
+        start_us = each.start.us if each.start is not None else FOREVER_US
+        after = view.events_between(node, start_us, start_us + 2 * MINUTE, "storage.paths_remaining")
+        if each.state != "offline" or each.fields["kind"] not in ("iscsi", "fc") or not after:
+            found.append(each)
+        elif int(after[0][1].fields["count"]):
+            name = after[0][1].fields["map"]
+            fields = {**each.fields, "storage": name, "kind": "multipath", "devices": each.fields["storage"]}
+            found.append(replace(each, subject=f"storage:{name}@{node}", state="degraded", fields=fields))
+    return found
+
+
+def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> dict[str, str]:
+    """Return the fields of a storage problem, from the message that shows it (sign) and from storage.cfg.
+
+    `sign.by` states what the message names, such as a server, a pool or a volume group (`vg`). If exactly one
+    configured storage matches, its ID is used. If several do, `also` lists them. The last four fields are defaults for
+    later steps to fill in.
+    """
+    storages = setup_of(view).storages(at).or_else({})
+    ids = storages_of_sign(view, node, sign, at)
+    known = [storages[name] for name in ids if name in storages]
+    # A fault in a layer below the storage, such as a path or a RAID volume, keeps the kind of that layer.
+    is_below_storage = sign.kind == "multipath" or sign.by in ("session", "volume")
+    missing_part = "vg" if sign.by == "vg" else ""
+    return {
+        "storage": ids[0] if len(ids) == 1 else sign.name,
+        "kind": known[0].type if known and not is_below_storage else sign.kind,
+        "source": sign.source,
+        "pool": sign.name,
+        **_describe_name(sign, ids),
+        "named_by": missing_part if len(ids) != 1 else "",
+        "lacks": missing_part,
+        "ids": " ".join(ids),
+        "also": ", ".join(ids) if len(ids) > 1 else "",
+        "holds": _most_important_content(known),
+        "how": sign.how,
+        "devices": sign.devices,
+        "unusable": sign.unusable,
+        "error": sign.error,
+        "refused": "",
+        "phase": "",
+        "blocked": "",
+        "brief": "no",
+        "dated_by": "",
+    }
+
+
+def _most_important_content(storages: Iterable[Storage]) -> str:
+    """Return `guests` (their disks), `backups` or `images` (such as ISO files), or the empty text if unknown."""
+    content = {word for storage in storages for word in storage.options.get("content", "").split(",")} - {""}
+    if content & {"images", "rootdir"}:
+        return "guests"
+    if "backup" in content:
+        return "backups"
+    return "images" if content else ""
+
+
+def _describe_name(sign: StorageSign, ids: Sequence[str]) -> dict[str, str]:
+    """Return the `name` of a storage, or mark it as `unnamed` if the line shows only its type."""
+    if len(ids) == 1:
+        return {"name": ids[0], "unnamed": ""}
+    if sign.by == "tool" or sign.name in _PLACEHOLDERS.get(sign.by, ()):
+        return {"name": "", "unnamed": "yes"}
+    return {"name": sign.name, "unnamed": ""}
+
+
+def _add_mount_error(outage: Interval) -> Interval:
+    """Add the error that says that a storage is not mounted or its server is down. Others only repeat the outage."""
+    errors = (found[0] for line in outage.evidence if (found := _NOT_MOUNTED.search(line.text)))
+    return replace(outage, fields={**outage.fields, "mount_error": next(errors, "")})
+
+
+def _refine_with_sign(episode: Episode, sign: StorageSign) -> None:
+    """Update an ongoing storage problem with the details of a later message (sign) about the same storage.
+
+    For example, the kernel names the fault where pvestatd only finds the storage offline. `kind` is the storage type,
+    `source` is who reported the problem, and `how` is the specific fault. Once several disks of a pool are slow,
+    `devices` lists up to four, and `how` stays empty because no single disk is to blame.
+    """
+    fields = episode.fields
+    # A directory storage may be the mount point of something else, so a more specific kind replaces `dir`.
+    if not fields["kind"] or (fields["kind"] == "dir" and sign.kind not in ("", "dir")):
+        fields["kind"] = sign.kind
+    if sign.source in SURE_SOURCES and fields["source"] not in SURE_SOURCES:
+        fields["source"] = sign.source
+    if sign.how == "disk" and sign.devices != fields["devices"]:  # More than one disk is slow.
+        disks = [*fields["devices"].split(", "), sign.devices]
+        fields["devices"], fields["how"] = ", ".join(list(dict.fromkeys(disks))[:4]), ""
+    elif not (sign.state == "slow" and "," in fields["devices"]):
+        # A thin pool whose metadata is full also reports itself as damaged.
+        fields["how"] = sign.how if sign.how == "metadata" else fields["how"] or sign.how
+    # Where the recovery will be logged, silence must not end the episode.
+    episode.quiet_us = FOREVER_US if fields["source"] in SURE_SOURCES and fields["kind"] in TELLS_ITS_END else QUIET_US
+
+
+def _add_unusable_devices(view: TimelineIndex, node: str, outage: Interval) -> Interval:
+    """Name the devices of a suspended pool on which the kernel logged I/O errors as the pool was suspended."""
+    if outage.fields["how"] != "suspended":
+        return outage
+    if outage.start is None:
+        errors = [event for at, event in events_of_kinds(view, node, "storage.disk_error") if at is None]
+    else:
+        since_us, until_us = outage.start.us - MINUTE, outage.start.us + 10 * SECOND
+        errors = [event for _, event in view.events_between(node, since_us, until_us, "storage.disk_error")]
+    own = (
+        event for event in filterfalse(is_checksum_error, errors) if event.fields.get("pool") == outage.fields["pool"]
+    )
+    names = {name_pool_member(view, node, event.fields.get("vdev", ""), outage.start) for event in own} - {""}
+    unusable = join_names(sorted(names), 3)
+    if not unusable and outage.start is None:  # Undated messages and `zpool status` describe the same suspension.
+        reports = (sign for sign, _ in read_storage_reports(view, node) if sign.name == outage.fields["pool"])
+        unusable = next((sign.unusable for sign in reports if sign.unusable), "")
+    data_errors = _data_errors_of_pool(view, node, outage)
+    return replace(outage, fields={**outage.fields, "unusable": unusable, "data_errors": data_errors})
+
+
+def _data_errors_of_pool(view: TimelineIndex, node: str, outage: Interval) -> str:
+    """Return `14 data errors` from the last `zpool status` of a pool that is still suspended, or the empty text."""
+    if outage.end is not None:
+        return ""
+    pool = outage.fields["pool"]
+    dumps = [dump for dump in view.snapshots_of(node, "zpool_status") if dump.fields.get("pool") == pool]
+    found = re.match(r"\d+ data errors?", dumps[-1].fields.get("errors", "")) if dumps else None
+    return found[0] if found else ""
+
+
+def _add_what_waited(view: TimelineIndex, node: str, outage: Interval) -> Interval:
+    """Add what the outage blocked: services, tasks, a running backup, and VMs that were paused by I/O errors."""
+    if outage.start is None:
+        return outage
+    until = outage.end.us if outage.end is not None else outage.start.us + QUIET_US
+    # The kernel reports a dead server minutes after the first process began to wait, and pvestatd logs its delay only
+    # when it resumes.
+    near = view.events_between(node, outage.start.us - 2 * MINUTE, until + 15 * SECOND, *WAITS, "task.end")
+    # The first 200 events are enough, because they yield only a few distinct words.
+    blocked = set(islice(filter(None, (_what_waited(event) for _, event in near)), 200))
+    # A guest's disk can stall for 30 s without an error, which is the SCSI command timeout of Linux.
+    brief = "yes" if outage.end is not None and outage.end.us - outage.start.us <= 30 * SECOND else "no"
+    backing_up = guest_in_backup(view, node, outage.start)
+    fields = {"blocked": ", ".join(sorted(blocked)), "brief": brief, "backing_up": backing_up}
+    if outage.state == "offline" and outage.end is None and (paused := _guests_in_io_error(view, node)):
+        fields |= {"paused": " ".join(paused), "paused_names": join_names(paused)}
+    return replace(outage, fields={**outage.fields, **fields})
+
+
+@remembered
+def _guests_in_io_error(view: TimelineIndex, node: str) -> list[str]:
+    """Return the VMs of a node that QEMU has paused after an I/O error."""
+    return [pause.guest for pause in paused_guests(view).values() if (pause.node, pause.status) == (node, "io-error")]
+
+
+def guest_in_backup(view: TimelineIndex, node: str, at: Instant) -> str:
+    """Return the guest whose backup had started on the node and not yet ended, or the empty text."""
+    events = view.events_between(node, at.us - _LONGEST_BACKUP_US, at.us, *_BACKUP_EVENTS)
+    if not events:
+        return ""
+    started, event = events[-1]
+    if event.kind != "backup.guest_start" or view.starts_of_boots(node).any_between(started.us, at.us):
+        return ""
+    return f"{'vm' if event.fields['gtype'] == 'qemu' else 'ct'}:{event.fields['vmid']}"
+
+
+def _what_waited(event: Event) -> str:
+    """Return a name for what failed or hung, or the empty text for a task that succeeded."""
+    process = event.fields.get("comm", "")
+    if event.kind != "task.end":  # Services are named, because users notice their absence in the web interface.
+        return process if re.fullmatch(r"pve[a-z-]{3,20}|pmxcfs|spiceproxy", process) else WAITS[event.kind]
+    return "" if (event.fields.get("status") or "OK").startswith(("OK", "WARNINGS")) else "tasks"

@@ -1,1 +1,0 @@
-"""The trackers, each of which derives one kind of interval from the indexed timeline."""

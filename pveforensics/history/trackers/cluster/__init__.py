@@ -1,1 +1,0 @@
-"""The trackers of corosync, quorum and the HA manager."""

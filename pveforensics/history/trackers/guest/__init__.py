@@ -1,1 +1,0 @@
-"""The trackers of guests and their tasks."""

@@ -1,1 +1,0 @@
-"""The trackers of links, NICs and the paths between nodes."""

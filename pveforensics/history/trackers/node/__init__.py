@@ -1,1 +1,0 @@
-"""The trackers of a node's boots, services, hardware and load."""

@@ -1,1 +1,0 @@
-"""The trackers of storages, disks, Ceph, replication and backups."""

@@ -1,0 +1,1 @@
+"""Why the main failure of an incident happened, and how certain that is."""

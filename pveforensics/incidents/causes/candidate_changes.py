@@ -1,0 +1,327 @@
+"""Finds the changes on which a failed thing depends, and which took effect after it last worked."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.time_order import start_us
+from pveforensics.incidents.causes.change_reach import (
+    PARTS,
+    Footing,
+    excluding_rules,
+    footing_of_fault,
+    footing_of_need,
+    thing_of,
+)
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.model import Change, Finding, GuestOutage, History, RequirementRow
+from pveforensics.model.changes import ChangeRole
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning
+
+_LOOKED_BACK = 64  # At most this many changes of one thing, the latest ones, are considered for a failure.
+_SETTLING_US = 5 * MINUTE
+"""What is in constant use fails this soon after a harmful setting takes effect. Until then, it had worked."""
+_LATENT_US = 7 * DAY
+"""A bug in new software can wait this long for the load that triggers it."""
+
+_ONLY_AT_BOOT = ("package:kernel", "package:pve-firmware", "package:intel-micro", "package:amd64-micro")
+_ALSO_AT_BOOT = ("file:", "package:", "apt:", "interface:", "host:", "storage:", "dataset:")
+_NETWORK_FILE = ("file:/etc/network/interfaces", "interface:")
+_NETWORK_RELOAD = ("service:networking", "command:ifreload")
+_ANY_NETWORK_EDIT = "network"
+
+
+class CandidateChange(NamedTuple):
+    """A change, its time, and the failure that it may have caused, with the unmet `need` behind that if it is known."""
+
+    at: Instant
+    change: Change
+    failure: Finding
+    role: ChangeRole = ChangeRole.CANDIDATE
+    need: RequirementRow | None = None
+    boot: Instant | None = None
+    """The later boot at which it took effect."""
+
+
+_Dated = tuple[Instant, Change]
+
+
+class ChangeIndex:
+    """The dated changes of a case by what they touch."""
+
+    def __init__(self, history: History, findings: Iterable[Finding], needs: Iterable[RequirementRow] = ()) -> None:
+        self._history = history
+        dated = _significant(history.changes)
+        self._by_key = group_by_key((key, pair) for pair in dated for key in _keys_of(pair[1]))
+        self._needs = group_by_key((need.finding, need) for need in needs)
+        self._boots_us = group_by_key(sorted((boot.node, boot.start.us) for boot in history.boots if boot.start))
+        reloads = ((change.node, at.us) for at, change in dated if change.subject.startswith(_NETWORK_RELOAD))
+        self._reloads_us = group_by_key(reloads)
+        self._partitions = TimeSequence([each for each in history.partitions if each.start], lambda each: each.start)
+        self._end_us = max((boot.end.us for boot in history.boots if boot.end), default=FOREVER_US)
+        newest_first = sorted((finding for finding in findings if finding.start), key=start_us, reverse=True)
+        self._first_seen_us = {(finding.rule, finding.subject): start_us(finding) for finding in newest_first}
+
+    def candidates_for(
+        self, faults: Sequence[Finding], findings: Sequence[Finding] = (), outages: Iterable[GuestOutage] = ()
+    ) -> list[CandidateChange]:
+        """Return the relevant changes of an incident, each once: the causes first, and then the newest.
+
+        `faults` are its failures that no other one explains, and `findings` all that it has.
+        """
+        if not self._by_key:
+            return []
+        needs = [(need, finding) for finding in findings for need in self._needs_of(finding)]
+        first_us = min((fault.start.us for fault in faults if fault.start), default=self._end_us)
+        found = [
+            candidate
+            for need, finding in needs
+            for candidate in self._touching(footing_of_need(need, finding), finding, first_us)
+        ]
+        for fault in (*_undiagnosed(faults, [need for need, _ in needs]), *filter(excluding_rules, findings)):
+            footing = footing_of_fault(fault, self._history)
+            if fault.start or footing.need:
+                found += self._touching(footing, fault, fault.start.us if fault.start else first_us)
+        found += self._removed_autostarts(faults, outages)
+        found.sort(key=lambda candidate: (candidate.role is ChangeRole.CANDIDATE, -candidate.at.us))
+        return [equal[0] for equal in group_by_key((candidate.change, candidate) for candidate in found).values()]
+
+    def _needs_of(self, finding: Finding) -> Sequence[RequirementRow]:
+        return finding.earlier.requirements if finding.earlier else self._needs.get(finding.id, ())
+
+    def _touching(self, footing: Footing, fault: Finding, failed_us: int) -> list[CandidateChange]:
+        """Return the newest change that explains a failure, or else all that may have caused it."""
+        # An unmet need describes the time of collection, so an edit that has been replaced is not behind it.
+        collected_us = fault.earlier.at.us if fault.earlier else FOREVER_US
+        until_us = collected_us if footing.need else failed_us
+        candidates = []
+        for at, change in self._made_before((*footing.things, *footing.parts, _ANY_NETWORK_EDIT), until_us):
+            if at.us > collected_us:
+                continue  # What differs from the earlier bundle is the repair.
+            is_replaced = change.reverted_at is not None and change.reverted_at.us <= until_us
+            if is_replaced or (change.is_pending and footing.has_wear) or not footing.is_touched_by(change):
+                continue
+            role = ChangeRole.CAUSE if footing.is_explained_by(change) else ChangeRole.CANDIDATE
+            candidate = CandidateChange(at, change, fault, role, footing.need)
+            if self._was_untried(candidate, footing, failed_us):
+                candidates.append(candidate._replace(boot=self._boot_of_effect(candidate, footing, failed_us)))
+        return _narrow_to_cause(list(self._without_unproven(candidates)))
+
+    def _without_unproven(self, candidates: Sequence[CandidateChange]) -> Iterator[CandidateChange]:
+        """Yield the candidates. An edit with which its guest may already have started counts for less, or not at all.
+
+        Backups rewrite the file of a guest, so an edit can be much older than that file's time.
+        """
+        has_other_cause = any(other.role is ChangeRole.CAUSE and not other.change.guest for other in candidates)
+        for candidate in candidates:
+            change = candidate.change
+            starts_us = self._history.guest_starts_us.get(change.guest, ())
+            next_start_us = _next_us(starts_us, change.after.us) if change.after and not change.is_pending else ()
+            if not any(started_us < candidate.at.us for started_us in next_start_us):
+                yield candidate
+            elif candidate.role is ChangeRole.CAUSE and not has_other_cause:
+                is_recent = change.after is not None and candidate.at.us - change.after.us < 2 * DAY
+                yield candidate if is_recent else candidate._replace(role=ChangeRole.CANDIDATE)
+
+    def _made_before(self, keys: Iterable[object], until_us: int) -> list[_Dated]:
+        found: set[_Dated] = set()
+        for changes in filter(None, map(self._by_key.get, keys)):
+            # The start of a fault may be rounded down to the second.
+            last = bisect_left(changes, until_us + SECOND, key=_earliest_us)
+            found.update(changes[max(0, last - _LOOKED_BACK) : last])
+        return sorted(found, key=lambda pair: (pair[0].us, pair[1].node, pair[1].what))
+
+    def _was_untried(self, candidate: CandidateChange, footing: Footing, failed_us: int) -> bool:
+        """Return whether a change had not yet proved harmless when a failure began."""
+        at, change, fault = candidate.at, candidate.change, candidate.failure
+        is_proven_by_value = candidate.role is ChangeRole.CAUSE and not footing.has_wear
+        if change.is_pending:
+            return is_proven_by_value
+        if guests := _guests_that_cannot_start(footing, fault):
+            is_before = is_proven_by_value or _earliest_us((at, change)) <= failed_us + SECOND
+            return is_before and any(
+                self._is_after_last_start(candidate, guest, footing, failed_us) for guest in guests
+            )
+        if is_proven_by_value:
+            return not self._has_lasted_a_boot(at, footing.nodes)
+        if footing.is_software(change):
+            is_new_fault = self._first_seen_us.get((fault.rule, fault.subject), failed_us) + SECOND > at.us
+            return is_new_fault and self._took_effect(candidate, footing, failed_us - _LATENT_US, failed_us)
+        return self._took_effect(candidate, footing, self._last_worked_us(candidate, failed_us), failed_us)
+
+    def _last_worked_us(self, candidate: CandidateChange, failed_us: int) -> int:
+        """Return the time until which the failed thing can be taken to have worked with its settings."""
+        change, start = candidate.change, candidate.failure.start
+        is_cause = candidate.role is ChangeRole.CAUSE
+        if change.subject.startswith(("ha_rule:", "ha_group:")):
+            return 0  # Only a recovery tries such a change.
+        if change.guest and (change.kind == "task" or is_cause):
+            return failed_us - DAY  # Only the next backup or replication tries such a change.
+        # What was in effect in an earlier boot worked in that boot.
+        nodes = [change.node] if change.node else candidate.failure.nodes
+        booted_us = min((self._last_boot_us(node, failed_us) for node in nodes), default=0)
+        if failed_us - booted_us <= _SETTLING_US and self._has_joined(candidate.failure, booted_us, failed_us):
+            booted_us += SECOND
+        if start and start.meaning is not Meaning.OUTPUT:
+            return max(booted_us, failed_us - _SETTLING_US)
+        return max(booted_us, failed_us - (_LATENT_US if is_cause else DAY))
+
+    def _has_joined(self, fault: Finding, booted_us: int, failed_us: int) -> bool:
+        """Return whether the nodes of a cluster fault worked together after a boot, which then did not cause it."""
+        nodes = set(fault.nodes)
+        is_about_nodes = fault.subject.startswith(("node:", "cluster:", "link:"))
+        if not is_about_nodes or fault.class_ not in PARTS["cluster"].classes:
+            return False
+        for period in self._partitions.between(booted_us, failed_us - MINUTE):
+            has_lasted = period.start and period.end and period.end.us - period.start.us >= MINUTE
+            if has_lasted and any(len(group.nodes) > 1 and nodes.issubset(group.nodes) for group in period.groups):
+                return True
+        return False
+
+    def _last_boot_us(self, node: str, before_us: int) -> int:
+        boots_us = self._boots_us.get(node, [])
+        position = bisect_right(boots_us, before_us + SECOND)
+        return boots_us[position - 1] if position else 0
+
+    def _is_after_last_start(self, candidate: CandidateChange, guest: str, footing: Footing, failed_us: int) -> bool:
+        """Return whether a change took effect after a guest last started. The logs may not reach back that far."""
+        starts_us = self._history.guest_starts_us.get(guest, ())
+        position = bisect_left(starts_us, failed_us)
+        if position:
+            first_effect_us = min(self._times_of_effect_us(candidate, footing), default=0)
+            is_applied_later = candidate.role is ChangeRole.CAUSE and candidate.change.subject.startswith(_NETWORK_FILE)
+            last_start_us = starts_us[position - 1]
+            return first_effect_us > last_start_us or (
+                is_applied_later and self._took_effect(candidate, footing, last_start_us, failed_us)
+            )
+        is_about_guest = candidate.role is ChangeRole.CAUSE or bool(candidate.change.guest)
+        return is_about_guest or self._took_effect(candidate, footing, failed_us - _LATENT_US, failed_us)
+
+    def _has_lasted_a_boot(self, changed: Instant, nodes: Iterable[str]) -> bool:
+        """Return whether a node booted with a change and ran for days before its last boot, so that it must have worked."""
+        for boots_us in (self._boots_us.get(node, []) for node in nodes):
+            position = bisect_right(boots_us, changed.us)
+            if position < len(boots_us) and boots_us[-1] - boots_us[position] > 3 * DAY:
+                return True
+        return False
+
+    def _took_effect(self, candidate: CandidateChange, footing: Footing, worked_us: int, failed_us: int) -> bool:
+        """Return whether a change can have taken effect between the time when a thing worked and its failure."""
+        if not candidate.change.is_time_exact and candidate.at.us > failed_us:
+            return _earliest_us((candidate.at, candidate.change)) <= failed_us and candidate.role is ChangeRole.CAUSE
+        return any(worked_us <= us < failed_us + SECOND for us in self._times_of_effect_us(candidate, footing))
+
+    def _times_of_effect_us(self, candidate: CandidateChange, footing: Footing) -> list[int]:
+        """Return the time of a change and that of the boot or reload which first read it."""
+        subject, made_us = candidate.change.subject, candidate.at.us
+        nodes = [candidate.change.node] if candidate.change.node else sorted(footing.nodes)
+        later_us = [us for node in nodes for us in _next_us(self._boots_us.get(node, []), made_us)]
+        if subject.startswith(_ONLY_AT_BOOT):
+            return later_us
+        if not _can_wait_for_boot(candidate, footing):
+            later_us = [us for us in later_us if us - made_us <= _SETTLING_US]
+        if subject.startswith(_NETWORK_FILE):
+            reloads_us = _next_us(self._reloads_us.get(candidate.change.node, []), made_us - 2 * SECOND)
+            later_us = sorted([*later_us, *reloads_us])[:1]
+        return [made_us, *later_us] if subject.startswith(_ALSO_AT_BOOT) else [made_us]
+
+    def _boot_of_effect(self, candidate: CandidateChange, footing: Footing, failed_us: int) -> Instant | None:
+        """Return the boot right after which an older change showed its effect."""
+        for node in sorted(footing.nodes):
+            for boot_us in _next_us(self._boots_us.get(node, []), candidate.at.us):
+                if not candidate.change.is_pending and 0 <= failed_us - boot_us <= _SETTLING_US:
+                    return Instant(boot_us)
+        return None
+
+    def _removed_autostarts(
+        self, faults: Sequence[Finding], outages: Iterable[GuestOutage]
+    ) -> Iterator[CandidateChange]:
+        """Yield the changes that turned off "Start at boot" for the guests that stayed down for that reason."""
+        for outage in outages if faults else ():
+            changes = self._made_before([outage.guest], start_us(faults[0])) if outage.stays_down == "no_onboot" else ()
+            for at, change in changes:
+                if change.key == "onboot" and change.new in ("", "0") and not change.reverted_at:
+                    yield CandidateChange(at, change, faults[0], ChangeRole.KEEPS_DOWN)
+
+
+def _significant(changes: Iterable[Change]) -> list[_Dated]:
+    """Return the dated changes that can explain a failure, by the earliest time at which they can have been made."""
+    dated = ((change.at, change) for change in changes if change.at and change.subject and change.topic != "routine")
+    return sorted(dated, key=_earliest_us)
+
+
+def _can_wait_for_boot(candidate: CandidateChange, footing: Footing) -> bool:
+    """Return whether a much later boot can still make a change relevant.
+
+    Most files in /etc/pve apply at once. A file's time alone is no reason to blame it for a full or silent resource.
+    """
+    subject = candidate.change.subject
+    if candidate.change.key or not subject.startswith("file:"):
+        return True
+    applies_at_once = subject.startswith("file:/etc/pve/") and not subject.endswith("corosync.conf")
+    return not applies_at_once and not (footing.need and footing.has_wear)
+
+
+def _narrow_to_cause(candidates: list[CandidateChange]) -> list[CandidateChange]:
+    causes = [candidate for candidate in candidates if candidate.role is ChangeRole.CAUSE]
+    if not causes:
+        # A change that was made after the boot shows that the node was still in use then.
+        booted_us = max((candidate.boot.us for candidate in candidates if candidate.boot), default=0)
+        since_boot = [candidate for candidate in candidates if candidate.at.us > booted_us + MINUTE]
+        return since_boot or candidates
+    cause = max(causes, key=lambda candidate: candidate.at.us)
+    return [cause, *(candidate for candidate in candidates if _names_user_behind(candidate, cause))]
+
+
+def _keys_of(change: Change) -> Iterator[object]:
+    yield thing_of(change)
+    yield from (part for part in PARTS.values() if change.subject.startswith((*part.settings, *part.software)))
+    if change.subject.startswith(("interface:", "nic:", "host:")):
+        yield _ANY_NETWORK_EDIT
+
+
+def _earliest_us(dated: _Dated) -> int:
+    at, change = dated
+    if change.is_time_exact:
+        return at.us
+    return change.after.us if change.after else 0
+
+
+def _next_us(times_us: Sequence[int], after_us: int) -> Sequence[int]:
+    position = bisect_right(times_us, after_us)
+    return times_us[position : position + 1]
+
+
+def _undiagnosed(faults: Sequence[Finding], needs: Sequence[RequirementRow]) -> Iterator[Finding]:
+    """Yield the faults whose broken part is unknown. Once it is known, a change of anything else is innocent."""
+    if any(not need.user.startswith(("vm:", "ct:")) or need.purpose == "reach" for need in needs):
+        return
+    for fault in filter(_can_follow_change, faults):
+        is_of_operation = fault.class_ in ("task_failure", "ha_failure")
+        if not is_of_operation or (fault is faults[0] and not needs):
+            yield fault
+
+
+def _can_follow_change(fault: Finding) -> bool:
+    """Return False for what a user asked for. A file or an upgrade does not explain why a service was stopped."""
+    is_requested = bool(fault.causes) and fault.causes[0].cause in ("operator", "planned")
+    return not is_requested and fault.class_ not in ("planned_shutdown", "guest_stopped", "misconfiguration")
+
+
+def _guests_that_cannot_start(footing: Footing, fault: Finding) -> Sequence[str]:
+    """Return the guests if the failure is about their start, which is when they read their configuration."""
+    if need := footing.need:
+        blocks_start = need.user.startswith(("vm:", "ct:")) and need.purpose != "reach" and not footing.has_wear
+        return [need.user] if blocks_start else []
+    is_start = any(match.first.fields.get("type") in ("qmstart", "vzstart") for match in fault.facts)
+    return fault.guests if is_start else []
+
+
+def _names_user_behind(candidate: CandidateChange, cause: CandidateChange) -> bool:
+    """Return whether a record shows who saved or applied the file of a cause whose author is not logged."""
+    subject = candidate.change.subject
+    applies = subject.startswith(_NETWORK_RELOAD) and cause.change.subject.startswith(_NETWORK_FILE)
+    saves = not candidate.change.key and subject in (f"file:{cause.change.file}", cause.change.subject)
+    is_anonymous = bool(candidate.change.actor) and not cause.change.actor
+    return is_anonymous and (applies or saves) and candidate.at.us >= cause.at.us - 2 * SECOND

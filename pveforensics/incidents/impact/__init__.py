@@ -1,0 +1,1 @@
+"""What each incident did to the guests."""

@@ -1,0 +1,226 @@
+"""One row for each downtime of a guest. The rows of a guest never overlap, so that their durations can be added."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from msgspec.structs import asdict, replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, open_span
+from pveforensics.history.actions.actors import actor_of
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.impact.downtime import row_of_outages
+from pveforensics.incidents.impact.exposed_guests import NodeOutage, find_node_outages
+from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
+from pveforensics.incidents.impact.impact_rows import complete_row
+from pveforensics.model import Case, DowntimeRow, Evidence, Finding, GuestOutage, GuestState, ImpactRow
+from pveforensics.model.wording import sort_names
+from pveforensics.timebase import FOREVER_US, Instant
+
+_UNAVAILABLE = ("down", "hung", "unreachable")
+"""The effects that count as downtime. Where two overlap, the time belongs to the first."""
+
+_MAY_STOP_GUESTS = ("fencing", "ha_failure", "resource_exhaustion", "storage_failure")
+"""The classes of failures after which a guest that they name may have been down, even if they state no effect."""
+
+_NodeOutages = Mapping[tuple[Evidence, ...], Sequence[NodeOutage]]
+"""The outages of nodes by the lines that show them."""
+
+
+class _Span(NamedTuple):
+    """A period that already has a row. It has no `end` if nothing shows that the guest came back."""
+
+    start: Instant
+    end: Instant | None
+    start_bound: str
+    end_bound: str
+
+
+def add_downtimes(case: Case) -> Case:
+    """Return a case that has its impact with the downtimes of all guests, sorted by guest and time."""
+    index = CaseIndex(case)
+    impact = group_by_key((row.guest, row) for row in case.impact)
+    pauses = group_by_key((pause.guest, pause) for pause in _requested_pauses(index))
+    guests = sort_names({*impact, *pauses, *(guest for guest, record in index.guests.items() if record.downtimes)})
+    # The state at the end of the logs is otherwise known only for the guests of an incident.
+    index.guests_at_end = {guest: find_state_of_guest(index, guest) for guest in guests}
+    node_outages = group_by_key((outage.evidence, outage) for outage in find_node_outages(index))
+    rows: list[DowntimeRow] = []
+    for guest in guests:
+        rows += _rows_of_guest(index, index.outages_of(guest), impact[guest], pauses[guest], node_outages)
+    return replace(case, downtimes=tuple(rows))
+
+
+def row_of_outage(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:
+    """Return the row of one outage."""
+    row = complete_row(index, row_of_outages(index, [outage]))
+    return DowntimeRow(
+        **asdict(row),
+        planned=outage.planned,
+        node_before=outage.node_before,
+        node_after=outage.node_after if row.end else "",
+        finding=outage.caused_by or "",
+    )
+
+
+def rows_of_planned_stops(index: CaseIndex, stops: Sequence[Finding]) -> list[DowntimeRow]:
+    """Return a row for each guest that these planned shutdowns stopped, with its last such downtime."""
+    ids = {stop.id for stop in stops if stop.class_ == "planned_shutdown"}
+    planned = (outage for outage in index.case.guest_outages if outage.planned)
+    last = {outage.guest: outage for outage in planned if not ids.isdisjoint(outage.ended_by)}
+    return [row_of_outage(index, outage) for outage in last.values()]
+
+
+def find_guests_left_stopped(index: CaseIndex) -> Iterator[tuple[str, Finding]]:
+    """Yield each guest that a planned shutdown stopped and that nothing shows running afterward, with that shutdown."""
+    for guest in index.guests:
+        for last in index.outages_of(guest)[-1:]:
+            stops = [end for end in index.look_up(last.ended_by) if end.class_ == "planned_shutdown"]
+            is_left = bool(stops) and row_of_outage(index, last).end is None
+            if is_left and find_state_of_guest(index, guest).state is not GuestState.RUNNING:
+                yield guest, stops[0]
+
+
+def _rows_of_guest(
+    index: CaseIndex,
+    outages: Sequence[GuestOutage],
+    impact: Sequence[ImpactRow],
+    pauses: Sequence[DowntimeRow],
+    node_outages: _NodeOutages,
+) -> list[DowntimeRow]:
+    """Return the downtimes in the guest's record, and the rest of the time for which the report calls it unavailable."""
+    rows = [row_of_outage(index, outage) for outage in outages]
+    taken = SpanIndex(_spans_of_recorded(outages, rows), lambda span: open_span(span.start, span.end))
+    rows += (_planned_part(index, outage, outage.unplanned_from) for outage in outages if outage.unplanned_from)
+    others = select_other_effects(index, outages, impact)
+    unavailable = (row for effect in _UNAVAILABLE for row in others if row.effect == effect)
+    for period in (*(_row_of_finding(index, row) for row in unavailable), *pauses):
+        for part in _outside(period, taken):
+            rows.append(part)
+            if span := _span_of(part):
+                taken.add(span)
+    for row in others:
+        if row.effect == "unknown" and (doubt := _row_of_doubt(index, row, node_outages)):
+            rows += _outside(doubt, taken)
+    return sorted(rows, key=order_of_time)
+
+
+def _requested_pauses(index: CaseIndex) -> Iterator[DowntimeRow]:
+    """Yield a planned row for each pause that a user requested and ended."""
+    for pause in index.case.history.intervals:
+        if pause.state != "resumed" or pause.fields.get("why") != "request" or not pause.evidence:
+            continue
+        row = ImpactRow(pause.fields["guest"], "", effect="hung", text="Paused on request", evidence=pause.evidence)
+        row = complete_row(index, replace(row, start=pause.start, end=pause.end, actor=actor_of(pause.evidence[0])))
+        yield DowntimeRow(**asdict(row), planned=True, node_before=pause.node, node_after=pause.node)
+
+
+def _planned_part(index: CaseIndex, outage: GuestOutage, end: Instant) -> DowntimeRow:
+    """Return the row of the planned time before a guest failed to start. It belongs to no incident."""
+    down = replace(outage.interval, end=end, fields={**outage.interval.fields, "end_basis": ""})
+    stop = replace(
+        outage, interval=down, planned=True, unplanned_from=None, incident="", stays_down="", data_age_s=None
+    )
+    row = row_of_outage(index, replace(stop, caused_by=next(iter(outage.ended_by), None), node_after=""))
+    return replace(row, text="Stopped as planned, until its start failed", restarted_by="")
+
+
+def select_other_effects(
+    index: CaseIndex, outages: Sequence[GuestOutage], impact: Sequence[ImpactRow]
+) -> list[ImpactRow]:
+    """Return the impact rows of a guest that add to its outages, such as a hang."""
+    covered = {outage.incident for outage in outages if not outage.planned or outage.down_to is None}
+    obstructing = (index.incident_of(key) for outage in outages for key in outage.obstacles)
+    covered.update(incident.id for incident in obstructing if incident)
+    return [row for row in impact if row.incident not in covered or row.effect not in ("down", "unknown")]
+
+
+def order_of_time(row: ImpactRow) -> tuple[bool, int]:
+    """Return the key that sorts rows by time, with the undated ones last."""
+    at = row.start or row.end
+    return at is None, at.us if at else 0
+
+
+def _spans_of_recorded(outages: Sequence[GuestOutage], rows: Sequence[DowntimeRow]) -> Iterator[_Span]:
+    """Yield the period of each recorded downtime. The record supplies the edges that are too uncertain to report."""
+    for outage, row in zip(outages, rows, strict=True):
+        start = row.start if row.start and not outage.unplanned_from else outage.interval.start
+        if start:
+            start_bound = row.start_bound if row.start else "about"
+            yield _Span(start, outage.interval.end, start_bound, row.end_bound if row.end else "earliest")
+
+
+def _failures_behind(index: CaseIndex, row: ImpactRow) -> list[Finding]:
+    """Return the failures of a row's incident that have its effect on its guest."""
+    naming = index.involvement(row.incident, row.guest).failures
+    return [finding for finding in naming if finding.impact.effect == row.effect] or naming
+
+
+def _row_of_finding(index: CaseIndex, row: ImpactRow) -> DowntimeRow:
+    """Return a row of the impact table that rests on a finding, such as a hang or a failed start."""
+    result = DowntimeRow(**asdict(row), planned=False, node_before=index.record_of(row.guest).node_at(row.start))
+    failure = next(iter(_failures_behind(index, row)), None)
+    if failure is None:
+        return result
+    only_node = failure.nodes[0] if len(failure.nodes) == 1 and failure.nodes[0] in index.nodes else ""
+    return replace(result, node_before=result.node_before or only_node, finding=failure.id)
+
+
+def _row_of_doubt(index: CaseIndex, row: ImpactRow, node_outages: _NodeOutages) -> DowntimeRow | None:
+    """Return a row without a duration for a guest that may have been down. A failed job alone raises no such doubt."""
+    known_node = index.record_of(row.guest).node_at
+    for outage in node_outages.get(row.evidence, ()):
+        # One line can report the loss of several nodes.
+        if known_node(outage.start) in ("", outage.node):
+            finding = next((finding.id for finding in outage.find_reports(index.dated_findings)), "")
+            dated = replace(row, start=outage.start, start_bound="about")
+            return DowntimeRow(**asdict(dated), planned=False, node_before=known_node(outage.start), finding=finding)
+    may_have_stopped = any(failure.class_ in _MAY_STOP_GUESTS for failure in _failures_behind(index, row))
+    return (
+        _row_of_finding(index, row)
+        if may_have_stopped and row.restart != "doubled" and row.observed != "spared"
+        else None
+    )
+
+
+def _span_of(row: DowntimeRow) -> _Span | None:
+    if row.start is None or (row.end is None and not row.ongoing):
+        return None
+    return _Span(row.start, row.end, row.start_bound, row.end_bound)
+
+
+def _outside(row: DowntimeRow, taken: SpanIndex[_Span]) -> list[DowntimeRow]:
+    """Return the parts of a row that no other row covers."""
+    if row.start is None:
+        near = taken.touching(FOREVER_US, FOREVER_US)
+    else:
+        near = taken.touching(*open_span(row.start, row.start.plus(row.duration_s or 0)))
+    parts = [row]
+    for span in near:
+        parts = [rest for part in parts for rest in _without(part, span)]
+    return parts
+
+
+def _without(row: DowntimeRow, span: _Span) -> Iterator[DowntimeRow]:
+    """Yield what is left of a row before and after a period. A row without a duration is kept or dropped whole."""
+    if row.start is None:
+        if not (row.ongoing and span.end is None):
+            yield row
+        return
+    last = row.start.plus(row.duration_s or 0)
+    begins_later = span.end is not None and span.end.us <= row.start.us
+    ends_earlier = row.start.us < span.start.us and last.us <= span.start.us
+    if begins_later or ends_earlier:
+        yield row
+        return
+    if row.start.us < span.start.us:
+        before = replace(row, end=span.start, end_bound=span.start_bound, ongoing=False)
+        yield _shortened(before, span.start.seconds_since(row.start), span.start_bound)
+    if span.end is not None and span.end.us < last.us:
+        after = replace(row, start=span.end, start_bound=span.end_bound)
+        yield _shortened(after, last.seconds_since(span.end), span.end_bound)
+
+
+def _shortened(row: DowntimeRow, seconds: float, bound_of_cut: str) -> DowntimeRow:
+    """Return a row with its remaining duration, which is only an estimate if the time of the cut is not exact."""
+    return replace(row, duration_s=seconds, bound=row.bound if bound_of_cut == "exact" else "about")

@@ -1,0 +1,374 @@
+"""Attributes each downtime of a guest to the finding that caused it. The incident of that finding owns the outage.
+
+The cause is the end of the guest's node or process, or else a loss of quorum before a fence, or a failure that was
+affecting the guest.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
+
+from msgspec.structs import asdict, replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, open_span
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_failure, withholds_quorum
+from pveforensics.incidents.impact.guest_surroundings import (
+    find_obstacles,
+    has_delayed_start,
+    has_failed_to_start,
+    index_failures,
+    may_block_any_guest,
+)
+from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS
+from pveforensics.incidents.linking.impact import backups_by_guest, last_backups, lasting_losses
+from pveforensics.incidents.requested_stops import RequestedStops
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    Case,
+    Course,
+    Evidence,
+    FailureHarm,
+    Finding,
+    GuestImpact,
+    GuestOutage,
+    Incident,
+    Interval,
+)
+from pveforensics.timebase import MINUTE, SECOND
+
+_OWN_ENDS = ("killed", "crashed", "ended", "stopped")
+"""The states of a downtime that began with a line about the guest's process, so that its node was still running."""
+
+_SHUTDOWNS = frozenset({"planned_shutdown"})
+_OUT_OF_MEMORY = "resource_exhaustion"
+_SAME_END_S = 60.0
+_SAME_END_US = round(_SAME_END_S * SECOND)
+
+
+_RECOVERY_S = 600.0
+"""The time that fence delay, lock expiry and recovery can take together."""
+_EARLY_S = 5.0
+"""An effect may be logged this long before the first line about its cause."""
+_SHUTDOWN_US = 3 * MINUTE
+"""A guest that HA asks to stop may take this long to do so."""
+_SAME_START_US = 15 * MINUTE
+"""An LRM starts a guest within this time after the CRM's order."""
+
+
+def add_guest_outages(case: Case) -> Case:
+    """Return the case with the outages of all guests, and each incident with its guests and their last backups."""
+    index = CaseIndex(case)
+    finder = _OutageFinder(index)
+    outages = finder.find_all()
+    owned = group_by_key((outage.incident, _as_impact(outage)) for outage in outages)
+    backups = backups_by_guest(case.history.backups)
+    losses = lasting_losses(case.history)
+    incidents = []
+    for incident in case.incidents:
+        with_guests = replace(incident, guests=tuple(owned[incident.id]))
+        incidents.append(replace(with_guests, backups=last_backups(with_guests, index.findings, backups, losses)))
+    findings = tuple(map(finder.stops.without_plan, case.findings))
+    return replace(case, findings=findings, guest_outages=outages, incidents=tuple(incidents))
+
+
+def restore_outages(case: Case) -> Case:
+    """Return a case from a JSON report with its outages. They stay in the incidents to which that report gave them."""
+    index = CaseIndex(case)
+    outages = {
+        (found.guest, found.down_from, found.down_to): replace(found, incident="")
+        for found in _OutageFinder(index).find_all()
+    }
+    for incident in case.incidents:
+        for stored in incident.guests:
+            key = (stored.guest, stored.down_from, stored.down_to)
+            # A report keeps only a limited number of intervals.
+            bare = GuestOutage(stored.guest, interval=Interval("", "down", stored.down_from, stored.down_to))
+            outages[key] = replace(outages.get(key, bare), incident=incident.id, **asdict(stored))
+    presumed = {(outage.incident, outage.guest) for outage in outages.values() if outage.presumed}
+    impact = (
+        replace(row, presumed=True) if row.ongoing and (row.incident, row.guest) in presumed else row
+        for row in case.impact
+    )
+    return replace(case, guest_outages=tuple(outages.values()), impact=tuple(impact))
+
+
+def _as_impact(outage: GuestOutage) -> GuestImpact:
+    return GuestImpact(*(getattr(outage, name) for name in GuestImpact.__struct_fields__))
+
+
+def _read_downtime(index: CaseIndex, down: Interval) -> GuestOutage:
+    """Return a downtime with what its own lines show."""
+    age = down.fields.get("data_age_s", "")
+    outage = GuestOutage(
+        guest=down.subject.removeprefix("guest:"),
+        name=down.fields.get("name", ""),
+        down_from=down.start,
+        down_to=down.end,
+        data_age_s=float(age) if age.isdecimal() else None,
+        node_before=down.fields.get("node_before", ""),
+        node_after=down.fields.get("node_after", ""),
+        planned={"yes": True, "no": False}.get(down.fields.get("planned", "")),
+        interval=down,
+        state=down.fields.get("state", ""),
+        actor=down.fields.get("actor") or None,
+        removed=down.fields.get("removed") == "yes",
+        removed_by=down.fields.get("removed_by") or None,
+        stays_down=down.fields.get("stays_down", ""),
+    )
+    if down.end is None:
+        return outage
+    doubled = index.series(f"{down.subject}@{outage.node_after}", "doubled").starts.around(down.end, _SAME_START_US)
+    return replace(outage, kept_running=any(twice.fields.get("other") == outage.node_before for twice in doubled))
+
+
+class _OutageFinder:
+    """Finds the downtimes of guests with their causes. It indexes the findings that can concern any guest once."""
+
+    def __init__(self, index: CaseIndex) -> None:
+        self._index = index
+        findings = index.case.findings
+        ends = [finding for finding in findings if finding.class_ in _SHUTDOWNS | NODE_ENDING_CLASSES]
+        self._ends_by_incident = group_by_key((owner.id, end) for end in ends if (owner := index.incident_of(end.id)))
+        self._ends = SpanIndex(ends, lambda end: open_span(end.start or end.end, end.end))
+        self._blockers = index_failures(index, filter(may_block_any_guest, filter(is_failure, findings)))
+        self._quorum_losses = index_failures(index, filter(withholds_quorum, findings))
+        self.stops = RequestedStops(index, self._quorum_losses)
+
+    @cached_property
+    def _requested_stops(self) -> Mapping[str, Sequence[Finding]]:
+        stops = (finding for finding in self._index.case.findings if finding.class_ == "guest_stopped")
+        return group_by_key((guest, stop) for stop in stops for guest in stop.guests)
+
+    @cached_property
+    def _linked(self) -> set[str]:
+        links = (link for incident in self._index.case.incidents for link in incident.links)
+        return {key for link in links for key in (link.cause, link.effect)}
+
+    @cached_property
+    def _fatal_by_line(self) -> Mapping[Evidence, Sequence[Finding]]:
+        fatal = (
+            finding
+            for finding in self._index.case.findings
+            if finding.guests and _can_be_fatal(finding, is_killed=True)
+        )
+        return group_by_key((line, finding) for finding in fatal for line in set(finding.evidence))
+
+    def find_all(self) -> tuple[GuestOutage, ...]:
+        """Return the downtimes of all guests."""
+        return tuple(outage for guest in sorted(self._index.guests) for outage in self._of_guest(guest))
+
+    def _of_guest(self, guest: str) -> Iterator[GuestOutage]:
+        """Yield every downtime of a guest in order of time, including those that are planned or in no incident."""
+        naming = index_failures(self._index, self._index.failures_naming(guest))
+        previous = None
+        for down in self._index.record_of(guest).downtimes:
+            outage = _read_downtime(self._index, down)
+            node_ends = _node_ends(self._index, outage, self._ends, previous)
+            outage = self._attribute(outage, [*node_ends, *self._guest_ends(outage, naming)], naming)
+            previous = self._with_obstacles(outage, naming)
+            yield previous
+
+    def _attribute(self, outage: GuestOutage, ends: Sequence[Finding], naming: SpanIndex[Finding]) -> GuestOutage:
+        """Return a downtime with its cause and its incident. `naming` holds the failures that name the guest."""
+        outage, blocker = self.stops.reconsider(outage, _shutdown_among(ends), naming)
+        if any(map(has_failed_to_start, ends)):
+            outage = replace(outage, planned=False)
+        # If a planned shutdown became an outage, the cause is what kept the guest down.
+        cause = next(filter(is_failure, ends), blocker) or next(iter(ends), None)
+        if cause is None and not outage.planned:
+            cause = self._quorum_loss_before_fence(outage) or _failure_in_effect(outage, naming)
+        during = naming.touching(*open_span(outage.down_from, outage.down_to))
+        incident = self._incident_of(cause or _failure_in_effect(outage, naming) or _kept_down_by(outage, during))
+        of_incident = self._ends_by_incident[incident.id] if incident else []
+        during += (end for end in of_incident if _is_on_node(end, outage))
+        return replace(
+            outage,
+            incident=incident.id if incident else "",
+            caused_by=cause.id if cause else None,
+            ended_by=tuple(end.id for end in ends),
+            presumed=_is_presumed([*ends, *during], outage.interval),
+        )
+
+    def _incident_of(self, cause: Finding | None) -> Incident | None:
+        """Return the incident of a cause, unless that is a planned shutdown which merely overlaps it."""
+        incident = self._index.incident_of(cause.id) if cause else None
+        if cause is None or incident is None:
+            return None
+        is_context = cause.class_ in _SHUTDOWNS and cause.id != incident.root and cause.id not in self._linked
+        return None if is_context else incident
+
+    def _quorum_loss_before_fence(self, outage: GuestOutage) -> Finding | None:
+        """Return the loss of quorum that made HA give up the node of a guest, if no finding reports that node's end."""
+        moment = outage.down_from or outage.down_to
+        if moment is None or outage.state in (*_OWN_ENDS, "error"):
+            return None
+        near = self._quorum_losses.around(moment, round(_RECOVERY_S * SECOND))
+        losses = (loss for loss in near if _is_on_node(loss, outage) and _coincides(loss, outage))
+        return min(losses, key=lambda loss: _distance_s(loss, outage), default=None)
+
+    def _with_obstacles(self, outage: GuestOutage, naming: SpanIndex[Finding]) -> GuestOutage:
+        """Return an outage with the failures that can have kept the guest down."""
+        # After a stop on request, nothing has to start the guest, unless it was stopped with its node.
+        is_with_node = _shutdown_among(self._index.look_up(outage.ended_by)) is not None
+        awaits_start = not outage.planned or (is_with_node and outage.down_to is None)
+        if not awaits_start:
+            return outage
+        record = self._index.record_of(outage.guest)
+        obstacles = list(find_obstacles(self._index, record, outage.interval, (naming, self._blockers)))
+        delays = (obstacle for obstacle in obstacles if has_delayed_start(obstacle, outage.interval))
+        prolonged_by = tuple(delay.id for delay in delays if not self._has_led_to(delay, outage))
+        return replace(outage, obstacles=tuple(obstacle.id for obstacle in obstacles), prolonged_by=prolonged_by)
+
+    def _has_led_to(self, failure: Finding, outage: GuestOutage) -> bool:
+        """Return whether a failure is part of what took a guest down, such as the loss of quorum before a fence."""
+        incident = self._index.incident_of(failure.id)
+        is_own_loss = failure.class_ == "quorum_loss" and incident is not None and incident.id == outage.incident
+        if is_own_loss and failure.start and failure.end and outage.down_from:
+            return (
+                failure.start.us <= outage.down_from.us and failure.end.seconds_since(outage.down_from) <= _SAME_END_S
+            )
+        return failure.id in outage.ended_by
+
+    def _guest_ends(self, outage: GuestOutage, naming: SpanIndex[Finding]) -> list[Finding]:
+        """Return the findings that name a guest and took it down: those that cite its end, then those of that time."""
+        if outage.planned:
+            return [stop for stop in self._requested_stops[outage.guest] if _distance_s(stop, outage) <= _EARLY_S]
+        is_killed = outage.state == "killed"
+        with_line = (failure for line in outage.interval.evidence[:1] for failure in self._fatal_by_line[line])
+        citing = [failure for failure in with_line if outage.guest in failure.guests]
+        fatal = [failure for failure in citing if _can_be_fatal(failure, is_killed=is_killed)]
+        if not fatal:
+            simultaneous = self._failures_at_start(outage, naming)
+            fatal = [failure for failure in simultaneous if _can_be_fatal(failure, is_killed=is_killed)]
+        return sorted(fatal, key=lambda failure: _distance_s(failure, outage))
+
+    def _failures_at_start(self, outage: GuestOutage, naming: SpanIndex[Finding]) -> list[Finding]:
+        """Return the failures that name a guest and began with its downtime. Any dated one fits an undated downtime."""
+        moment = outage.down_from or outage.down_to
+        near = naming.around(moment, _SAME_END_US) if moment else self._index.failures_naming(outage.guest)
+        return [failure for failure in near if failure.start and _distance_s(failure, outage) <= _SAME_END_S]
+
+
+def _shutdown_among(ends: Sequence[Finding]) -> Finding | None:
+    return next((end for end in ends if end.class_ in _SHUTDOWNS), None)
+
+
+def _can_be_fatal(finding: Finding, *, is_killed: bool) -> bool:
+    """Return whether a finding can have taken down a guest that it names."""
+    return is_failure(finding) and (finding.impact.effect == "down" or (is_killed and finding.class_ == _OUT_OF_MEMORY))
+
+
+def _is_presumed(findings: Sequence[Finding], down: Interval) -> bool:
+    """Return whether neither a line shows the guest end or fail to start, nor a finding a fence, crash or unclean boot."""
+    state = down.fields.get("state")
+    is_end_logged = state in _OWN_ENDS
+    if is_end_logged or not down.fields.get("lag_s"):
+        return False
+    if any(finding.class_ in NODE_ENDING_CLASSES - {"node_lost"} for finding in findings):
+        return False
+    start = f"running:{down.subject.removeprefix('guest:')}"
+    return state != "error" or not any(start in finding.needs_working for finding in findings)
+
+
+def _kept_down_by(outage: GuestOutage, during: Sequence[Finding]) -> Finding | None:
+    """Return the failed start that reports an unplanned downtime. Its incident owns one whose cause is not logged."""
+    reports = (failure for failure in during if failure.impact.effect == "down" and has_failed_to_start(failure))
+    return None if outage.planned else next(reports, None)
+
+
+def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the latest failure that was affecting a guest when it went down. A job that keeps failing does not."""
+    moment = outage.down_from or outage.down_to
+    if moment is None:
+        return None
+    by_ha = [
+        failure for failure in naming.touching(moment.us - _SHUTDOWN_US, moment.us) if failure.class_ == "ha_failure"
+    ]
+    affecting = []
+    for failure in (*by_ha, *naming.around(moment, round(_EARLY_S * SECOND))):
+        is_job = failure.class_ in SPARE_RUNNING_GUESTS or failure.traits.harm is FailureHarm.COPIES_ONLY
+        is_one_task = failure.class_ == "task_failure" and failure.course is Course.EVENT and not failure.intermittent
+        if failure.start is not None and (is_one_task or not is_job):
+            affecting.append(failure)
+    return min(affecting, key=lambda failure: _distance_s(failure, outage), default=None)
+
+
+def _has_recovered_from(end: Finding, previous: GuestOutage | None) -> bool:
+    """Return whether the end of a node explains the guest's previous outage, and was over when the guest restarted."""
+    if previous is None or previous.down_to is None or end.id not in previous.ended_by:
+        return False
+    return end.end.us <= previous.down_to.us if end.end else previous.node_after in end.nodes
+
+
+def _node_ends(
+    index: CaseIndex, outage: GuestOutage, all_ends: SpanIndex[Finding], previous: GuestOutage | None
+) -> list[Finding]:
+    """Return the findings about the end of the node that took a guest with it.
+
+    A fence or crash says more than the loss that the peers report, and comes first.
+    """
+    moment = outage.down_from or outage.down_to
+    if moment is None:
+        return []
+    classes = _classes_of_node_ends(index, outage)
+    near = all_ends.around(moment, round(_RECOVERY_S * SECOND))
+    near = [end for end in near if not _has_recovered_from(end, previous)]
+    ends = [end for end in near if end.class_ in classes and _is_on_node(end, outage) and _coincides(end, outage)]
+    if not ends:
+        return []
+    nearest_s = min(_distance_s(each, outage) for each in ends)
+    # A node that went down twice within minutes has a finding for each time.
+    ends = [each for each in ends if _distance_s(each, outage) <= nearest_s + 2 * _SAME_END_S]
+    return sorted(
+        ends,
+        key=lambda each: (
+            _is_only_a_report(each),
+            _distance_s(each, outage) > _SAME_END_S,
+            each.class_ == "unclean_boot",
+        ),
+    )
+
+
+def _is_only_a_report(finding: Finding) -> bool:
+    """Return whether a finding says that a node was missed or stalled, and not that it ended."""
+    return finding.class_ == "node_lost" or finding.rule == "cpu-lockup"
+
+
+def _classes_of_node_ends(index: CaseIndex, outage: GuestOutage) -> frozenset[str]:
+    """Return the classes of findings about a node that can explain a downtime that began in this state."""
+    if outage.state in _OWN_ENDS:
+        may_be_shutdown = outage.state in ("ended", "stopped") and has_ended_boot(index, outage.node_before)
+        return _SHUTDOWNS if may_be_shutdown else frozenset()
+    return _SHUTDOWNS if outage.planned else _SHUTDOWNS | NODE_ENDING_CLASSES
+
+
+def _is_on_node(finding: Finding, outage: GuestOutage) -> bool:
+    """Return whether a finding is about the guest's node. A guest whose node is unknown may have been on any."""
+    return not outage.node_before or outage.node_before in finding.nodes
+
+
+def _coincides(finding: Finding, outage: GuestOutage) -> bool:
+    """Return whether a downtime began during a finding or within the time that a fence or shutdown takes."""
+    begin, moment = finding.start or finding.end, outage.down_from or outage.down_to
+    if begin is None or moment is None or (outage.down_to and outage.down_to.us < begin.us):
+        return False
+    # A node stops its guests before it shuts down, and is reported lost some time after its last sign of life.
+    is_dated_by_node = (
+        outage.state in ("node", "fence", "recovery") or outage.interval.fields.get("start_basis") == "node_end"
+    )
+    lead_s = _RECOVERY_S if is_dated_by_node or finding.class_ in _SHUTDOWNS else _SAME_END_S
+    has_begun = begin.seconds_since(moment) <= lead_s
+    # A guest that went down after its node was back did not go down with it. HA may only notice the loss late.
+    slack_s = _RECOVERY_S if outage.down_from is None else _SAME_END_S
+    return has_begun and (finding.end is None or moment.seconds_since(finding.end) <= slack_s)
+
+
+def _distance_s(finding: Finding, outage: GuestOutage) -> float:
+    begin, moment = finding.start or finding.end, outage.down_from or outage.down_to
+    return abs(begin.seconds_since(moment)) if begin and moment else 0.0
+
+
+def has_ended_boot(index: CaseIndex, node: str) -> bool:
+    """Return whether a node's own log shows it going down. A planned stop of corosync alone stops no guest."""
+    return node in index.nodes and any(boot.has_ended for boot in index.nodes[node].boots)

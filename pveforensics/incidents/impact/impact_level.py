@@ -1,0 +1,226 @@
+"""Rates an incident by what it did to the guests. The severity of a finding only rates the kind of failure."""
+
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import bounded_duration, duration_of, joint_duration
+from pveforensics.incidents.failures import is_failure, is_risk
+from pveforensics.model import Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
+from pveforensics.model.wording import count_words
+from pveforensics.resources import read_table
+
+LONG_OUTAGE_S = 15 * 60
+_MANY_GUESTS = 5
+_STATES = {"down": "down", "hung": "not responding", "unreachable": "unreachable"}
+_WITHOUT_STORAGE = "without working storage"
+_HARM_OF_CLASS = {"replication_divergence": FailureHarm.OVERWRITES_DATA, "clock_jump": FailureHarm.NONE}
+_SERVICES = read_table(__file__, "impact_level.toml")
+_OPERATIONS = ("task_failure", "stuck_lock", "replication_failure")
+
+
+class ImpactRating(NamedTuple):
+    """An impact level and the sentence that justifies it."""
+
+    level: ImpactLevel
+    reason: str
+
+
+def rate_impact(
+    index: CaseIndex, findings: Sequence[Finding], rows: Sequence[ImpactRow], status: Status
+) -> ImpactRating:
+    """Return the highest level whose condition these findings and their impact rows meet."""
+    failures = list(filter(is_failure, findings))
+    ongoing = [failure for failure in failures if failure.id in index.ongoing]
+    outages = outage_rows(rows)
+    if reason := _critical_guests(failures, rows) or _critical_state(index, failures, ongoing):
+        return ImpactRating(ImpactLevel.CRITICAL, reason)
+    if not outages and _is_brief_backup_status_error(index, failures):
+        reason = "Backups cannot reach this server while it is unavailable. No failed backup is logged."
+        return ImpactRating(ImpactLevel.MINOR, reason)
+    if reason := _lost_writes(rows) or _large_outage(outages) or _lasting_interruption(index, ongoing):
+        return ImpactRating(ImpactLevel.MAJOR, reason)
+    if outages:
+        return _rate_small_outage(outages, status)
+    if status is Status.NO_FAILURE:
+        return ImpactRating(ImpactLevel.NONE, _why_no_failure(findings))
+    return _rate_without_downtime(index, failures, rows, status)
+
+
+def _why_no_failure(findings: Sequence[Finding]) -> str:
+    if {finding.class_ for finding in findings} == {"guest_stopped"}:
+        return "The stop was requested, but the logs do not show whether it was meant to last."
+    is_only_risk = bool(findings) and all(map(is_risk, findings))
+    return "This is a risk, not a failure." if is_only_risk else "No failure was found that affected a guest."
+
+
+def outage_rows(rows: Iterable[ImpactRow]) -> list[ImpactRow]:
+    """Return the rows of guests that were down, hung or unreachable."""
+    return [row for row in rows if row.effect in _STATES]
+
+
+def _does_harm(finding: Finding, harm: FailureHarm) -> bool:
+    return harm in (finding.traits.harm, _HARM_OF_CLASS.get(finding.class_))
+
+
+def _interrupts(finding: Finding, service: str) -> bool:
+    signs = _SERVICES[service]
+    is_implied = finding.class_ in signs["classes"] or finding.subject.partition("@")[0] in signs["subjects"]
+    return is_implied or finding.traits.interrupts == service
+
+
+def _count_guests(rows: Iterable[ImpactRow], singular: str, plural: str) -> str:
+    """Return the number of guests with the verb that agrees, such as `2 guests were`."""
+    count = len({row.guest for row in rows})
+    return f"{count_words(count, 'guest')} {singular if count == 1 else plural}"
+
+
+def _critical_guests(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
+    """Return a sentence on the guests that ran twice or are still unavailable, or nothing."""
+    doubled = {row.guest for row in rows if row.restart == "doubled"}
+    doubled.update(
+        guest for failure in failures if _does_harm(failure, FailureHarm.RUNS_TWICE) for guest in failure.guests
+    )
+    if doubled:
+        return f"{count_words(len(doubled), 'guest')} ran on two nodes at once."
+    lasting = [row for row in outage_rows(rows) if row.ongoing]
+    if not lasting:
+        return ""
+    states = {_WITHOUT_STORAGE if row.disk_access else _STATES[row.effect] for row in lasting}
+    state = states.pop() if len(states) == 1 else "unavailable"
+    return f"{_count_guests(lasting, 'is', 'are')} {state} at the end of the logs."
+
+
+def find_threats_to_data(ongoing: Iterable[Finding]) -> list[Finding]:
+    """Return the ongoing findings that put data at risk."""
+    return [finding for finding in ongoing if finding.impact.effect == "data_lost"]
+
+
+def _critical_state(index: CaseIndex, failures: Sequence[Finding], ongoing: Sequence[Finding]) -> str:
+    """Return a sentence on data that is damaged or in danger, or on a cluster without quorum, or nothing."""
+    if any(_does_harm(threat, FailureHarm.OVERWRITES_DATA) for threat in find_threats_to_data(ongoing)):
+        return "The newest data of a guest is at risk of being overwritten."
+    if any(_does_harm(failure, FailureHarm.DAMAGES_DATA) and not index.has_recovered(failure) for failure in failures):
+        return "Stored data is damaged."
+    if any(failure.class_ == "quorum_loss" for failure in ongoing) and _is_quorum_lost_everywhere(index):
+        return "No node has quorum at the end of the logs."
+    return ""
+
+
+def _is_quorum_lost_everywhere(index: CaseIndex) -> bool:
+    """Return whether the nodes that are online or in an unknown state are too few to have quorum."""
+    states = [node.state for node in index.case.at_end.nodes]
+    if NodeState.ONLINE in states or NodeState.NO_QUORUM not in states or not index.size.is_exact:
+        return False
+    unknown = index.size.nodes - sum(state is not NodeState.UNKNOWN for state in states)
+    # A QDevice gives its vote to one half of the nodes.
+    has_deciding_vote = index.case.history.cluster.qdevice and unknown > 0
+    return 2 * unknown + bool(has_deciding_vote) <= index.size.nodes
+
+
+def _lost_writes(rows: Sequence[ImpactRow]) -> str:
+    """Return a sentence on the guests that were started from an older replica, or nothing."""
+    if aged := [row for row in rows if row.data_age_s]:
+        age = bounded_duration(max(row.data_age_s or 0 for row in aged), "at_most")
+        return f"{_count_guests(aged, 'was', 'were')} restarted with data that was {age} old."
+    if lost := [row for row in rows if row.effect == "data_lost"]:
+        return f"{_count_guests(lost, 'lost', 'lost')} data."
+    return ""
+
+
+def _large_outage(outages: Sequence[ImpactRow]) -> str:
+    """Return a sentence on an outage that was long or affected many guests, or nothing."""
+    is_long = any((row.duration_s or 0) >= LONG_OUTAGE_S for row in outages)
+    is_wide = len({row.guest for row in outages}) >= _MANY_GUESTS
+    return _describe_outages(outages) if is_long or is_wide else ""
+
+
+def _describe_outages(outages: Sequence[ImpactRow]) -> str:
+    """Return how many guests were unavailable and for how long. Without a common duration, the longest is given."""
+    state = _WITHOUT_STORAGE if all(row.disk_access for row in outages) else "unavailable"
+    statement = f"{_count_guests(outages, 'was', 'were')} {state}"
+    longest = duration_of(max(outages, key=lambda row: row.affected_s))
+    if len(outages) > 1 and len({row.guest for row in outages}) == 1:
+        return f"{statement} {len(outages)} times{f', once for {longest}' if longest else ''}."
+    if duration := joint_duration(outages):
+        return f"{statement} for {duration}."
+    return f"{statement}, one of them for {longest}." if longest else f"{statement}."
+
+
+def _interrupted_service(index: CaseIndex, failures: Sequence[Finding]) -> str:
+    """Return the most important service that these failures interrupt, such as `replication`, or nothing."""
+    # An unrecognized error shows that something is wrong with a service, but not that the service is interrupted.
+    known = [failure for failure in failures if not failure.rule.startswith(UNRECOGNIZED_RULES)]
+    # A small HA failure, such as one refused migration, leaves the guests under its protection.
+    known = [failure for failure in known if (failure.class_, failure.criticality) != ("ha_failure", Criticality.LOW)]
+    interrupted = (service for service in _SERVICES if any(_interrupts(failure, service) for failure in known))
+    key = "standalone_name" if index.case.history.is_standalone else "name"
+    return next((_SERVICES[service].get(key, _SERVICES[service]["name"]) for service in interrupted), "")
+
+
+def _is_brief_backup_status_error(index: CaseIndex, failures: Sequence[Finding]) -> bool:
+    """Return whether only status queries of a backup server failed, briefly before the logs end, and no backup did."""
+    if not failures or not all(_does_harm(failure, FailureHarm.BACKUP_STATUS) for failure in failures):
+        return False
+    for failure in failures:
+        start, end = failure.start, index.end
+        if failure.end is not None or start is None or end is None or end.seconds_since(start) >= LONG_OUTAGE_S:
+            return False
+    others = (finding for finding in index.case.findings if not _does_harm(finding, FailureHarm.BACKUP_STATUS))
+    return not any(map(interrupts_backups, others))
+
+
+def interrupts_backups(finding: Finding) -> bool:
+    """Return whether a finding is a failed backup, or a failure that makes backups fail."""
+    return _interrupts(finding, "backups")
+
+
+def _lasting_interruption(index: CaseIndex, ongoing: Sequence[Finding]) -> str:
+    service = _interrupted_service(index, ongoing)
+    return f"The failure is still disrupting {service}." if service else ""
+
+
+def _rate_small_outage(outages: Sequence[ImpactRow], status: Status) -> ImpactRating:
+    """Return `minor`, unless a guest may have been unavailable for much longer than the logs show."""
+    endless = [row for row in outages if row.end is None and row.duration_s is None]
+    if endless and status is not Status.RECOVERED:
+        guests = _count_guests(endless, "was", "were")
+        return ImpactRating(ImpactLevel.UNKNOWN, f"{guests} unavailable, and the logs do not show for how long.")
+    return ImpactRating(ImpactLevel.MINOR, _describe_outages(outages))
+
+
+def _rate_without_downtime(
+    index: CaseIndex, failures: Sequence[Finding], rows: Sequence[ImpactRow], status: Status
+) -> ImpactRating:
+    """Rate failures for which no downtime is logged. That proves nothing if they are of a kind that stops guests."""
+    harmful = [failure for failure in failures if not _does_harm(failure, FailureHarm.NONE)]
+    if failures and not harmful and status is Status.RECOVERED and _are_fully_logged(index, failures):
+        return ImpactRating(ImpactLevel.NONE, "The logs cover the failure and show no guest downtime.")
+    if harmful and all(_has_limited_effect(index, failure, status) for failure in harmful):
+        if not_started := {row.guest for row in rows if row.observed == "not_started"}:
+            return ImpactRating(ImpactLevel.MINOR, f"{count_words(len(not_started), 'guest')} could not be started.")
+        service = _interrupted_service(index, harmful)
+        effect = f"The failure disrupted {service}." if service else "An operation failed."
+        return ImpactRating(ImpactLevel.MINOR, f"{effect} No guest downtime is logged for this incident.")
+    return ImpactRating(ImpactLevel.UNKNOWN, "The logs do not show the effect on guests.")
+
+
+def _has_limited_effect(index: CaseIndex, failure: Finding, status: Status) -> bool:
+    """Return whether a failure only stopped an operation or a service. One without an end may yet lead to a fence."""
+    if failure.class_ in _OPERATIONS:
+        return True
+    is_split_brain = _does_harm(failure, FailureHarm.SPLIT_BRAIN)
+    return status is Status.RECOVERED and not is_split_brain and bool(_interrupted_service(index, [failure]))
+
+
+def _are_fully_logged(index: CaseIndex, failures: Sequence[Finding]) -> bool:
+    """Return whether each node of these failures has a log from before their start until after their end."""
+
+    def is_covered(name: str, failure: Finding) -> bool:
+        start, end = failure.start, failure.end or failure.start
+        if start is None or end is None:
+            return False
+        return any(first < start and end < last for first, last in index.node_series(name).coverage.around(start))
+
+    return all(failure.nodes and all(is_covered(name, failure) for name in failure.nodes) for failure in failures)

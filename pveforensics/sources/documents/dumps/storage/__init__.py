@@ -1,0 +1,1 @@
+"""Readers of the state of disks, pools, Ceph and replication."""

@@ -1,0 +1,1 @@
+"""Readers of task lists and task logs."""
