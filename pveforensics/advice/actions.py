@@ -18,6 +18,7 @@ from pveforensics.advice.repair_selection import find_answered, is_outage_addres
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.same_steps import ANY_NODE, merge_equal_steps
 from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Finding, NodeState, Purpose, Repair, Status
+from pveforensics.model.outages import Outages
 
 MOST_IMMEDIATE = 3
 _MOST_WITH_CORRECTIONS = 5
@@ -46,13 +47,14 @@ def order_actions(
     *,
     faults: Sequence[str] = (),
     repairs: Sequence[Repair] = (),
+    outages: Outages = Outages(),
 ) -> tuple[AdvisedStep, ...]:
     """Return all steps with their purposes and without duplicates, those of the first screen (`immediate`) first.
 
     `leading` holds the ids of the findings of the incident that leads the report, and `status` and `faults` are its own.
     The other steps follow by purpose: for the leading incident, for ongoing failures, and then newest first.
     """
-    problems = OpenProblems(findings, leading, at_end, status, faults)
+    problems = OpenProblems(findings, leading, at_end, status, faults, outages)
     shown = [repair for repair in repairs if repair.immediate and repair.alternative_to is None]
     past = _find_past_events(findings, at_end) if shown else set()
 

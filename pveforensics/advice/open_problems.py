@@ -1,8 +1,11 @@
 """Decides whether the problem behind a rule's action is still open at the end of the logs, and how urgent that is."""
 
 from collections.abc import Collection, Sequence
+from functools import partial
 
+from pveforensics.incidents.recovery import has_stopped_reporting, is_over
 from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, GuestState, Status
+from pveforensics.model.outages import Outages
 from pveforensics.rulepack.vocabulary import HASTES
 
 URGENCY = {haste: position for position, haste in enumerate(HASTES)}
@@ -20,7 +23,9 @@ class OpenProblems:
         at_end: AtEnd,
         status: Status,
         faults: Sequence[str],
+        outages: Outages,
     ) -> None:
+        self._is_over = partial(is_over, outages=outages, at_end=at_end)
         self.findings = {finding.id: finding for finding in findings}
         self.ongoing = frozenset(at_end.ongoing)
         incident = [finding for finding in findings if finding.id in leading]
@@ -53,7 +58,7 @@ class OpenProblems:
         """
         urgency = URGENCY.get(haste, URGENCY["cause"])
         finding = self.findings.get(name)
-        if finding is None or haste in DATA_AT_RISK or not self._has_ended(finding, haste):
+        if finding is None or haste in DATA_AT_RISK or not self._can_wait(finding, haste):
             return urgency
         return max(urgency, URGENCY["again"]) if name in self.roots else _AFTER_ROOT_CAUSE
 
@@ -66,11 +71,11 @@ class OpenProblems:
         if finding.id in self.ongoing:
             return True
         if finding.id not in self.leading:
-            is_open = finding.end is None and not self._has_ended(finding, step.haste)
+            is_open = finding.end is None and not self._can_wait(finding, step.haste)
             return is_open and (not is_minor(finding) or finding.class_ == "planned_shutdown")
         # A step that ends with its problem is still here only if no recovery is logged.
         is_unresolved = step.remedy.lasting and finding.ending is not Ending.SILENCE
-        if self._has_ended(finding, step.haste) and not is_unresolved:
+        if self._can_wait(finding, step.haste) and not is_unresolved:
             return False
         # A running node can still need a reboot, and a risk outlasts the incident that it caused.
         return not self.has_recovered or step.remedy.while_same_boot or finding.class_ == "misconfiguration"
@@ -86,26 +91,22 @@ class OpenProblems:
             return task.id not in self.ongoing or is_minor(task)
         return task.id not in self.ongoing and task.criticality.rank < self._worst_rank - 1
 
-    def _has_ended(self, finding: Finding, haste: str) -> bool:
-        """Return whether the logs show that the problem behind a step with this haste is over.
+    def _can_wait(self, finding: Finding, haste: str) -> bool:
+        """Return whether a step with this haste is no longer urgent, which takes less than a proven recovery.
 
         A haste is the keyword by which a rule states how urgent a step is (see `HASTES`). `off` means that the step
-        ends a downtime. A finding whose messages merely stopped (`LAPSED`) has not ended, and a fault ends only with a
-        logged recovery.
+        ends a downtime.
         """
         if finding.id in self.ongoing:
             return False
-        if finding.recovered_by is not None:
-            return True
-        # An event has no end of its own. Only the downtime that it caused can be over, once all of its guests run.
-        if finding.course is Course.EVENT:
+        # What caused an event may remain, so only the downtime is settled once all of its guests run.
+        if finding.course is Course.EVENT and finding.recovered_by is None:
             return haste == "off" and bool(finding.guests) and self._running.issuperset(finding.guests)
-        if finding.end is None or finding.ending is Ending.LAPSED:
-            return False
-        if finding.course is Course.FAULT:
-            return finding.ending is Ending.RECOVERY
-        # The last message of a root cause proves no end. A consequence waits for the root cause in any case.
-        return finding.ending is not Ending.LAST_MESSAGE or finding.id not in self.roots
+        if self._is_over(finding):
+            return True
+        # A root cause must be shown to have gone quiet. A consequence waits for the root cause in any case.
+        is_unobserved_root = finding.ending is Ending.LAST_MESSAGE and finding.id in self.roots
+        return has_stopped_reporting(finding) and not is_unobserved_root
 
 
 def is_minor(finding: Finding) -> bool:

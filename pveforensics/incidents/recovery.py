@@ -44,6 +44,11 @@ def is_over(finding: Finding, outages: Outages, at_end: AtEnd, dated_at: Instant
     return all(_has_returned(nodes.get(name, NodeAtEnd(name)), failed_at, outages) for name in finding.nodes)
 
 
+def has_stopped_reporting(finding: Finding) -> bool:
+    """Return whether the messages of an outage ended, with or without a recovery. A sparse log shows no such end."""
+    return finding.course is Course.OUTAGE and finding.end is not None and finding.ending is not Ending.LAPSED
+
+
 def _has_returned(node: NodeAtEnd, failed_at: Instant, outages: Outages) -> bool:
     """Return whether a node came back after a failure. What happened to it after that is another incident."""
     back = outages.first_success(Capability(Aspect.PRESENT, node=node.name), failed_at.us - 1)

@@ -25,7 +25,16 @@ def arrange_steps(
         cited = [failure for failure in cited if failure.class_ not in NODE_ENDING_CLASSES]
     addressed = {finding.id for finding in (*leading, *cited)}
     faults = [finding.id for finding in (*lead.faults, *cited)] if lead else []
-    others = order_actions(steps, case.findings, addressed, case.at_end, status, faults=faults, repairs=case.repairs)
+    others = order_actions(
+        steps,
+        case.findings,
+        addressed,
+        case.at_end,
+        status,
+        faults=faults,
+        repairs=case.repairs,
+        outages=case.history.outages,
+    )
     return tuple(follow_moved_guests(merge_with_repairs(others, case.repairs, faults)))
 
 
