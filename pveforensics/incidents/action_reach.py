@@ -136,7 +136,7 @@ class ActionReach:
         if resource is None:
             return False
         if action.guest:
-            return _frees_space(action) and not self._full_storages.isdisjoint(self._storages_of(action.guest))
+            return _frees_space(action) and not self._full_storages.isdisjoint(self._storages_before(action))
         if resource.kind is ResourceKind.NODE:
             return resource.name in self.nodes or PARTS["cluster"] in self._parts
         if resource in (QUORUM, HA_STACK):
@@ -156,9 +156,10 @@ class ActionReach:
         is_needed_path = f"path:{path}" in self._things or str(path) in self._paths
         return is_needed_path or (is_certificate and "service:pveproxy" in self._things)
 
-    def _storages_of(self, guest: str) -> Sequence[str]:
-        """Return where a guest has disks. One that is gone can have been anywhere."""
-        return self._history.guest_storages.get(guest, tuple(self._full_storages))
+    def _storages_before(self, action: Action) -> Sequence[str]:
+        """Return where a guest had disks before an action. One that is gone can have been anywhere."""
+        storages = self._history.storages_at(action.guest, action.at)
+        return tuple(self._full_storages) if storages is None else storages
 
     @cached_property
     def _resources(self) -> set[Resource]:
@@ -171,8 +172,8 @@ class ActionReach:
         if full or self._terms.isdisjoint(_WORDS_FOR_NO_SPACE):
             return full
         named = {name for failure in self._failures for name in failure.storages}
-        guests = (guest for failure in self._failures for guest in failure.guests)
-        return named or {name for guest in guests for name in self._history.guest_storages.get(guest, ())}
+        guests = ((guest, failure.start) for failure in self._failures for guest in failure.guests)
+        return named or {name for guest, at in guests for name in self._history.storages_at(guest, at) or ()}
 
     @cached_property
     def _terms(self) -> set[str]:

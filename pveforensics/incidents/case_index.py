@@ -394,11 +394,16 @@ class CaseIndex:
 
     def count_nodes(self, at: Instant | None = None) -> int:
         """Return the size of the cluster at a time or in the end. If it is unknown (0), nothing may say "all nodes"."""
+        size = self.size_at(at)
+        return size.nodes if size.is_exact else 0
+
+    def size_at(self, at: Instant | None) -> ClusterSize:
+        """Return the size of the cluster at a time or in the end."""
         history = self.case.history
         cluster = history.cluster_at(at)
-        if cluster is not history.cluster:
-            return len(cluster.members)
-        return self.size.nodes if self.size.is_exact else 0
+        if cluster is history.cluster:
+            return self.size
+        return ClusterSize(len(cluster.members) or self.size.nodes, is_exact=bool(cluster.members))
 
 
 def _outputs_without_messages(case: Case) -> set[str]:

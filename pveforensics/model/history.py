@@ -398,6 +398,15 @@ class History(Struct, frozen=True):
     """When the collected corosync.conf and datacenter.cfg took effect, by file name."""
     earlier_clusters: tuple[tuple[Instant, Cluster], ...] = ()
     """The configurations before `cluster`, each with the time until which it held, the oldest first."""
+    earlier_storages: Mapping[str, tuple[tuple[Instant, tuple[str, ...]], ...]] = {}
+    """Likewise, what preceded `guest_storages` for each guest whose disks were edited. Unknown disks are left out."""
+
+    def storages_at(self, guest: str, at: Instant | None) -> tuple[str, ...] | None:
+        """Return the storages that held the disks of a guest at a time, or None if they are unknown."""
+        for until, storages in self.earlier_storages.get(guest, ()):
+            if at is not None and at.us < until.us:
+                return storages or None
+        return self.guest_storages.get(guest)
 
     def cluster_at(self, at: Instant | None) -> Cluster:
         """Return the cluster at a time. Its votes are None if a later edit has made them unknown."""

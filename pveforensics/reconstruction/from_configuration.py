@@ -49,6 +49,7 @@ from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.guest_labels import find_guest_labels
 from pveforensics.setup.dated import setup_of
+from pveforensics.setup.earlier.guests import earlier_storages
 from pveforensics.setup.earlier.votes import earlier_clusters
 from pveforensics.timebase import Instant
 
@@ -178,6 +179,7 @@ def _with_guests(view: TimelineIndex, history: History, configuration: Configura
         guest_labels=find_guest_labels(view, configuration),
         guest_nodes={guest.sid: guest.landed or guest.node for guest in known},
         guest_storages={guest.sid: guest.storages for guest in known},
+        earlier_storages={guest.sid: periods for guest in known if (periods := earlier_storages(view, guest))},
         templates=frozenset(guest.sid for guest in known if guest.template),
         containers=container_numbers(view),
     )

@@ -70,7 +70,7 @@ def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     root = incident.cause.finding
     certainty = incident.cause.confidence or 0
     group = [finding for finding in incident.view.findings if is_same_failure(root, finding)]
-    clause = describe(group, logs.count_nodes(group[0].start))
+    clause = describe(group, logs)
     at = min(filter(None, map(failure_time, group)), default=None)
     statement = f"{clause} at {at.utc_words()}" if at and logs.is_from_logs(root) else title_of(root)
     role = "" if certainty >= CONFIRMED else f"This is {_AS_CAUSE[confidence_word(certainty)]} of the failure."

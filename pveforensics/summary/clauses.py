@@ -5,6 +5,7 @@ from collections.abc import Container, Sequence
 from typing import Literal
 
 from pveforensics.incidents.failures import nodes_of
+from pveforensics.incidents.log_context import LogContext
 from pveforensics.model import Finding
 from pveforensics.model.wording import list_guests, list_nodes, name_guests, start_with_nodes
 
@@ -19,7 +20,7 @@ _CAPITALIZED_WORD = re.compile(r"[A-Z][a-z]*")
 _PROPER_NOUNS = frozenset({"Ceph", "Debian", "Linux", "Pacemaker", "Proxmox"})
 
 
-def write_clause(group: Sequence[Finding], tense: Tense, cluster_size: int) -> str:
+def write_clause(group: Sequence[Finding], tense: Tense, logs: LogContext) -> str:
     """Return a clause such as `alpha and beta lost quorum`; empty if the rule has no phrase in that tense."""
     headline = group[0].headline
     singular, plural = {
@@ -30,6 +31,7 @@ def write_clause(group: Sequence[Finding], tense: Tense, cluster_size: int) -> s
     }[tense]
     if not singular:
         return ""
+    cluster_size = logs.count_nodes(None if tense in ("present", "perfect") else group[0].start)
     subject, count = _subject(group, cluster_size)
     clause = f"{subject} {plural if plural and count > 1 else singular}"
     if headline.nodes_after and (nodes := nodes_of(group)):
@@ -37,9 +39,9 @@ def write_clause(group: Sequence[Finding], tense: Tense, cluster_size: int) -> s
     return start_with_nodes(name_guests(clause))
 
 
-def describe(group: Sequence[Finding], cluster_size: int) -> str:
+def describe(group: Sequence[Finding], logs: LogContext) -> str:
     """Return what happened as a past-tense clause, or the title where the rule has no headline."""
-    return write_clause(group, "past", cluster_size) or title_of(group[0])
+    return write_clause(group, "past", logs) or title_of(group[0])
 
 
 def title_of(finding: Finding) -> str:

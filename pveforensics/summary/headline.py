@@ -97,17 +97,17 @@ def state_failure(logs: LogContext, group: Sequence[Finding], times: TimePhrases
     is_open = group[0].course is not Course.EVENT and not any(each.end or each.recovered_by for each in group)
     if is_open and (statement := _state_open_failure(logs, group, times)):
         return statement
-    return (Phrase(describe(group, logs.count_nodes(group[0].start)), strong=True), *_when(logs, group, times))
+    return (Phrase(describe(group, logs), strong=True), *_when(logs, group, times))
 
 
 def _state_open_failure(logs: LogContext, group: Sequence[Finding], times: TimePhrases) -> Sentence:
     """Return a statement in the present or present perfect, or nothing if only the past tense is safe."""
     start = min(filter(None, (each.start for each in group)), default=None)
     if not any(map(logs.is_from_logs, group)):
-        clause = write_clause(group, "present", logs.count_nodes())
+        clause = write_clause(group, "present", logs)
         return (Phrase(clause, strong=True), *_as_of(logs, group, times)) if clause else ()
     is_ongoing = all(finding.id in logs.ongoing or finding.class_ == "guest_stopped" for finding in group)
-    clause = write_clause(group, "perfect", logs.count_nodes())
+    clause = write_clause(group, "perfect", logs)
     if start is None or not is_ongoing or not clause:
         return ()
     if logs.end is not None and abs(logs.end.seconds_since(start)) < 1:
@@ -274,7 +274,7 @@ def _after_node_loss(logs: LogContext, incident: AssessedIncident, times: TimePh
     if not losses or doubt_about(view.head):
         return ()
     reason = f" because {view.head.headline.because}" if view.head.headline.because else ""
-    failure = as_sentence(describe(view.group, logs.count_nodes(view.group[0].start)) + reason)
+    failure = as_sentence(describe(view.group, logs) + reason)
     headline = (*state_failure(logs, losses, times), Phrase("."), Phrase(f" {failure}", strong=True))
     return headline if count_headline_words(headline) <= MOST_WORDS else ()
 
@@ -304,7 +304,7 @@ def _forms_of_failure(logs: LogContext, incident: AssessedIncident, times: TimeP
     forms = [(*failure, Phrase(ending)) for ending in endings]
     if incident.obstacles and is_failed_start(incident.view.head):
         # What keeps a guest down matters more than the time of the attempt.
-        undated = Phrase(describe(incident.view.group, logs.count_nodes(incident.view.group[0].start)), strong=True)
+        undated = Phrase(describe(incident.view.group, logs), strong=True)
         forms += [(undated, Phrase(ending)) for ending in endings]
     return [*forms, (*failure, Phrase("."))]
 
@@ -314,7 +314,7 @@ def _state_main_failure(logs: LogContext, incident: AssessedIncident, times: Tim
     view = incident.view
     if incident.restored_at and incident.at and incident.is_outage and not view.head.staggered:
         first_sign = (
-            Phrase(describe(view.group, logs.count_nodes(view.group[0].start)), strong=True),
+            Phrase(describe(view.group, logs), strong=True),
             *times.when(incident.at),
         )
         if incident.length and view.head.course is Course.FAULT and interrupts_web_interface(view.head):
@@ -432,7 +432,7 @@ def _blocked_guests(logs: LogContext, incident: AssessedIncident) -> Iterator[Ph
     if later is None or later.id in logs.ongoing or {row.stays_down for row in down} != {"start_at_boot_failed"}:
         return
     subject = f"{list_guests(row.guest for row in down)} {'is' if len(down) == 1 else 'are'}"
-    fault = in_mid_sentence(describe([later], logs.count_nodes()), logs.nodes)
+    fault = in_mid_sentence(describe([later], logs), logs.nodes)
     yield Phrase(f" {subject} still down because {fault}.", strong=True)
 
 
@@ -486,20 +486,20 @@ def _failed_start(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
     starts = [task for task in view.problems if task.rule == "guest-start-failed"]
     if starts and view.head.class_ == "storage_failure":
         group = [task for task in starts if task.nodes == starts[0].nodes]
-        yield Phrase(f" {as_sentence(describe(group, logs.count_nodes(group[0].start)))}", strong=True)
+        yield Phrase(f" {as_sentence(describe(group, logs))}", strong=True)
 
 
 def _ha_failure(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
     """Yield the worst thing that HA did, or failed to do, after the main failure."""
     for failure in _ha_failures(view)[:1]:
         group = [finding for finding in view.problems if is_same_failure(failure, finding)]
-        yield Phrase(f" {as_sentence(describe(group, logs.count_nodes(group[0].start)))}", strong=True)
+        yield Phrase(f" {as_sentence(describe(group, logs))}", strong=True)
 
 
 def _remaining_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[Phrase]:
     """Yield the worst failure that persists, where the first sentence is about one that does not."""
     group = _remaining_group(incident)
-    if group and (clause := write_clause(group, "present", logs.count_nodes())):
+    if group and (clause := write_clause(group, "present", logs)):
         yield Phrase(f" {as_sentence(clause)}", strong=True)
 
 
@@ -570,7 +570,7 @@ def _failed_operation(logs: LogContext, incident: AssessedIncident) -> Iterator[
     tasks = [problem for problem in incident.view.problems if problem.class_ == "task_failure"]
     is_explained = incident.view.head.class_ == "task_failure" or incident.cause.reason is not None
     if len(tasks) == 1 and not is_explained and tasks[0].confidence >= CONFIRMED:
-        yield Phrase(f" {as_sentence(describe(tasks, logs.count_nodes()))}")
+        yield Phrase(f" {as_sentence(describe(tasks, logs))}")
 
 
 def _why_service_failed(explanation: Explanation, spare: int) -> Iterator[Phrase]:

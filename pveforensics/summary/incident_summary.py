@@ -43,7 +43,7 @@ def summarize_incident(
 ) -> IncidentSummary:
     """Return the summary of one incident, which is the same whether or not it leads the report."""
     view = incident.view
-    title = describe(view.group, logs.count_nodes(view.group[0].start))
+    title = describe(view.group, logs)
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
     summary = IncidentSummary(
         incident=incident.id,
@@ -89,7 +89,7 @@ def _with_ongoing_failure(logs: LogContext, incident: AssessedIncident, title: s
     ongoing = incident.aftermath
     if not ongoing:
         return title
-    return f"{title}. {write_clause(ongoing[:1], 'present', logs.count_nodes()) or title_of(ongoing[0])}"
+    return f"{title}. {write_clause(ongoing[:1], 'present', logs) or title_of(ongoing[0])}"
 
 
 def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:

@@ -65,8 +65,8 @@ def describe_confidence(index: CaseIndex, view: IncidentView | None) -> KeyFact:
     # If a line states the failure, the confidence of its rule is only about what that line means.
     answer = f"{confidence_word(CONFIRMED if head.headline.logged else head.confidence).capitalize()}:"
     is_state = not index.is_from_logs(head) and head.end is None
-    present = write_clause(view.group, "present", index.count_nodes()) if is_state else ""
-    statement = as_sentence(present or describe(view.group, index.count_nodes(view.group[0].start)))
+    present = write_clause(view.group, "present", index) if is_state else ""
+    statement = as_sentence(present or describe(view.group, index))
     return KeyFact("confidence", answer, statement, (head.id,))
 
 

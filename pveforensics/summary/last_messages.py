@@ -52,7 +52,7 @@ def recurs_until_end(logs: LogContext, finding: Finding) -> bool:
 def describe_repetition(logs: LogContext, repetition: Finding) -> str:
     """Return a sentence on a failure that happened again."""
     when = f" {sentence_time(repetition.start)}" if repetition.start else ""
-    return as_sentence(f"{describe([repetition], logs.count_nodes())} again{when}")
+    return as_sentence(f"{describe([repetition], logs)} again{when}")
 
 
 def _ends_with_message(finding: Finding) -> bool:

@@ -26,15 +26,15 @@ def write_own_headline(logs: LogContext, incident: AssessedIncident, times: Time
 
 def _describe_trouble(logs: LogContext, incident: AssessedIncident, trouble: LongStandingTrouble) -> str:
     """Return one sentence with the age of the trouble, its count and its harm."""
-    group, size = incident.view.group, logs.count_nodes()
+    group = incident.view.group
     date = date_words(trouble.since, logs.clock)
     since = f"since at least {date}" if trouble.since.meaning.is_latest else f"since {date}"
     if trouble.days > 1:
-        clause = f"{describe(group, size)} on {trouble.days} days {since}"
-    elif lasting := write_clause(group, "perfect", size):
+        clause = f"{describe(group, logs)} on {trouble.days} days {since}"
+    elif lasting := write_clause(group, "perfect", logs):
         clause = f"{lasting} {since}"
     else:
-        clause = f"{describe(group, size)}, without a recovery {since}"
+        clause = f"{describe(group, logs)}, without a recovery {since}"
     return as_sentence(clause + _describe_harm(logs, incident, trouble))
 
 

@@ -151,13 +151,13 @@ def _row(index: CaseIndex, group: Sequence[AssessedIncident]) -> OverviewRow:
 
 def _title(index: CaseIndex, incident: AssessedIncident) -> str:
     """Return the name of a row. It begins with the loss of a node if that is what took the guests down."""
-    view, size = incident.view, index.count_nodes()
+    view = incident.view
     is_web_down = view.head in incident.ongoing and interrupts_web_interface(view.head)
     is_present = is_web_down or not incident.is_outage
-    state = write_clause(view.group, "present", size) if is_present else ""
-    failure = state or describe(view.group, size)
+    state = write_clause(view.group, "present", index) if is_present else ""
+    failure = state or describe(view.group, index)
     if losses := incident.node_loss:
-        failure = f"{describe(losses, size)}, and {in_mid_sentence(failure, index.nodes)}"
+        failure = f"{describe(losses, index)}, and {in_mid_sentence(failure, index.nodes)}"
     elif remaining := _remaining_failure(index, incident):
         failure = f"{failure}, and {in_mid_sentence(remaining, index.nodes)}"
     return doubt_about(view.head) + failure
@@ -165,7 +165,7 @@ def _title(index: CaseIndex, incident: AssessedIncident) -> str:
 
 def _remaining_failure(index: CaseIndex, incident: AssessedIncident) -> str:
     """Return what keeps an incident ongoing after its main failure is over, so that the two are not confused."""
-    clauses = (write_clause([failure], "present", index.count_nodes()) for failure in incident.aftermath)
+    clauses = (write_clause([failure], "present", index) for failure in incident.aftermath)
     return next(filter(None, clauses), "")
 
 

@@ -93,7 +93,7 @@ def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterato
     """Yield sentences on what the first change has to do with the failure, and on how it is known."""
     candidate = incident.changes[0]
     change = candidate.change
-    clause = in_mid_sentence(describe([candidate.failure], logs.count_nodes()), logs.nodes)
+    clause = in_mid_sentence(describe([candidate.failure], logs), logs.nodes)
     if candidate.role is ChangeRole.KEEPS_DOWN:
         yield f"This is why {guest_label(change.guest)} did not start at boot."
     elif _is_main_cause(incident, candidate):
@@ -196,7 +196,7 @@ def _describe_change(logs: LogContext, equal: Sequence[_Dated]) -> str:
     # The text of a command begins with its user.
     is_command = change.kind == "config" and change.subject.startswith(("command:", "service:"))
     who = f" by {change.actor}" if change.actor and not is_command else ""
-    where = f" on {list_nodes(names, logs.count_nodes())}" if names else ""
+    where = f" on {list_nodes(names, logs.count_nodes(at))}" if names else ""
     if change.is_time_exact:
         when = ", most recently at" if at.seconds_since(equal[-1][0]) > 1 else " at"
     elif change.after and at.us - change.after.us > MINUTE:

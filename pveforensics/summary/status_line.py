@@ -122,13 +122,12 @@ def _describe_leftovers(index: CaseIndex, status: Status, stated: StatedFacts) -
     for rule in _SUSPENSIONS if status is Status.RECOVERED else ():
         risks = [risk for risk in index.findings_of_rules((rule,)) if risk.id not in stated.findings]
         if risks:
-            yield as_sentence(write_clause(risks, "present", index.count_nodes()) or title_of(risks[0]))
+            yield as_sentence(write_clause(risks, "present", index) or title_of(risks[0]))
 
 
 def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: StatedFacts) -> tuple[list[str], AtEnd]:
     """Return the sentences on what is wrong and not yet stated, and the states that remain to be described."""
     at_end = _without_unrelated_guests(index, _without_placeholders(index), leading)
-    size = index.count_nodes()
     ongoing = [
         failure for failure in index.look_up(at_end.ongoing) if not _is_shown_by_states(failure, index.case.at_end)
     ]
@@ -139,8 +138,8 @@ def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: Sta
     at_end = _without_described_guests(at_end, described)
     news = _without_stated(at_end, stated)
     sentences = [units] if units else []
-    sentences += _ongoing_failures(failures, size)
-    sentences += _node_sentences(news, _BAD_NODES, size)
+    sentences += _ongoing_failures(index, failures)
+    sentences += _node_sentences(news, _BAD_NODES, index.count_nodes())
     sentences += _guest_sentences(news, _BAD_GUESTS, dict(_qualified_states(index, news)))
     return sentences, _without_cut_off_nodes(at_end, described)
 
@@ -292,7 +291,7 @@ def _group_failures(failures: Sequence[Finding], leading: Sequence[Finding]) -> 
     return list(groups.values())
 
 
-def _ongoing_failures(groups: Sequence[Sequence[Finding]], cluster_size: int) -> Iterator[str]:
+def _ongoing_failures(index: CaseIndex, groups: Sequence[Sequence[Finding]]) -> Iterator[str]:
     """Yield a sentence for each of the first two groups, and then the number of the remaining findings.
 
     A group is skipped if it is the other end of a lost connection that was already described.
@@ -300,7 +299,7 @@ def _ongoing_failures(groups: Sequence[Sequence[Finding]], cluster_size: int) ->
     for position, group in enumerate(groups[:_MOST_FAILURES]):
         if any(is_mirror(group[0], earlier[0]) for earlier in groups[:position]):
             continue
-        clause = write_clause(group, "present", cluster_size)
+        clause = write_clause(group, "present", index)
         yield as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}."
     if others := sum(map(len, groups[_MOST_FAILURES:])):
         yield f"{count_words(others, 'other problem')} {'is' if others == 1 else 'are'} still unresolved."

@@ -295,13 +295,9 @@ def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Findin
 
 def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
     """Return the entry for command output that shows a failure to be over."""
-    recovery = write_clause(group, "recovered", index.count_nodes(group[0].start))
+    recovery = write_clause(group, "recovered", index)
     when = timeline_time(at.meant_as(Meaning.OUTPUT))
-    text = (
-        f"{recovery}{when}"
-        if recovery
-        else f"The following problem was over{when}: {describe(group, index.count_nodes(group[0].start))}"
-    )
+    text = f"{recovery}{when}" if recovery else f"The following problem was over{when}: {describe(group, index)}"
     lines = tuple(line for finding in group for line in finding.recovery_proof)
     shown = "the next success was logged" if at.meaning is Meaning.DETECTED else "the state was recorded"
     why = f"This is when {shown}. The problem may have ended earlier."
@@ -354,9 +350,7 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     if is_node_end and at.meaning is not Meaning.ITSELF:
         lines = _last_line_first(index, group, lines) or _peer_lines_at(index, first, at)
     is_state = at.meaning is Meaning.OUTPUT
-    clause = (write_clause(group, "present", index.count_nodes()) if is_state else "") or describe(
-        group, index.count_nodes(group[0].start)
-    )
+    clause = (write_clause(group, "present", index) if is_state else "") or describe(group, index)
     text = clause if is_state else _with_time_of_start(clause, at, group)
     why = _why_start_is_inferred(first, at, has_line=bool(lines))
     evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why or not lines else lines
@@ -400,7 +394,7 @@ def _why_start_is_inferred(finding: Finding, at: Instant, *, has_line: bool) -> 
 def _loss_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
     """Return the first stage of a fence that only the HA manager reports. The later stages are milestones."""
     nodes = tuple(nodes_of(group))
-    names = list_nodes(nodes, index.count_nodes()) or "The node"
+    names = list_nodes(nodes, index.count_nodes(at)) or "The node"
     if at.meaning is Meaning.FENCE_ORDER:
         clause = start_with_nodes(f"{names} had been lost")
         text = clause + timeline_time(at)
@@ -440,7 +434,7 @@ def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority
         return None
     text = clause = ""
     if first.ending is Ending.RECOVERY:
-        clause = write_clause(group, "recovered", index.count_nodes(group[0].start))
+        clause = write_clause(group, "recovered", index)
         at, when = _time_of_recovery(at, group)
         text = clause + when
     elif first.ending is not Ending.INTERRUPTED and at.us - first.start.us >= MINUTE:
@@ -448,7 +442,7 @@ def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority
             return None
         at = max((each.end for each in group if each.end), default=at)
         clause = "Last message about this failure"
-        text = f"{clause}: {describe(group, index.count_nodes(group[0].start))}"
+        text = f"{clause}: {describe(group, index)}"
     if not clause:
         return None
     lines = _lines_of_end(index, at, group)
@@ -503,7 +497,7 @@ def _milestone_entries(index: CaseIndex, milestones: Iterable[Milestone], entrie
     """Return the milestones, with those that several nodes or guests reached together as one entry."""
     dated = ((milestone.at, milestone) for milestone in _without_repeated_recoveries(milestones, entries))
     groups = _group_simultaneous(dated, lambda one, other: one.sentences == other.sentences)
-    return _condense_restarts([_joint_entry(group, index.count_nodes()) for _, group in groups])
+    return _condense_restarts([_joint_entry(group, index.count_nodes(at)) for at, group in groups])
 
 
 def _condense_restarts(entries: list[_Entry]) -> list[_Entry]:

@@ -153,7 +153,7 @@ def _unrecognized_error(index: CaseIndex, times: TimePhrases, errors: Sequence[E
         return None
     error = errors[0]
     nodes = tuple(node for node in error.fields["nodes"].split() if node != UNKNOWN_NODE)
-    subject = start_with_nodes(list_nodes(nodes, index.count_nodes())) or "The node"
+    subject = start_with_nodes(list_nodes(nodes, index.count_nodes(error.at))) or "The node"
     when = times.at("at" if error.count == 1 else "starting at", error.at) if error.at else ()
     if error.fields.get("says"):
         clause = f"{subject} logged an error"
@@ -200,7 +200,7 @@ def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[Assess
 
 
 def _name_planned_work(index: CaseIndex, stops: Sequence[Finding]) -> str:
-    clause = describe(stops, index.count_nodes(stops[0].start))
+    clause = describe(stops, index)
     return as_sentence(f"{clause} and later booted again" if _powered_on_at(index, stops) else clause)
 
 
@@ -277,7 +277,7 @@ def _state_unexplained_restart(index: CaseIndex, group: Sequence[Finding], times
         when = times.at("at or after", min(starts))
     else:
         when = times.before(max(ends)) if ends else ()
-    return (Phrase(describe(group, index.count_nodes(group[0].start)), strong=True), *when, Phrase("."))
+    return (Phrase(describe(group, index), strong=True), *when, Phrase("."))
 
 
 def _is_unexplained_restart(finding: Finding) -> bool:

@@ -7,6 +7,8 @@ import pytest
 from changing_cluster import EDITED, FAULT, ChangingCluster
 from random_histories import log_task
 
+from pveforensics.timebase import SECOND, Instant
+
 REPLICATED, SHARED, LOCAL, NEW = 100, 101, 102, 103
 
 
@@ -211,3 +213,26 @@ def test_the_ports_that_the_kernel_logged_outrank_a_later_bridge():
 
     states = cluster.analyze(rules=False).history.intervals
     assert "vm:102" in {state.fields["guest"] for state in states if state.state == "no_network"}
+
+
+def test_a_guest_keeps_the_storage_from_which_its_disk_was_moved():
+    cluster = ChangingCluster()
+    cluster.add_guest(100, "beta", "tank", EDITED, more="unused0: nas:100/vm-100-disk-0.raw\n")
+    cluster.add_guest(101, "beta", "tank", EDITED)
+    for vmid in (100, 101):
+        cluster.task("beta", EDITED - vmid, "qmmove", vmid)
+    history = cluster.analyze(rules=False).history
+    before, after = (Instant(cluster.epoch(second) * SECOND) for second in (FAULT, EDITED))
+
+    assert history.storages_at("vm:100", before) == ("nas",)
+    assert history.storages_at("vm:101", before) is None
+    assert history.storages_at("vm:101", after) == ("tank",)
+
+
+def test_the_story_does_not_apply_a_later_start_setting():
+    cluster = fenced_cluster()
+    reconfigure_guest(cluster, is_logged=True)
+    story = " ".join(sentence.text for sentence in cluster.analyze().summary.narrative)
+
+    assert "VM 102" in story
+    assert "start at boot" not in story

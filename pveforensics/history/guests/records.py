@@ -32,14 +32,13 @@ class GuestRecord(Struct, frozen=True):
     """What the bundle shows about one guest. Each sequence is in order of time, and downtimes do not overlap.
 
     `stays` are the periods on one node, `runs` the time since the last start or migration, and `listings` the command
-    output that is newer than every log line about the guest. `storages` is None without a configuration.
+    output that is newer than every log line about the guest.
     """
 
     guest: str
     name: str = ""
     configured_on: str = ""
     is_template: bool = False
-    storages: tuple[str, ...] | None = None
     stays: Sequence[Interval] = ()
     downtimes: Sequence[Interval] = ()
     hangs: Sequence[Interval] = ()
@@ -288,7 +287,6 @@ def guest_records(history: History) -> dict[str, GuestRecord]:
             name=history.guest_names.get(guest, ""),
             configured_on=history.guest_nodes.get(guest, ""),
             is_template=guest in history.templates,
-            storages=history.guest_storages.get(guest),
             stays=by_state.get((guest, "hosted"), ()),
             downtimes=by_state.get((guest, "down"), ()),
             hangs=by_state.get((guest, "unresponsive"), ()),

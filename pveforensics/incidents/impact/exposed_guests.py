@@ -103,7 +103,7 @@ def _is_in_majority(index: CaseIndex, outage: NodeOutage) -> bool:
     if outage.is_confirmed:
         return False
     together = find_node_outages(index, outage.start.us - _SAME_RING_US, outage.start.us + _SAME_RING_US)
-    return 2 * len({other.node for other in together}) > index.size.nodes
+    return 2 * len({other.node for other in together}) > index.size_at(outage.start).nodes
 
 
 def _describe(outage: NodeOutage) -> str:
@@ -117,11 +117,11 @@ def find_nodes_without_guests(index: CaseIndex, findings: Iterable[Finding]) -> 
     failures = list(filter(is_failure, findings))
     nodes = {node for failure in failures for node in failure.nodes}
     is_confined = all(failure.class_ in _CONFINED_TO_NODES for failure in failures)
-    is_minority = 0 < 2 * len(nodes) < index.count_nodes()
+    start = min(filter(None, (failure.start for failure in failures)), default=None)
+    is_minority = 0 < 2 * len(nodes) < index.count_nodes(start)
     # Only the list of pmxcfs is known to name every guest.
     if not is_confined or not is_minority or "vmlist" not in index.source_kinds:
         return []
-    start = min(filter(None, (failure.start for failure in failures)), default=None)
     hosts = (record.nodes_between(start, None) for record in index.guests.values() if not record.is_template)
     return sorted(nodes) if all(known and known.isdisjoint(nodes) for known in hosts) else []
 
@@ -141,5 +141,5 @@ def find_storages_without_guests(index: CaseIndex, findings: Iterable[Finding]) 
 
 
 def _are_all_disks_elsewhere(index: CaseIndex, storages: set[str]) -> bool:
-    used = (record.storages for record in index.guests.values())
+    used = map(index.case.history.guest_storages.get, index.guests)
     return all(known is not None and storages.isdisjoint(known) for known in used)

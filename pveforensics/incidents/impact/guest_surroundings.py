@@ -41,7 +41,7 @@ def find_obstacles(
     near = {failure.id: failure for failures in candidates for failure in failures.touching(*period)}
     failures = index.in_order(near.values())
     during = [finding for finding in failures if overlaps(down, finding.start, _last_known_time(index, finding))]
-    if needs_master and _leaves_no_majority(index, during, down.fields.get("node_before", "")):
+    if needs_master and _leaves_no_majority(index, during, down):
         nodes.update(index.nodes)
     for finding in during:
         if finding.guests:
@@ -79,11 +79,11 @@ def has_failed_to_start(failure: Finding) -> bool:
     return is_failed_start(failure) or failure.rule == "bulk-action-failed-for-guest"
 
 
-def _leaves_no_majority(index: CaseIndex, failures: Sequence[Finding], lost_node: str) -> bool:
+def _leaves_no_majority(index: CaseIndex, failures: Sequence[Finding], down: Interval) -> bool:
     """Return whether so many nodes were lost or without quorum that none could be the HA master."""
     losses = (failure for failure in failures if failure.class_ == "quorum_loss")
-    without_quorum = {node for loss in losses for node in loss.nodes} - {lost_node}
-    return bool(without_quorum) and 2 * (len(without_quorum) + 1) >= index.size.nodes
+    without_quorum = {node for loss in losses for node in loss.nodes} - {down.fields.get("node_before")}
+    return bool(without_quorum) and 2 * (len(without_quorum) + 1) >= index.size_at(down.start).nodes
 
 
 def _is_about_ha_master(finding: Finding) -> bool:
@@ -107,16 +107,18 @@ def _find_impairments(index: CaseIndex, record: GuestRecord) -> Iterator[Finding
             continue
         end = _last_known_time(index, finding)
         is_on_its_node = not record.nodes_between(finding.start, end).isdisjoint(finding.nodes)
-        if is_on_its_node and _can_impair(finding, record) and not record.was_down_throughout(finding.start, end):
+        was_exposed = is_on_its_node and not record.was_down_throughout(finding.start, end)
+        if was_exposed and _can_impair(index, finding, record.guest):
             yield finding
 
 
-def _can_impair(finding: Finding, record: GuestRecord) -> bool:
+def _can_impair(index: CaseIndex, finding: Finding, guest: str) -> bool:
     """Return whether a failure on the node of a guest concerns something that the guest may depend on."""
     if finding.class_ == "storage_failure" and finding.storages:
-        if record.storages is None:  # Its disks may be anywhere, so only a serious failure counts.
+        storages = index.case.history.storages_at(guest, finding.start)
+        if storages is None:  # Its disks may be anywhere, so only a serious failure counts.
             return finding.criticality.rank >= Criticality.HIGH.rank
-        return not set(record.storages).isdisjoint(finding.storages)
+        return not set(storages).isdisjoint(finding.storages)
     if finding.guests:
         return False
     return finding.class_ in ("storage_failure", "resource_exhaustion") or finding.subject.startswith("card:")

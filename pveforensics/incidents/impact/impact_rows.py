@@ -129,8 +129,11 @@ def _observe(index: CaseIndex, guest: str, failures: Sequence[Finding], *, is_sp
         return "stopped"
     if is_spared:
         return "spared"
-    failed = {name for failure in failures if failure.class_ == "storage_failure" for name in failure.storages}
-    return "on_storage" if failed.intersection(index.record_of(guest).storages or ()) else ""
+    for failure in failures:
+        used = index.case.history.storages_at(guest, failure.start) or ()
+        if failure.class_ == "storage_failure" and set(used).intersection(failure.storages):
+            return "on_storage"
+    return ""
 
 
 def complete_row(index: CaseIndex, row: ImpactRow) -> ImpactRow:
@@ -355,9 +358,11 @@ def _with_own_timeouts(row: ImpactRow, timeouts: Interval) -> ImpactRow:
 
 
 def _with_span_of(finding: Finding, row: ImpactRow) -> ImpactRow:
-    """Give the row the end of its finding, if the effect is known and lasted for that whole span."""
+    """Give the row the end of its finding, if the effect is known or likely and lasted for that whole span."""
     is_continuous = finding.course is Course.OUTAGE and not finding.intermittent and finding.start != finding.end
-    if row.effect == "unknown" or not is_continuous or finding.end is None:
+    is_likely_cut_off = finding.class_ == "network_failure" and bool(finding.impact.text)
+    has_effect = row.effect != "unknown" or is_likely_cut_off
+    if not has_effect or not is_continuous or finding.end is None:
         return row
     if finding.ending is Ending.RECOVERY:
         return replace(row, end=finding.end)

@@ -141,6 +141,22 @@ def disks_at(view: TimelineIndex, sid: str, at: Instant | None) -> Dated[tuple[D
     return dated.with_value(disks)
 
 
+def earlier_storages(view: TimelineIndex, guest: Guest) -> tuple[tuple[Instant, tuple[str, ...]], ...]:
+    """Return the storages that a guest used before the collected ones, each with the time until which it did."""
+    versions = dated_versions(view).get(file_of_guest(guest.sid), ())
+    edits = [task.end for task in finished_tasks(view, *DISK_MOVES).get(guest.vmid, ())]
+    edits += (version.until for version in versions if version.until)
+    periods = []
+    later = guest.storages
+    for until in sorted(edits, reverse=True):
+        before = guest_at(view, guest.sid, Instant(until.us - 1)).value
+        storages = before.storages if before else ()
+        if storages != later:
+            periods.append((until, storages))
+        later = storages
+    return tuple(reversed(periods))
+
+
 @remembered
 def possible_users(view: TimelineIndex) -> Mapping[str, Sequence[str]]:
     """Return the guests that name each storage or bridge in any version of their configuration."""

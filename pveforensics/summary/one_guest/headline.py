@@ -158,7 +158,7 @@ class GuestHeadline:
         """Return what a finding says about this guest and its node, even if it covers others too."""
         guests = (self._guest,) if self._guest in finding.guests else finding.guests
         nodes = (node,) if node in finding.nodes else finding.nodes
-        clause = write_clause([replace(finding, guests=guests, nodes=nodes)], tense, 0)
+        clause = write_clause([replace(finding, guests=guests, nodes=nodes)], tense, self._index)
         if clause and finding.headline.about == "nodes" and nodes == (node,):
             return f"its node {clause}"
         if clause and finding.headline.about == "guests" and guests == (self._guest,):

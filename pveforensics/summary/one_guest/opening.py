@@ -156,7 +156,7 @@ class GuestOpener:
         for obstacle in self._index.look_up(outage.prolonged_by):
             is_delay = obstacle not in view.findings
             if is_delay and obstacle.start and (lines := self._index.lines_at(obstacle.start, obstacle.evidence)):
-                text = as_sentence(write_clause([obstacle], "past", 0) or title_of(obstacle))
+                text = as_sentence(write_clause([obstacle], "past", self._index) or title_of(obstacle))
                 yield StoryRow(obstacle.start, view.incident.id, "", text, obstacle.nodes, evidence=lines[:1])
 
     def _timeline_rows(self, outage: GuestOutage) -> Iterator[StoryRow]:

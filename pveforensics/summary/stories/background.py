@@ -14,7 +14,7 @@ from pveforensics.model import (
     Finding,
     NarrativeRole,
 )
-from pveforensics.model.wording import without_parentheses
+from pveforensics.model.wording import list_guests, list_nodes, without_parentheses
 from pveforensics.summary.accepted_findings import mark_if_accepted
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of, write_clause
 from pveforensics.summary.gaps import describe_deciding_evidence
@@ -53,7 +53,7 @@ def tell_contributing(logs: LogContext, incident: AssessedIncident, covered: Col
 def _describe_risk(logs: LogContext, view: IncidentView, risk: Finding) -> str:
     """Return a risk as a sentence. The title of a placement risk is a forecast, which is wrong once it came true."""
     has_come_true = any(link.cause == risk.id for link in view.incident.links)
-    state = write_clause([risk], "present", logs.count_nodes())
+    state = write_clause([risk], "present", logs)
     if has_come_true and state and risk.class_ == "ha_replication_mismatch":
         return as_sentence(state + stated_reason(risk))
     return as_sentence(title_of(risk))
@@ -66,6 +66,17 @@ def tell_old_replica(logs: LogContext, incident: AssessedIncident, covered: Coll
     return _tell_lead_up(logs, incident.view, jobs, NarrativeRole.EFFECT, "The replica was out of date because ")
 
 
+def tell_overwritten_data(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield that the writes which a failover left behind are gone. Only a listing rules out that they were saved."""
+    losses = [finding for finding in incident.view.findings if finding.rule == "newer-data-was-overwritten"]
+    recoveries = [match.first.fields for loss in losses for match in loss.facts]
+    if recoveries and all(recovery["volumes_listed"] == "yes" for recovery in recoveries):
+        guests = list_guests(recovery["guest"] for recovery in recoveries)
+        nodes = list_nodes(recovery["node_before"] for recovery in recoveries)
+        text = f"Replication has since overwritten the newer data of {guests} on {nodes}."
+        yield Statement(NarrativeRole.EFFECT, text, lines_of(losses))
+
+
 def _tell_lead_up(
     logs: LogContext, view: IncidentView, lead_up: Sequence[Finding], role: NarrativeRole, opening: str = ""
 ) -> Iterator[Statement]:
@@ -74,7 +85,7 @@ def _tell_lead_up(
     for finding in lead_up[:1]:
         if failed is not None and finding.start is not None:
             group = with_equals(view, finding)
-            clause = describe(group, logs.count_nodes(group[0].start))
+            clause = describe(group, logs)
             if opening:
                 clause = opening + in_mid_sentence(clause, logs.nodes)
             lead = duration_words(failed.seconds_since(finding.start))
@@ -87,7 +98,7 @@ def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[State
     """Yield the tasks on other nodes that failed in the same way at about that time, and a later recurrence."""
     for task in incident.similar_tasks:
         if at := failure_time(task):
-            clause = describe([task], logs.count_nodes())
+            clause = describe([task], logs)
             text = as_sentence(f"{clause} with the same error {sentence_time(at)}")
             yield Statement(NarrativeRole.EFFECT, text, lines_of([task]), "the same error", at)
     if finding := incident.recurrence:
@@ -122,7 +133,7 @@ def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Itera
     is_explained = root in incident.view.group and incident.cause.reason is not None
     if is_explained or not root.causes or not is_failure(root) or _has_cause_elsewhere(incident.view, root):
         return
-    clause = describe(with_equals(incident.view, root), logs.count_nodes())
+    clause = describe(with_equals(incident.view, root), logs)
     yield f"Why {in_mid_sentence(without_parentheses(clause), logs.nodes)}."
     if causes := claimed_causes(root):
         names = " or ".join(cause_name(cause.cause) for cause in causes)

@@ -14,6 +14,7 @@ from pveforensics.model import Evidence, Finding, StepMatch
 from pveforensics.model.wording import list_nodes
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dated import Setup
 from pveforensics.summary.stories.guests import label_guests
 from pveforensics.summary.stories.statements import lines_of
 from pveforensics.timebase import Instant
@@ -40,11 +41,6 @@ class StoryFact(Struct, frozen=True):
 StoryFacts: TypeAlias = Mapping[str, StoryFact | FactValue | None]
 
 
-def read_configuration(view: TimelineIndex) -> Configuration:
-    """Return the configuration, which is built once for all stories."""
-    return view.remember(read_configuration, lambda: configuration_of_view(view))
-
-
 class StoryContext(Struct, frozen=True):
     """The equal findings that a story is about, with their incident, the case and the command output."""
 
@@ -61,8 +57,13 @@ class StoryContext(Struct, frozen=True):
 
     @property
     def configuration(self) -> Configuration:
-        """The configuration as it was collected."""
-        return read_configuration(self.view)
+        """The configuration as it was collected, for sentences about the present."""
+        return configuration_of_view(self.view)
+
+    @property
+    def setup(self) -> Setup:
+        """The configuration over time, for sentences about the failure."""
+        return Setup(self.view)
 
     def matches(self, step: str) -> list[StepMatch]:
         """Return what a step of the rule matched, for all findings of the story."""

@@ -127,9 +127,8 @@ class GeneralForm:
 
     def _clause_of(self, group: _Group, at: Instant | None) -> str:
         """Return what happened. A state that only undated output or a setting shows is in the present tense."""
-        size = self._logs.count_nodes()
         is_state = at is None and not any(map(self._logs.is_from_logs, group))
-        clause = (write_clause(group, "present", size) if is_state else "") or describe(group, size)
+        clause = (write_clause(group, "present", self._logs) if is_state else "") or describe(group, self._logs)
         if doubt_about(group[0]):
             word = "likely" if group[0].confidence >= LIKELY else "possible"
             return f"It is {word} that {in_mid_sentence(clause, self._logs.nodes)}"
@@ -155,7 +154,7 @@ class GeneralForm:
         headline, lines = finding.headline, lines_of([finding])
         # After a service has failed for a stated reason, its detail is only what other services logged about that.
         is_aftermath = bool(headline.because) and finding.class_ == "service_failure"
-        is_repetition = repeats_error(describe([finding], self._logs.count_nodes()), headline.detail)
+        is_repetition = repeats_error(describe([finding], self._logs), headline.detail)
         if headline.detail and not is_aftermath and not is_repetition:
             text = f"The log states: {quote_error(headline.detail, QUOTED_WORDS)}."
             yield Statement(NarrativeRole.TRIGGER, text, lines, link="The log states")

@@ -59,12 +59,12 @@ def label_guests(names: Mapping[str, str]) -> str:
 
 
 class StartSettings(Struct, frozen=True):
-    """What starts the guests according to the collected configuration."""
+    """What starts the guests of an incident."""
 
     managed: Collection[str] = ()
-    """The HA resources. Without any, HA is not worth mentioning."""
+    """The collected HA resources, for the guests that are still down. Without any, HA is not worth mentioning."""
     manual: Collection[str] = ()
-    """The guests that neither HA nor the boot of their node starts."""
+    """The guests that neither HA nor the boot of their node was going to start."""
 
 
 class GuestPart:
@@ -125,10 +125,10 @@ class GuestPart:
             return f"HA ordered the start of {self._with_destinations(rows)}", "ordered the start"
         if "latest" not in bounds and all(map(self._was_recovered_by_ha, rows)):
             return f"HA restarted {self._with_destinations(rows)}", "restarted"
-        was, does = ("was", "does") if len(rows) == 1 else ("were", "do")
+        was = "was" if len(rows) == 1 else "were"
         was_node_lost = self._incident.view.head.class_ in NODE_ENDING_CLASSES
         are_manual = was_node_lost and all(row.guest in self._settings.manual for row in rows)
-        remark = f", which {does} not start at boot," if are_manual else ""
+        remark = f", which {was} not set to start at boot," if are_manual else ""
         verb = "running again" if "latest" in bounds else "restarted"
         return f"{_label(rows)}{remark} {was} {verb}{self._destination(rows)}", verb
 

@@ -43,7 +43,7 @@ def describe_end(logs: LogContext, group: Sequence[Finding]) -> Statement | None
     at, last = max(ends, key=lambda end: end[0])
     if len(last.nodes) > 1 or len({moment.us // SECOND for moment, _ in ends}) > 1:
         at = at.meant_as(Meaning.DETECTED)
-    clause = write_clause(group, "recovered", logs.count_nodes(group[0].start)) or "The problem had ended"
+    clause = write_clause(group, "recovered", logs) or "The problem had ended"
     lines = last.recovery_proof or logs.lines_at(at, reversed(lines_of([last]))) or last.evidence[-1:]
     text = as_sentence(f"{clause} {sentence_time(at)}")
     return Statement(NarrativeRole.RECOVERY, text, lines, last.headline.recovered, at)

@@ -1,7 +1,6 @@
 """Assembles the narrative of an incident: a passage for each failure that matters, and the shared parts."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from functools import cached_property
 
 from msgspec.structs import replace
 
@@ -12,10 +11,12 @@ from pveforensics.incidents.failures import role_of_requirement
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
-from pveforensics.model import Finding, NarrativeRole, NarrativeSentence
+from pveforensics.model import Finding, ImpactRow, NarrativeRole, NarrativeSentence
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dated import Setup
 from pveforensics.summary.stories import background, plot
-from pveforensics.summary.stories.context import StoryContext, read_configuration
+from pveforensics.summary.stories.context import StoryContext
 from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm
@@ -60,17 +61,23 @@ class Storyteller:
                 return sentences
         return []
 
-    @cached_property
-    def start_settings(self) -> StartSettings:
-        """What starts the guests, as far as the bundle has their configuration."""
+    def start_settings(self, incident: AssessedIncident) -> StartSettings:
+        """Return what starts the guests of an incident, as far as the bundle has their configuration."""
         if self._view is None:
             return StartSettings()
-        configuration = read_configuration(self._view)
-        managed = {resource.sid for resource in configuration.resources or ()}
-        without_onboot = {
-            guest.sid for guest in configuration.guests.values() if guest.options and guest.options.get("onboot") != "1"
-        }
-        return StartSettings(managed, without_onboot - managed if configuration.whole else ())
+        setup = Setup(self._view)
+        managed = {resource.sid for resource in configuration_of_view(self._view).resources or ()}
+        manual = {row.guest for row in incident.impact if _needed_manual_start(setup, row)}
+        return StartSettings(managed, manual)
+
+
+def _needed_manual_start(setup: Setup, row: ImpactRow) -> bool:
+    """Return whether neither HA nor the boot of its node was going to start a guest when it went down."""
+    guest = setup.guest(row.guest, row.start).value
+    if not setup.has_all_guests or guest is None or not guest.options:
+        return False
+    is_managed = setup.ha_resource(row.guest, row.start).value is not None
+    return not is_managed and setup.option(row.guest, "onboot", row.start).value in ("", "0")
 
 
 class _Narration:
@@ -105,7 +112,7 @@ class _Narration:
     def _tell_events(self) -> list[Statement]:
         index, incident = self._index, self._incident
         chain = self._tell_chain()
-        guests = GuestPart(incident, self._covered, self._teller.start_settings)
+        guests = GuestPart(incident, self._covered, self._teller.start_settings(incident))
         if SharedPart.GUESTS not in self._replaced:
             self._cover(failure for failures in guests.failed_starts.values() for failure in failures)
         consequences = [self._tell(group) for group in plot.find_consequences(index, incident, self._covered.values())]
@@ -122,7 +129,8 @@ class _Narration:
         events = merge_by_time([*chain, effects, *consequences, self._tell_recovery(), restarts])
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
-        return [*events[:end], *still_down, *events[end:], *background.tell_related(index, incident)]
+        afterward = (*background.tell_overwritten_data(incident), *background.tell_related(index, incident))
+        return [*events[:end], *still_down, *events[end:], *afterward]
 
     def _tell_chain(self) -> list[list[Statement]]:
         """Return the passages from the first fault to the main failure. Each story may cover earlier ones."""

@@ -39,9 +39,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
     index, incident, group, finding = context.index, context.incident, context.group, context.finding
     detail = finding.headline.detail
     return {
-        "failure": context.fact_of(
-            group, in_mid_sentence(describe(group, index.count_nodes(group[0].start)), index.nodes)
-        ),
+        "failure": context.fact_of(group, in_mid_sentence(describe(group, index), index.nodes)),
         "rule": finding.rule,
         "nodes": context.name_nodes(nodes_of(group)),
         "guests": context.name_guests(guest for member in group for guest in member.guests),

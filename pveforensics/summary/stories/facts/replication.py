@@ -28,7 +28,8 @@ def _find_target(context: StoryContext, job_id: str) -> StoryFact | None:
     """Return the configured target. A migration or failover since the failure has reversed the job."""
     vmid = job_id.partition("-")[0]
     guest = context.configuration.guest_of(vmid)
-    job = next((job for job in context.configuration.jobs_of(vmid) if job.id == job_id), None)
+    jobs = context.setup.replication(guest.sid, context.finding.start).or_else(()) if guest else ()
+    job = next((job for job in jobs if job.id == job_id and job.target), None)
     if job is None or guest is None or context.finding.nodes != (guest.node,) or job.target == guest.node:
         return None
     return StoryFact(job.target, distinct_lines(job.evidence))

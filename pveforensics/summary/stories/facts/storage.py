@@ -22,7 +22,8 @@ def find_facts(context: StoryContext) -> StoryFacts:
     if len(names) > 1:
         return {}
     name = next(iter(names), "")
-    storage = context.configuration.storage(name)
+    defined = context.setup.storages(context.finding.start)
+    storage = defined.or_else({}).get(name)
     outage = context.fields_of("store")
     return {
         "type": storage.type if storage else outage.get("kind"),
