@@ -8,6 +8,7 @@ from pveforensics.model.scope import (
     CheckedArea,
     CheckedScope,
     ClosedSshPort,
+    FailedCheck,
     FirewallLimit,
     NetworkModel,
     UnevaluatedSetting,
@@ -22,7 +23,7 @@ from pveforensics.setup.dependencies.forwarding import find_unevaluated_forwardi
 from pveforensics.setup.dependencies.guest_networks import find_internal_vlan
 from pveforensics.setup.dependencies.network_users import is_spare_interface
 from pveforensics.setup.dependencies.node_defects import listed_status, newest_rows
-from pveforensics.setup.dependencies.node_network import is_gateway_responding
+from pveforensics.setup.dependencies.node_network import is_gateway_responding, is_isolated
 from pveforensics.setup.dependencies.remote_access import find_unevaluated_access, host_firewall
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.dependencies.web_clients import last_web_clients
@@ -34,7 +35,8 @@ from pveforensics.setup.service_table import WEB_PORT, ServiceRole, units_with
 
 def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScope:
     """Return the areas that work on every node of the bundle, and those that some node does not show."""
-    results = {area: {check(view, node) for node in view.nodes} or {None} for area, check in _CHECKS.items()}
+    by_node = {area: {node: check(view, node) for node in view.nodes} for area, check in _CHECKS.items()}
+    results = {area: set(answers.values()) or {None} for area, answers in by_node.items()}
     statuses = [listed_status(view, guest) for guest in _guests_that_should_run(configuration)]
     results[CheckedArea.GUESTS] = {status == "running" if status else None for status in statuses}
     if not configuration.whole and not configuration.guests:
@@ -48,7 +50,20 @@ def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScop
         closed_ssh=next(_closed_ssh_ports(view), None),
         unevaluated=tuple(_unevaluated_settings(view)),
         link_loss=next(_unlogged_link_losses(view), None),
+        failed=tuple(_failed_checks(view, by_node)),
     )
+
+
+def _failed_checks(
+    view: TimelineIndex, by_node: Mapping[CheckedArea, Mapping[str, bool | None]]
+) -> Iterator[FailedCheck]:
+    """Yield the vital areas that do not work. Healthy nodes have stopped guests, spare bridges and patched files."""
+    for area in (CheckedArea.SERVICES, CheckedArea.STORAGES, CheckedArea.GATEWAY):
+        nodes = [node for node, works in by_node[area].items() if works is False]
+        if area is CheckedArea.GATEWAY:
+            nodes = [node for node in nodes if not is_isolated(view, node)]
+        if nodes:
+            yield FailedCheck(area, tuple(nodes))
 
 
 def _guests_that_should_run(configuration: Configuration) -> Iterator[Guest]:

@@ -62,6 +62,13 @@ class UnevaluatedSetting(Struct, frozen=True):
     evidence: tuple[Evidence, ...]
 
 
+class FailedCheck(Struct, frozen=True):
+    """An area without which a node cannot do its job, and which the output of these nodes shows not to work."""
+
+    area: CheckedArea
+    nodes: tuple[str, ...]
+
+
 class CheckedScope(Struct, frozen=True):
     """What was found working, and what the bundle does not show. An area with a fault is in neither list."""
 
@@ -74,3 +81,4 @@ class CheckedScope(Struct, frozen=True):
     closed_ssh: ClosedSshPort | None = None
     unevaluated: tuple[UnevaluatedSetting, ...] = ()
     link_loss: UnloggedLinkLoss | None = None
+    failed: tuple[FailedCheck, ...] = ()

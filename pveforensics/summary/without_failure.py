@@ -29,6 +29,7 @@ from pveforensics.model import (
     Status,
     StoryRow,
 )
+from pveforensics.model.scope import CheckedArea
 from pveforensics.model.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.headline import (
@@ -53,6 +54,11 @@ _LONGEST_WAIT_S = 900
 _NO_FAILURE = Phrase("No failure was found", strong=True)
 _NOTHING_FAILED = Phrase("Nothing failed in these logs")
 _NO_OTHER_FAILURE = Phrase("Apart from accepted findings, no failure was found", strong=True)
+_FAILED_CHECKS = {
+    CheckedArea.SERVICES: "Not all Proxmox VE services were running on {}",
+    CheckedArea.STORAGES: "Not all enabled storages were active on {}",
+    CheckedArea.GATEWAY: "The default gateway of {} did not respond",
+}
 
 
 class Opening(Struct, frozen=True):
@@ -74,6 +80,7 @@ def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequen
         _empty_window(index.case, times)
         or _unrecognized_error(index, times, at_requested_time)
         or _unreachable_nodes(index)
+        or _failed_check(index)
         or _network_restart(index, times)
         or _worst_risk(index, times, incidents)
         or _unrecognized_error(index, times, index.case.unresolved_errors)
@@ -133,6 +140,20 @@ def _unreachable_nodes(index: CaseIndex) -> Opening | None:
     return Opening(
         (clause, Phrase(" because the SSH login failed. The remaining logs do not show why.")), Status.UNKNOWN
     )
+
+
+def _failed_check(index: CaseIndex) -> Opening | None:
+    """Return a headline about something that was found not to work, although no rule accounts for it."""
+    case = index.case
+    # The failure may have been accepted, or may belong to a time outside the window.
+    if case.options.accept or case.options.until:
+        return None
+    online = {node.name for node in case.at_end.nodes if node.state is NodeState.ONLINE}
+    for check in case.history.scope.failed:
+        if nodes := online.intersection(check.nodes):
+            clause = Phrase(_FAILED_CHECKS[check.area].format(list_nodes(nodes)), strong=True)
+            return Opening((clause, Phrase(" at the time of collection. The cause is unknown.")), Status.UNKNOWN)
+    return None
 
 
 def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:

@@ -131,3 +131,12 @@ def test_the_storage_error_of_an_hourly_job_dates_from_its_first_run(tmp_path, p
     error = "pvescheduler[900]: could not activate storage 'pbs': pbs: error fetching datastores - 401 Unauthorized"
     case = analyze_with(tmp_path, pack, *((f"{hour}:00:03", error) for hour in (19, 20, 21)))
     assert "since at least 19:00" in case.summary.headline
+
+
+def test_a_failed_check_withholds_the_all_clear_without_any_rule(node, pack):
+    without_rules = pack._replace(rules=())
+    assert analyze_with(node, without_rules).summary.status == "no_failure"
+    edit(node / "commands/storage-usage.txt", 'available",\n      "storage" : "data', 'unknown",\n "storage" : "data')
+    summary = analyze_with(node, without_rules).summary
+    assert summary.status == "unknown"
+    assert summary.headline.startswith("Not all enabled storages were active on pve")

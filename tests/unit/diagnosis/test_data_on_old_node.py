@@ -100,6 +100,14 @@ def test_the_data_may_have_been_saved_if_the_volumes_of_the_old_node_are_not_lis
     assert "volumes on alpha. Unless they were renamed or copied first" in loss.summary
 
 
+@pytest.mark.parametrize("is_listed", [True, False])
+def test_the_story_states_overwritten_data_only_if_a_listing_shows_no_saved_copy(is_listed):
+    files = configured(zfs_alpha=RAN_BACK) if is_listed else configured()
+    files["beta/var/log/syslog"] += RETURNED + ha_migration("beta", "alpha", "alpha")
+    story = [sentence.text for incident in case(files).summary.incidents for sentence in incident.narrative]
+    assert ("Replication has since overwritten the newer data of VM 100 on alpha." in story) is is_listed
+
+
 def task_lines(minute, node, kind, status="OK"):
     upid = f"UPID:{node}:000F4240:05F5E100:{EPOCH + 60 * minute:08X}:{kind}:100:root@pam:"
     line = f"Mar 14 01:{minute}:{{}} {node} pvedaemon[9]: <root@pam> {{}}\n"
