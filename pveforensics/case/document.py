@@ -304,7 +304,7 @@ def _unexplained(line: model.Event, twins: TwinMaker) -> schema.UnexplainedLine:
         start=twins.convert(line.at),
         end=twins.convert(line.last),
         weight=int(line.fields["weight"]),
-        standing=line.fields.get("standing", "open"),
+        relevance=line.fields.get("relevance", "open"),
         background="background" in line.fields,
         evidence=twins.cited.cite(line.evidence),
     )

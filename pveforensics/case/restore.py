@@ -169,7 +169,7 @@ class _Restorer:
             "says": stored.says,
             "nodes": " ".join(stored.nodes),
             "weight": str(stored.weight),
-            "standing": stored.standing,
+            "relevance": stored.relevance,
         }
         return self.twin(model.Event, stored, kind="", node="", at=_instant(stored.start), fields=fields)
 

@@ -445,7 +445,7 @@ class Benign(msgspec.Struct, frozen=True, kw_only=True, gc=False):
 class UnexplainedLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """Lines of one kind that look like errors and that no rule explains.
 
-    `standing` is open, recurring, passed or habitual. `background` lines have no bearing on the subject of the report.
+    `relevance` is open, recurring, passed or habitual. `background` lines have no bearing on the subject of the report.
     """
 
     text: str
@@ -456,7 +456,7 @@ class UnexplainedLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     start: Time = None
     end: Time = None
     weight: int = 0
-    standing: str = "open"
+    relevance: str = "open"
     background: bool = False
     evidence: list[str] = []
 

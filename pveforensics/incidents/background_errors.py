@@ -4,7 +4,7 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Event
-from pveforensics.model.findings import ErrorStanding
+from pveforensics.model.findings import ErrorRelevance
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, parse_moment
 
 NEAR_US = 15 * MINUTE
@@ -22,17 +22,17 @@ def mark_background_errors(case: Case, lead: AssessedIncident | None) -> Case:
 
 def is_new_at_requested_time(case: Case, error: Event) -> bool:
     """Return whether an error first appeared close to the time of `--at`."""
-    if case.options.at is None or error.at is None or error.fields.get("standing") == ErrorStanding.HABITUAL:
+    if case.options.at is None or error.at is None or error.fields.get("relevance") == ErrorRelevance.HABITUAL:
         return False
     return abs(error.at.us - parse_moment(case.options.at).us) <= NEAR_US
 
 
 def _bears_on(error: Event, lead: AssessedIncident | None) -> bool:
-    standing = error.fields.get("standing", ErrorStanding.OPEN)
+    relevance = error.fields.get("relevance", ErrorRelevance.OPEN)
     if lead is None or not lead.has_happened or error.at is None:
-        return standing in (ErrorStanding.OPEN, ErrorStanding.RECURRING)
+        return relevance in (ErrorRelevance.OPEN, ErrorRelevance.RECURRING)
     start_us = lead.view.start.us if lead.view.start else lead.start_us
-    if standing == ErrorStanding.OPEN:
+    if relevance == ErrorRelevance.OPEN:
         return (error.last or error.at).us >= start_us - HOUR
     end_us = lead.end.us + NEAR_US if lead.end and not lead.ongoing else FOREVER_US
-    return standing != ErrorStanding.HABITUAL and start_us - NEAR_US <= error.at.us <= end_us
+    return relevance != ErrorRelevance.HABITUAL and start_us - NEAR_US <= error.at.us <= end_us

@@ -3,7 +3,7 @@
 from operator import itemgetter
 from typing import NamedTuple
 
-from pveforensics.findings.errors.error_standing import STARTUP_US
+from pveforensics.findings.errors.relevance import STARTUP_US
 from pveforensics.incidents.background_errors import NEAR_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Evidence

@@ -280,7 +280,7 @@ class Benign(Struct, frozen=True):
     """The path and number of every line that the rule accepts. A case that was restored from a report has none."""
 
 
-class ErrorStanding(enum.StrEnum):
+class ErrorRelevance(enum.StrEnum):
     """How much an error that no rule explains matters at the end of the logs, the most first."""
 
     OPEN = "open"  # It is new, or nothing shows that its node works.
@@ -304,4 +304,6 @@ class Verdicts(Struct, frozen=True):
     @property
     def unresolved_errors(self) -> tuple[Event, ...]:
         """The unexplained errors that can head a report."""
-        return tuple(error for error in self.unexplained if error.fields.get("standing") in (None, ErrorStanding.OPEN))
+        return tuple(
+            error for error in self.unexplained if error.fields.get("relevance") in (None, ErrorRelevance.OPEN)
+        )

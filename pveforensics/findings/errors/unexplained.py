@@ -20,7 +20,7 @@ from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.findings.checks import overlapping_classes, withhold_contradicted_passes
 from pveforensics.findings.errors.error_parts import split_error
 from pveforensics.findings.errors.error_series import ErrorSeries, LoggedError, find_failing_series, report_series
-from pveforensics.findings.errors.error_standing import LINES_PER_TRANSITION, STARTUP_US, ErrorJudge
+from pveforensics.findings.errors.relevance import LINES_PER_TRANSITION, STARTUP_US, ErrorJudge
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import (
     Benign,
@@ -812,7 +812,7 @@ def _summarize_as_event(group: Sequence[_Alarm], judge: ErrorJudge) -> Event:
             "text": ordered[0].message,
             "says": ordered[0].says,
             "nodes": " ".join(of_node),
-            "standing": judge.standing_of([alarm.event for alarm in group]).value,
+            "relevance": judge.relevance_of([alarm.event for alarm in group]).value,
             "weight": str(max(alarm.weight for alarm in ordered)),
         },
         evidence=tuple(dict.fromkeys(alarm.event.evidence[0] for alarm in ordered[:10])),

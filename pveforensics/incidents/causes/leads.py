@@ -8,7 +8,7 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
-from pveforensics.findings.errors.error_standing import STARTUP_US
+from pveforensics.findings.errors.relevance import STARTUP_US
 from pveforensics.incidents.background_errors import NEAR_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import claimed_causes

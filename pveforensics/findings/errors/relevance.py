@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.model import Event, Facts, Interval, working_things
-from pveforensics.model.findings import ErrorStanding
+from pveforensics.model.findings import ErrorRelevance
 from pveforensics.model.outages import PROOFS, Aspect, Capability
 from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant, longest_pause_us
 
@@ -32,23 +32,23 @@ class ErrorJudge:
             for node, times in group_by_key(starts).items()
         }
 
-    def standing_of(self, lines: Sequence[Event]) -> ErrorStanding:
-        """Return the standing of one kind of line on the node where it matters most."""
+    def relevance_of(self, lines: Sequence[Event]) -> ErrorRelevance:
+        """Return the relevance of one kind of line on the node where it matters most."""
         by_node = group_by_key((line.node, line) for line in lines)
-        standings = {self._standing_on(node, own) for node, own in by_node.items()}
-        return next(standing for standing in ErrorStanding if standing in standings)
+        found = {self._relevance_on(node, own) for node, own in by_node.items()}
+        return next(relevance for relevance in ErrorRelevance if relevance in found)
 
-    def _standing_on(self, node: str, lines: Sequence[Event]) -> ErrorStanding:
+    def _relevance_on(self, node: str, lines: Sequence[Event]) -> ErrorRelevance:
         if any(line.at is None for line in lines):
-            return ErrorStanding.OPEN
+            return ErrorRelevance.OPEN
         if self._is_of_every_boot(lines):
-            return ErrorStanding.HABITUAL
+            return ErrorRelevance.HABITUAL
         first, *_, last = sorted(moment for line in lines if line.at for moment in (line.at, line.last or line.at))
         if not self._is_old(node, first, lines):
-            return ErrorStanding.PASSED if all(map(self.has_worked_after, lines)) else ErrorStanding.OPEN
+            return ErrorRelevance.PASSED if all(map(self.has_worked_after, lines)) else ErrorRelevance.OPEN
         if self._is_recent(node, last):
-            return ErrorStanding.RECURRING
-        return ErrorStanding.HABITUAL if self._begins_with_log(node, first) else ErrorStanding.PASSED
+            return ErrorRelevance.RECURRING
+        return ErrorRelevance.HABITUAL if self._begins_with_log(node, first) else ErrorRelevance.PASSED
 
     def _is_old(self, node: str, first: Instant, lines: Sequence[Event]) -> bool:
         """Return whether a line appeared well before its node was found working. A burst of it is news again."""

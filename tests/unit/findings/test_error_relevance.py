@@ -2,7 +2,7 @@
 
 import pytest
 
-from pveforensics.findings.errors.error_standing import ErrorJudge
+from pveforensics.findings.errors.relevance import ErrorJudge
 from pveforensics.history.outages import fold_outages
 from pveforensics.model import Cluster, Event, Evidence, Facts, History, Interval
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation
