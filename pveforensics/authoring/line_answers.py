@@ -1,24 +1,29 @@
 """Answers what log lines mean, whether they are harmless and what to check, from the rule pack alone."""
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from typing import NamedTuple
 
+import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.authoring.line_reasons import find_stated_reason, load_error_checks
 from pveforensics.authoring.single_lines import LineRecognizer, RecognizedLine
 from pveforensics.common.masking import mask_secrets
 from pveforensics.common.raw_lines import shown_line, withhold_from_message
 from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.errors.error_parts import ErrorParts, split_error
+from pveforensics.findings.index import FactMatch
+from pveforensics.findings.sentences import OPTIONAL, SentenceWords
+from pveforensics.resources import rules_folder
 from pveforensics.rulepack import RulePack, load_pack, rule_folders
 from pveforensics.rulepack.alarms import TROUBLE
-from pveforensics.rulepack.clauses import BenignRule, Where, tests_of_kind
-from pveforensics.rulepack.errors import using_errors
+from pveforensics.rulepack.clauses import BenignRule, ErrorMeaning, Where, tests_of_kind
+from pveforensics.rulepack.errors import KnownError, look_up_error, using_errors
 from pveforensics.rulepack.routine import routine_messages
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.rulepack.verdicts import LineVerdict, VerdictEntry, find_looks, load_looks, load_verdicts
+from pveforensics.rulepack.yamlfile import load_yaml
 
 _RANK = {verdict: rank for rank, verdict in enumerate(LineVerdict)}
 
@@ -199,3 +204,58 @@ def _summarize(answer: LineAnswer, verdicts: Counter[LineVerdict]) -> LineAnswer
         count=verdicts.total(),
         count_with_verdict=verdicts[answer.entry.verdict],
     )
+
+
+class ErrorCheck(Struct, frozen=True, forbid_unknown_fields=True):
+    """An entry of `error-checks.yaml`, which describes its keys."""
+
+    errors: tuple[str, ...]
+    diagnose: tuple[str, ...] = ()
+    because: str = ""
+    except_with: tuple[str, ...] = ()
+
+    def covers(self, meaning: ErrorMeaning) -> bool:
+        """Return whether the entry names an error or its kind."""
+        return meaning.id in self.errors or meaning.means in self.errors
+
+
+class StatedReason(NamedTuple):
+    """A past-tense clause that says why an operation failed, and the IDs of the checks for it."""
+
+    because: str
+    look: tuple[str, ...]
+
+
+def load_error_checks() -> tuple[ErrorCheck, ...]:
+    """Return the entries of the shipped `error-checks.yaml` in their order."""
+    return msgspec.convert(load_yaml(rules_folder() / "error-checks.yaml"), tuple[ErrorCheck, ...])
+
+
+def find_stated_reason(
+    line: RecognizedLine, checks: Sequence[ErrorCheck], own_looks: Collection[str]
+) -> StatedReason | None:
+    """Return the reason in a line whose verdict has the checks `own_looks`, or None if it states no known one."""
+    known = _look_up_variable_text(line)
+    if known is None:
+        return None
+    check = next((check for check in checks if check.covers(known.meaning)), ErrorCheck(()))
+    if known.meaning.general and any(look in own_looks for look in check.except_with):
+        return None
+    because = _word_reason(known) or check.because
+    return StatedReason(because, check.diagnose) if because else None
+
+
+def _look_up_variable_text(line: RecognizedLine) -> KnownError | None:
+    """Return the known error of a line, unless it is only in the fixed words, which the signature already explains."""
+    has_variable_error = any(map(look_up_error, (*line.fields.values(), line.unmatched)))
+    # The whole message is looked up, because its fixed words can make the error more specific.
+    return look_up_error(line.message) if has_variable_error else None
+
+
+def _word_reason(known: KnownError) -> str:
+    """Return the clause of an error, or an empty string if it has none or needs a name that the line lacks."""
+    fields = {"reporter": "the node", **known.fields}
+    wording = SentenceWords({"error": FactMatch("", None, None, fields)}, {}, dated=False)
+    template = known.meaning.because
+    has_all_names = wording.value(OPTIONAL.sub("", template)) is not None
+    return wording.fill(template) if has_all_names else ""

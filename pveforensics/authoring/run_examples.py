@@ -8,16 +8,24 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.authoring.taken_lines import describe_taken_lines
 from pveforensics.errors import InputError, RulePackError
 from pveforensics.findings.errors.error_series import reads_unrecognized_errors
 from pveforensics.findings.logged_fields import find_logged_fields
-from pveforensics.model import BundleInfo, Case, Check, Evidence, Finding, NotRead, Options, Outcome, Repair
+from pveforensics.model import BundleInfo, Case, Check, Event, Evidence, Finding, NotRead, Options, Outcome, Repair
 from pveforensics.pipeline import make_case
 from pveforensics.rulepack import RulePack
-from pveforensics.rulepack.clauses import BenignRule, CheckConditions, Example, Rule
+from pveforensics.rulepack.clauses import (
+    BenignRule,
+    CheckConditions,
+    EventClause,
+    Example,
+    Rule,
+    StateClause,
+    all_clauses,
+)
 from pveforensics.rulepack.errors import using_errors
 from pveforensics.rulepack.procedures import RepairExample
+from pveforensics.rulepack.shadowing import search_line
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.rulepack.single_files import unknown_base
 from pveforensics.rulepack.stories import StoryExample
@@ -281,3 +289,43 @@ def _read_sample(line: str, index: SignatureIndex, matcher: Matcher) -> tuple[Ma
     """Return the records that the real scanner finds in a log that consists of this one line."""
     data = (line if line.endswith("\n") else line + "\n").encode("utf-8", "surrogatepass")
     return scan_log("sample", [data], index, recognition=recognize(data, "sample"), matcher=matcher).records
+
+
+def describe_taken_lines(
+    rule: Rule | BenignRule, events: Sequence[Event], signatures: Sequence[Signature]
+) -> list[str]:
+    """Return a clause for each pair of signatures of which the earlier one takes a line that the rule may need."""
+    clauses: dict[tuple[str, str], str] = {}
+    for line, winner, loser in _contested_lines(events, signatures):
+        if _may_need(rule, loser):
+            clauses.setdefault(
+                (winner.id, loser.id),
+                f"the earlier signature {winner.id} ({winner.path}:{winner.line}) takes the line '{line}' "
+                f"from {loser.id}, so it yields {winner.kind} instead of {loser.kind}",
+            )
+    return list(clauses.values())
+
+
+def _contested_lines(
+    events: Sequence[Event], signatures: Sequence[Signature]
+) -> Iterator[tuple[str, Signature, Signature]]:
+    """Yield each line with the signature that took it, and a later one that would have given another event kind."""
+    positions = {signature.id: position for position, signature in enumerate(signatures)}
+    for event in events:
+        if event.signature not in positions or not event.evidence:
+            continue
+        winner, *later = signatures[positions[event.signature] :]
+        line = event.evidence[0].text
+        for loser in later:
+            # A user's signature still gets the lines of the built-in signatures that are known to shadow it.
+            is_lost = loser.kind != winner.kind and winner.id not in loser.shadowed_by
+            if is_lost and search_line(loser, line):
+                yield line, winner, loser
+
+
+def _may_need(rule: Rule | BenignRule, signature: Signature) -> bool:
+    """Return whether a rule reads the events of a signature, or reads a state, which any specific message can change."""
+    clauses = list(all_clauses((rule,)))
+    if any(isinstance(clause, EventClause) and signature.kind in clause.kinds for clause in clauses):
+        return True
+    return not signature.general and any(isinstance(clause, StateClause) for clause in clauses)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import functools
 import hashlib
+import re
 import tempfile
 from collections import Counter
 from collections.abc import Callable, Generator, Iterator
@@ -24,9 +25,9 @@ from pveforensics.bundle.limits import KIB, Budget, ExpansionMeter, Limits
 from pveforensics.bundle.mail import begins_mail, walk_mails
 from pveforensics.bundle.member import HEAD, BundleMember, ReadJob, StreamPlace, defer_file
 from pveforensics.bundle.names import UnsafeNameError, normalised, shorten_for_message
-from pveforensics.bundle.priority import goes_first
 from pveforensics.bundle.progress import InputProgress
 from pveforensics.bundle.stream import SizeAndHash, StreamFault, StreamReader, count_and_hash
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import NotRead
 
 Result = TypeVar("Result")
@@ -46,6 +47,18 @@ UNSUPPORTED: tuple[tuple[bytes, str], ...] = (
     (b"\x02\x21\x4c\x18", "lz4 data in the legacy format"),
     (b"LZIP\x01", "lzip data"),
 )
+
+SMALL = 1 << 16
+"""A file of fewer bytes is a small file."""
+
+_TASK_LOG = LazyPattern(r"(?:^|/)(?:tasks/[0-9A-F]/|UPID[:_][^/]*$)")
+_IMPORTANT_NAME = LazyPattern(
+    r"(?:^|/)(?:etc|commands)/"
+    r"|(?:syslog|messages|journal|dmesg|corosync|kern|daemon|pvereport|wtmp|config\.db)[^/]*$"
+    r"|\.(?:tar|zip)$",
+    re.IGNORECASE,
+)
+_STAMPED_LINE = re.compile(rb"^.{0,40}\d\d:\d\d:\d\d\S* (?:\S+ ){1,2}(?:kernel|[\w.-]+\[\d+\]): ", re.MULTILINE)
 
 
 def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> Iterator[BundleMember]:
@@ -368,3 +381,17 @@ class ReadingRecord:
             damage=False,
         )
         return changed
+
+
+def goes_first(entry: ArchiveEntry) -> bool:
+    """Return whether an entry is a log, an archive, a configuration file or a large file, and not a task log.
+
+    Such files are still read when a bundle has too many.
+    """
+    if entry.body is None or _TASK_LOG.search(entry.name):
+        return False
+    head = entry.body.peek(SMALL)
+    if not head:
+        return False
+    is_named = _IMPORTANT_NAME.search(entry.name) is not None
+    return is_named or len(head) >= SMALL or codec_of(head) is not None or _STAMPED_LINE.search(head) is not None

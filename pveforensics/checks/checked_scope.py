@@ -28,8 +28,7 @@ from pveforensics.setup.dependencies.remote_access import find_unevaluated_acces
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.dependencies.web_clients import last_web_clients
 from pveforensics.setup.dependencies.web_proxy import is_responding
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Guest
+from pveforensics.setup.parts import Guest, is_set
 from pveforensics.setup.service_table import WEB_PORT, ServiceRole, units_with
 
 

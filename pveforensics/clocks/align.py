@@ -7,8 +7,7 @@ from itertools import zip_longest
 from msgspec.structs import replace
 
 from pveforensics.clocks.eras import ClockStep, eras_of, steps_of
-from pveforensics.clocks.manual_offsets import describe_manual_offsets, find_contradictions, manual_shifts
-from pveforensics.clocks.offsets import ClockError, find_common_clock, offset_at_line
+from pveforensics.clocks.offsets import NO_ERROR, NOTICED_S, ClockError, CommonClock, find_common_clock, offset_at_line
 from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import PveForensicsWarning
 from pveforensics.model import ClockOffset, ClosedBy, Coverage, Event, Interval, NodeClock, Options, Timeline
@@ -26,6 +25,8 @@ from pveforensics.timebase import (
 )
 
 Shifts = Mapping[str, tuple[ClockError, ...]]
+
+_MANUAL_ERROR_S = 0.5  # An offset that a person read from two clocks is no more exact than a measured one.
 
 
 def align_clocks(timeline: Timeline, options: Options = Options()) -> tuple[Timeline, Shifts]:
@@ -289,3 +290,59 @@ def _is_zone_assumed(timeline: Timeline, node: str) -> bool:
     clock = timeline.clocks.get(node, NodeClock())
     has_no_source = not clock.timezone_basis or "assumed" in clock.timezone_basis
     return (clock.timezone is None and has_no_source) or "weak" in clock.timezone_basis
+
+
+def manual_shifts(manual: Mapping[str, float]) -> dict[str, tuple[ClockError, ...]]:
+    """Return one offset for each node, which applies to all of its lines."""
+    return {
+        node: (NO_ERROR._replace(seconds=seconds, error=_MANUAL_ERROR_S if seconds else 0.0),)
+        for node, seconds in manual.items()
+    }
+
+
+def describe_manual_offsets(manual: Mapping[str, float]) -> list[str]:
+    """Return a note for each offset that was set."""
+    notes = []
+    for node, seconds in manual.items():
+        note = f"The clock offset of {node} was set manually to {_offset_words(seconds)} with `--clock-offset`"
+        notes.append(f"{note}. Times are corrected, except in quoted log lines" if seconds else note)
+    return notes
+
+
+def find_contradictions(manual: Mapping[str, float], common: CommonClock) -> dict[str, str]:
+    """Return a sentence for each node whose logs prove another offset than the one that was set."""
+    # The measurements are relative to the reference node, which has an offset itself if all nodes were given one.
+    reference_s = manual.get(common.reference, 0.0)
+    contradictions = {}
+    for node, seconds in manual.items():
+        proven = [offset for offset in common.offsets.get(node, ()) if offset.anchors or offset.seconds]
+        differing = [offset for offset in proven if _differs(offset, seconds - reference_s)]
+        if differing:
+            shown = _describe_measurement(differing, is_partial=len(differing) < len(proven))
+            contradictions[node] = (
+                f"The logs show that the clock of {node} {shown}. "
+                f"The offset of {_offset_words(seconds)} from `--clock-offset` is used nevertheless"
+            )
+    return contradictions
+
+
+def _differs(measured: ClockError, seconds: float) -> bool:
+    """Return whether an offset is further from a measured one than the measurement can explain."""
+    return abs(measured.seconds + measured.doubt - seconds) >= max(NOTICED_S, measured.error)
+
+
+def _describe_measurement(offsets: Sequence[ClockError], *, is_partial: bool) -> str:
+    """Return the words that follow `the clock of pve1`, for the offset that covers the most events."""
+    main = max(offsets, key=lambda offset: offset.events)
+    peers = ", ".join(sorted(main.against)) or "its time server"
+    is_changing = any(_differs(offset, main.seconds) for offset in offsets)
+    period = " for part of the time" if is_partial or is_changing else ""
+    if not main.seconds:
+        return f"agreed with {peers}{period}"
+    direction = "ahead of" if main.seconds > 0 else "behind"
+    return f"was {duration_words(abs(main.seconds))} {direction} {peers}{period}"
+
+
+def _offset_words(seconds: float) -> str:
+    """Return an offset with its sign, such as `+90 s` or `-2 min`."""
+    return f"+{duration_words(seconds)}" if seconds > 0 else duration_words(seconds)

@@ -12,7 +12,7 @@ from pveforensics.clocks.dating import date_stamps
 from pveforensics.compare.identity import ClusterIdentity, NodeIdentity, same_cluster
 from pveforensics.errors import InputError, UsageError
 from pveforensics.history.changes.edits import compare_files
-from pveforensics.history.nodes.machines import find_machine_ids
+from pveforensics.history.nodes.versions import find_machine_ids
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import REMARK, Change, NotRead, Options
 from pveforensics.model.evidence import TIME_LIMIT

@@ -7,11 +7,11 @@ from msgspec.structs import replace
 from pveforensics.case.schema import Generator, Span
 from pveforensics.compare.changes import find_changes
 from pveforensics.compare.identity import ClusterIdentity, ClusterMatch, same_cluster
-from pveforensics.compare.lost_sight import compare_checks, find_lost_sight
 from pveforensics.compare.reports import ComparedReport, seconds_in
 from pveforensics.compare.rows import compare_findings
 from pveforensics.compare.schema import Action, Comparison, Period, Row
 from pveforensics.compare.summary import summarize
+from pveforensics.compare.visibility import compare_checks, find_lost_sight
 from pveforensics.errors import UsageError
 from pveforensics.model import WallClock
 from pveforensics.model.wording import date_words, local_time, sort_names

@@ -1,16 +1,17 @@
 """Decides whether a report could have shown a finding of the other report. Only then does its absence mean anything."""
 
 import posixpath
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 import msgspec
 
-from pveforensics.case.schema import Finding, Source
+from pveforensics.case.schema import Document, Event, Finding, Source
+from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.pairing import has_same_event, node_of_subject, nodes_of, objects_of
-from pveforensics.compare.refused_edits import standing_refusals
-from pveforensics.compare.reports import ComparedReport
+from pveforensics.compare.reports import ComparedReport, moment_of
+from pveforensics.compare.schema import Checks, LostSight
 from pveforensics.findings.checks import BOOT_END_CLASSES, overlapping_classes
-from pveforensics.model import Course, Outcome
+from pveforensics.model import Course, Outcome, join_names
 from pveforensics.model.wording import list_nodes, sort_names
 
 SYSTEM_LOGS = frozenset({"syslog", "journal"})
@@ -19,6 +20,11 @@ SYSTEM_LOGS = frozenset({"syslog", "journal"})
 GUEST_CONFIGURATION = "guest_config"
 
 _FAILOVER_CLASS = "ha_replication_mismatch"
+
+_REFUSALS = frozenset(
+    {"corosync_config_error", "corosync_config_warning", "corosync_address_kept", "pmxcfs_corosync_reload_failed"}
+)
+_LOADS = frozenset({"corosync_config_reload", "corosync_started"})
 
 
 class Blindness(msgspec.Struct, frozen=True):
@@ -271,3 +277,67 @@ def has_counterpart(source: Source, report: ComparedReport) -> bool:
 
 def _is_link(finding: Finding) -> bool:
     return finding.subject.startswith("link:")
+
+
+def standing_refusals(*documents: Document) -> list[Event]:
+    """Return the last edit of corosync.conf that corosync refused on each node, unless it has loaded the file since."""
+    kinds = _REFUSALS | _LOADS
+    events = (event for document in documents for event in document.events if event.kind in kinds)
+    latest = {event.node: event for event in sorted(events, key=_order)}
+    return [event for event in latest.values() if event.kind in _REFUSALS]
+
+
+def _order(event: Event) -> tuple[int, bool]:
+    """Sort by time. A refusal follows the reload that has the same timestamp."""
+    moment = moment_of(event.last or event.at)
+    return moment.us if moment else 0, event.kind in _REFUSALS
+
+
+def find_lost_sight(old: ComparedReport, new: ComparedReport) -> list[LostSight]:
+    """Return the nodes and files that only the old bundle has, and the damaged files of the new one."""
+    members = {member.name for member in new.document.cluster.members}
+    lost = [
+        LostSight(what=node, why=f"The new bundle has no files from {node}.")
+        for node in sort_names(old.nodes_in_bundle - new.nodes_in_bundle)
+        if node in members or not members
+    ]
+    damaged = (LostSight(what=entry.path, why=entry.reason) for entry in new.document.not_read if entry.damage)
+    return [*lost, *_lost_files(old, new), *damaged]
+
+
+def _lost_files(old: ComparedReport, new: ComparedReport) -> Iterator[LostSight]:
+    """Yield the files that the new bundle lacks although it has their nodes, with one entry for each set of nodes."""
+    missing = (
+        (posixpath.basename(source.path), "" if is_shared(source) else source.node)
+        for source in old.intact_sources
+        if (is_shared(source) or source.node in new.nodes_in_bundle) and not has_counterpart(source, new)
+    )
+    names_by_owner = group_by_key(
+        (list_nodes(filter(None, nodes)), name) for name, nodes in group_by_key(missing).items()
+    )
+    for owner, names in sorted(names_by_owner.items()):
+        files = join_names(sort_names(names))
+        why = f"The new bundle has no complete counterpart to {'this file' if len(names) == 1 else 'these files'}."
+        yield LostSight(what=f"{files} of {owner}" if owner else files, why=why)
+
+
+def compare_checks(old: ComparedReport, new: ComparedReport) -> Checks:
+    """Return the names of the checks that passed in both reports, and of those with a result in only one."""
+    names = {check.rule: check.name or check.rule for report in (old, new) for check in report.document.checks}
+    ran_before, ran_after = _rules_that_ran(old), _rules_that_ran(new)
+    passed = _rules_with(old, Outcome.CLEAR) & _rules_with(new, Outcome.CLEAR)
+    return Checks(
+        passed_in_both=sorted(names[rule] for rule in passed),
+        only_old=sorted(names[rule] for rule in ran_before - ran_after),
+        only_new=sorted(names[rule] for rule in ran_after - ran_before),
+    )
+
+
+def _rules_that_ran(report: ComparedReport) -> set[str]:
+    """Return the rules with a result. This includes those whose pass was withheld, such as for a related finding."""
+    searched = {check.rule for check in report.document.checks if check.searched}
+    return searched | _rules_with(report, Outcome.FOUND, Outcome.CLEAR)
+
+
+def _rules_with(report: ComparedReport, *outcomes: Outcome) -> set[str]:
+    return {check.rule for check in report.document.checks if check.outcome in outcomes}

@@ -21,8 +21,7 @@ from pveforensics.setup.dependencies.guest_networks import has_live_port, networ
 from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.setup.dependencies.network_users import is_inactive_uplink, networks_above
 from pveforensics.setup.dependencies.node_defects import NodeFunction
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Guest, bridge_of, name_guests
+from pveforensics.setup.parts import Guest, bridge_of, is_set, name_guests
 from pveforensics.setup.references import parse_properties
 from pveforensics.timebase import Instant
 

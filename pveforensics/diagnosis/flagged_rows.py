@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 
 from pveforensics.history.cluster.ha_dumps import DEAD, DEAD_AFTER_S
-from pveforensics.history.cluster.lrm_modes import is_outdated_mode
+from pveforensics.history.cluster.listed_members import is_outdated_mode
 from pveforensics.history.cluster.outdated_copies import is_outdated_status
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time

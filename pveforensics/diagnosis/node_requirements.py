@@ -20,8 +20,7 @@ from pveforensics.setup.dependencies.node_network import is_gateway_responding
 from pveforensics.setup.dependencies.services import UNIT_OF_FUNCTION
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.dependencies.web_clients import last_web_clients
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Guest, name_guests
+from pveforensics.setup.parts import Guest, is_set, name_guests
 from pveforensics.setup.references import parse_properties
 from pveforensics.setup.service_table import AUTOSTART, SERVICES
 from pveforensics.sources.task_types import STARTING_TASKS

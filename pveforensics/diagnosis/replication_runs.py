@@ -3,10 +3,10 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.history.observations.views import last_failure_of_job
-from pveforensics.index.bundle_time import end_of_logs, newest_time
 from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.meanings import replication_cause
+from pveforensics.index.row_times import end_of_logs, newest_time
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval

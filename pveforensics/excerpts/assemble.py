@@ -9,7 +9,6 @@ from pveforensics.clocks import DatedEvents
 from pveforensics.common.masking import collect_secrets, secrets_in
 from pveforensics.excerpts.copies import merge_logs, wording_of
 from pveforensics.excerpts.log_lines import DatedLine, ExcerptPeriod, LineLocation, LogLines
-from pveforensics.excerpts.notes import name_node_ids
 from pveforensics.excerpts.relevance import RatedLine, Relevance, choose_lines, shape_of, shorten
 from pveforensics.excerpts.steps import (
     BACKGROUND,
@@ -20,7 +19,17 @@ from pveforensics.excerpts.steps import (
     periods_around,
 )
 from pveforensics.incidents.failures import is_failure
-from pveforensics.model import NODE_ENDING_CLASSES, Case, Event, Evidence, ExcerptLine, Finding, LogExcerpt
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    Case,
+    Event,
+    Evidence,
+    ExcerptLine,
+    Finding,
+    LogExcerpt,
+    is_id_name,
+    join_names,
+)
 from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.alarms import TROUBLE
@@ -33,6 +42,10 @@ from pveforensics.timebase import HOUR, MINUTE, Instant
 _LONGEST_STEP_NOTE = 70
 _SAME_STEP_US = 10 * MINUTE  # A line that is farther from its step, such as that of the last boot, is background.
 _HABIT_US = HOUR  # An error that was also logged this long before an excerpt did not begin with the incident.
+
+_LISTS = {"ids": "Members", "members": "Members", "joined": "Joined", "left": "Left"}
+_LISTS_BY_KIND = {"corosync_sync_joined": "Joined", "corosync_sync_left": "Left"}
+_PROGRAMS = ("knet_", "corosync_", "totem_", "pmxcfs_")
 
 
 class _Passage(NamedTuple):
@@ -316,3 +329,26 @@ def _for_report(rated: RatedLine) -> ExcerptLine:
         routine=rated.relevance is Relevance.ROUTINE,
         first_error=rated.is_first_error,
     )
+
+
+def name_node_ids(event: Event, names: Mapping[int, str]) -> str:
+    """Return a note such as `Host 3 is cedar` or `Members: ash and birch`, or nothing if no ID has a known name."""
+    if not event.kind.startswith(_PROGRAMS):
+        return ""
+    single = event.fields.get("node") or event.fields.get("nodeid", "")
+    if name := _name_of(single, names):
+        return f"{'Host' if event.kind.startswith('knet_') else 'Node'} {single} is {name}"
+    parts = []
+    for field, label in _LISTS.items():
+        # pmxcfs lists each member with its process ID, as in `1/1402, 2/1377`.
+        ids = [member.partition("/")[0] for member in event.fields.get(field, "").split()]
+        if any(_name_of(nodeid, names) for nodeid in ids):
+            listed = sorted(_name_of(nodeid, names) or f"node {nodeid}" for nodeid in ids)
+            parts.append(f"{_LISTS_BY_KIND.get(event.kind, label)}: {join_names(listed, 5)}")
+    return ". ".join(parts)
+
+
+def _name_of(nodeid: str, names: Mapping[int, str]) -> str:
+    """Return the name of the node with an ID as it is written in a line, or an empty string."""
+    name = names.get(int(nodeid), "") if nodeid.isdecimal() and len(nodeid) <= 10 else ""
+    return "" if is_id_name(name) else name

@@ -1,8 +1,9 @@
 """Finds the versions that correlate with a fault. Clusters are counted, because their cases are not independent."""
 
+import math
 from array import array
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 import msgspec
@@ -13,7 +14,6 @@ from pveforensics.case.fleet_schema import CompanionVersion, VersionCorrelation
 from pveforensics.fleet.clusters import UNIDENTIFIED
 from pveforensics.fleet.occurrences import ClusterRecord
 from pveforensics.fleet.rows import CaseRows
-from pveforensics.fleet.significance import discovery_threshold, fisher_p_value
 
 _LEAST_CLUSTERS = 5
 _LEAST_RATIO = 3
@@ -215,3 +215,29 @@ class _ClusterCounter:
         last = np.full(len(self._exposure.cluster_ids), -1, dtype=np.intp)
         np.maximum.at(last, self._cluster_of_case[cases], np.flatnonzero(cases))
         return last
+
+
+def fisher_p_value(exposed: tuple[int, int], unexposed: tuple[int, int]) -> float:
+    """Return the p-value of Fisher's exact test that the first group is affected more often than the second.
+
+    Each group is given as the number of affected members and the number of all members.
+    """
+    exposed_affected, exposed_size = exposed
+    unexposed_affected, unexposed_size = unexposed
+    affected = exposed_affected + unexposed_affected
+    log_all = _log_choose(exposed_size + unexposed_size, affected)
+    tail = (
+        math.exp(_log_choose(exposed_size, count) + _log_choose(unexposed_size, affected - count) - log_all)
+        for count in range(exposed_affected, min(exposed_size, affected) + 1)
+    )
+    return min(1.0, math.fsum(tail))
+
+
+def discovery_threshold(p_values: Sequence[float], rate: float) -> float | None:
+    """Return the highest p-value that the Benjamini-Hochberg procedure accepts at a false discovery rate, if any."""
+    ranked = enumerate(sorted(p_values), start=1)
+    return max((p_value for rank, p_value in ranked if p_value <= rate * rank / len(p_values)), default=None)
+
+
+def _log_choose(total: int, chosen: int) -> float:
+    return math.lgamma(total + 1) - math.lgamma(chosen + 1) - math.lgamma(total - chosen + 1)

@@ -1,7 +1,7 @@
 """Builds the fleet document, one cluster at a time."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -16,20 +16,22 @@ from pveforensics.case.fleet_schema import (
     FleetRisk,
     FleetRule,
     FleetTotals,
+    RecurringRule,
 )
 from pveforensics.case.schema import Span
 from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.identity import SURE_BY_MACHINE_IDS
 from pveforensics.fleet.correlations import VersionExposure, find_correlations
-from pveforensics.fleet.occurrences import ClusterRecord, format_time
-from pveforensics.fleet.recurrences import find_recurrences, sort_recurrences, sum_by_rule
-from pveforensics.fleet.risks import STALE_DAYS, age_in_days, find_risks, is_stale, sort_risks
+from pveforensics.fleet.occurrences import ClusterRecord, FaultOccurrence, format_time
 from pveforensics.fleet.rows import FileRow, FindingRow
-from pveforensics.model import Criticality
+from pveforensics.model import LIKELY, Criticality, FindingKind
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import DAY, Instant, merge_spans, rfc3339
 
 RECENT_DAYS = 30
+
+
+STALE_DAYS = 90
 
 
 class FleetSummary:
@@ -219,4 +221,113 @@ def _count_clusters(clusters: Sequence[FleetCluster]) -> FleetTotals:
         clusters_with_ongoing=sum(bool(cluster.ongoing) and not cluster.stale for cluster in clusters),
         clusters_sharing_names=sum(count for count in namesakes.values() if count > 1),
         clusters_matched_by_name=sum(cluster.sure < SURE_BY_MACHINE_IDS for cluster in clusters),
+    )
+
+
+def find_recurrences(cluster: ClusterRecord) -> Iterator[FleetRecurrence]:
+    """Yield each rule and subject that occurred at least twice, in at least two cases."""
+    by_fault = group_by_key(((each.finding.rule, each.finding.subject), each) for each in cluster.faults)
+    for occurrences in by_fault.values():
+        cases = {each.case_id for occurrence in occurrences for each in occurrence.sightings if each.finding.is_fault}
+        if len(occurrences) > 1 and len(cases) > 1:
+            yield _recurrence(cluster.cluster_id, occurrences, len(cases))
+
+
+def sort_recurrences(recurrences: Iterable[FleetRecurrence]) -> list[FleetRecurrence]:
+    """Return the recurrences with the most severe and most frequent first."""
+    return sorted(
+        recurrences,
+        key=lambda each: (-_rank(each.criticality), -each.occurrences, each.cluster_id, each.rule, each.subject),
+    )
+
+
+def sum_by_rule(recurrences: Iterable[FleetRecurrence]) -> list[RecurringRule]:
+    """Return one sum for each rule, with the most severe and most widespread first."""
+    by_rule = group_by_key((each.rule, each) for each in recurrences)
+    sums = [_sum(rule, same) for rule, same in by_rule.items()]
+    return sorted(sums, key=lambda each: (-_rank(each.criticality), -each.clusters, -each.occurrences, each.rule))
+
+
+def _recurrence(cluster_id: str, occurrences: Sequence[FaultOccurrence], cases: int) -> FleetRecurrence:
+    findings = [occurrence.finding for occurrence in occurrences]
+    # If the incidents had different main failures, only the finding that they share has recurred.
+    if len({finding.main_rule for finding in findings}) == 1:
+        findings = [finding.named_by_incident() for finding in findings]
+    last = findings[-1]
+    return FleetRecurrence(
+        cluster_id=cluster_id,
+        rule=last.rule,
+        subject=last.subject,
+        nodes=sort_names({node for finding in findings for node in finding.nodes}),
+        occurrences=len(occurrences),
+        cases=cases,
+        last=format_time(occurrences[-1].start_us),
+        times=[format_time(occurrence.start_us) for occurrence in occurrences],
+        criticality=max((finding.criticality for finding in findings), key=_rank),
+        possible=sum(finding.confidence >= LIKELY for finding in findings) < 2,
+        title=last.title,
+        action=last.action,
+        began_with=last.began_with,
+    )
+
+
+def _sum(rule: str, recurrences: Sequence[FleetRecurrence]) -> RecurringRule:
+    times = sorted(time for each in recurrences for time in each.times if time)
+    return RecurringRule(
+        rule=rule,
+        criticality=max((each.criticality for each in recurrences), key=_rank),
+        clusters=len({each.cluster_id for each in recurrences}),
+        occurrences=len(times),
+        last=times[-1],
+        months=dict(Counter(time[: len("2026-11")] for time in times)),
+    )
+
+
+def _rank(criticality: str) -> int:
+    return Criticality(criticality).rank
+
+
+def age_in_days(as_of_us: int | None, now_us: int) -> int | None:
+    """Return the number of whole days since a time. A time in the future has the age 0."""
+    return None if as_of_us is None else max(0, (now_us - as_of_us) // DAY)
+
+
+def is_stale(age_days: int | None) -> bool:
+    """Return whether a case is undated or too old to say anything about today."""
+    return age_days is None or age_days > STALE_DAYS
+
+
+def find_risks(cluster: ClusterRecord, now_us: int) -> Iterator[FleetRisk]:
+    """Yield one risk for each rule that found a state in the newest complete case."""
+    newest = next((case.rows for case in reversed(cluster.cases) if case.file.status == "analyzed"), None)
+    if newest is None:
+        return
+    age_days = age_in_days(newest.as_of_us, now_us)
+    states = (each for each in newest.findings if each.kind == FindingKind.STATE and each.is_significant)
+    for rule, findings in group_by_key((each.rule, each) for each in states).items():
+        worst = max(findings, key=lambda finding: finding.level)
+        yield FleetRisk(
+            cluster_id=cluster.cluster_id,
+            rule=rule,
+            nodes=sort_names({node for finding in findings for node in finding.nodes}),
+            as_of=format_time(newest.as_of_us),
+            age_days=age_days,
+            status="unknown" if is_stale(age_days) else "present",
+            criticality=worst.criticality,
+            title=worst.title,
+            action=worst.action,
+        )
+
+
+def sort_risks(risks: Iterable[FleetRisk]) -> list[FleetRisk]:
+    """Return the present risks before the unknown ones, each with the most severe and most recent first."""
+    return sorted(
+        risks,
+        key=lambda risk: (
+            is_stale(risk.age_days),
+            -Criticality(risk.criticality).rank,
+            risk.age_days or 0,
+            risk.cluster_id,
+            risk.rule,
+        ),
     )

@@ -4,9 +4,9 @@ from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.guests import bridge_uplinks, exclusions, lock_holders, refused_moves
+from pveforensics.history.guests import bridges, exclusions, lock_holders
 from pveforensics.history.guests.data_ages import find_data_ages
-from pveforensics.history.guests.failed_reboots import find_failed_restarts
+from pveforensics.history.guests.starts import find_failed_restarts
 from pveforensics.history.jobs import aborted_runs
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
 from pveforensics.index.timeline_index import TimelineIndex
@@ -14,10 +14,10 @@ from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Interval
 
 _TRACKERS = (
-    refused_moves.track,
-    refused_moves.track_maintenance,
+    exclusions.track_refused_moves,
+    exclusions.track_maintenance,
     aborted_runs.track,
-    bridge_uplinks.track,
+    bridges.track_lost_uplinks,
     exclusions.track,
     lock_holders.track,
 )

@@ -7,7 +7,7 @@ from pveforensics.checks import unknown_keys
 from pveforensics.diagnosis import flagged_rows
 from pveforensics.history.cluster import partitions
 from pveforensics.history.cluster.outdated_copies import find_outdated_nodes
-from pveforensics.history.nodes import boot_records, machines, node_life, versions
+from pveforensics.history.nodes import boot_records, node_life, versions
 from pveforensics.history.nodes.node_periods import record_node_periods
 from pveforensics.history.registry import TRACKERS
 from pveforensics.history.storage.sampled_storages import cite_storage_usage
@@ -92,7 +92,7 @@ def reconstruct_with_state(timeline: Timeline, naming: NodeNames) -> Reconstruct
         is_standalone=is_standalone(view),
         dependencies=attempt(notes, history.dependencies, dependencies_of_view, view, loss="dependencies are unknown"),
         machine_ids=attempt(
-            notes, history.machine_ids, machines.find_machine_ids, view, loss="machine IDs are missing"
+            notes, history.machine_ids, versions.find_machine_ids, view, loss="machine IDs are missing"
         ),
         versions=attempt(notes, history.versions, versions.find_versions, view, loss="versions are missing"),
         journal_starts=attempt(

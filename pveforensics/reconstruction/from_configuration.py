@@ -9,9 +9,9 @@ from pveforensics.checks import diverged_replicas, dumped_states, unmounted_stor
 from pveforensics.checks.checked_scope import find_scope
 from pveforensics.diagnosis import (
     address_conflicts,
+    backup_states,
     bridge_ports,
     cut_off_guests,
-    full_backup_storages,
     missed_runs,
     node_requirements,
     node_tasks,
@@ -19,10 +19,10 @@ from pveforensics.diagnosis import (
     storages_and_jobs,
     transfer_obstacles,
 )
+from pveforensics.diagnosis.backup_states import find_guest_backups, find_outdated_backups
 from pveforensics.diagnosis.guests import backup_freezes, disconnected_guests
 from pveforensics.diagnosis.guests import requirements as guest_diagnosis
-from pveforensics.diagnosis.last_backups import find_guest_backups, find_outdated_backups
-from pveforensics.diagnosis.replicas import recovered_guests, unused_replicas
+from pveforensics.diagnosis.replicas import recovered_guests
 from pveforensics.diagnosis.storage_servers import find_lost_servers
 from pveforensics.history.actions.assemble import find_actions
 from pveforensics.history.actions.logins import find_logins
@@ -34,8 +34,8 @@ from pveforensics.history.guests.guest_listings import listed_names
 from pveforensics.history.guests.starts import find_guest_starts_us
 from pveforensics.history.jobs.good_backups import find_good_backups
 from pveforensics.history.jobs.tasks import names_in_backup_logs
-from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Change, GoodBackup, History, Interval, Placement, join_names
@@ -74,9 +74,9 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     diverged_replicas.track,
     replication_runs.track,
     recovered_guests.track,
-    unused_replicas.track,
+    recovered_guests.track_unused_replicas,
     failback.track,
-    full_backup_storages.track,
+    backup_states.track_full_storages,
     missed_runs.track,
     bridge_ports.track,
     cut_off_guests.track,

@@ -9,8 +9,8 @@ from pveforensics.findings.fence_timing import is_on_time
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.model import REMARK, Acceptance, NotRead, join_names
+from pveforensics.model.backups import BackupState
 from pveforensics.model.wording import count_words, guest_label, sort_names, with_actor
-from pveforensics.report.backup_list import BACKUP_STATES, describe_backup
 from pveforensics.report.clock import timestamp
 from pveforensics.report.clock_bases import describe_clock_offset, describe_time_zone, describe_year
 from pveforensics.report.content import ReportContent, describe_occurrences
@@ -23,6 +23,17 @@ from pveforensics.timebase import duration_words
 MOST_ROWS = 200
 _NOT_CHANGES = frozenset({"login", "routine"})
 _MOST_GUESTS = 20
+
+BACKUP_STATES: dict[str, str] = {
+    BackupState.FAILED: "The latest attempt failed",
+    BackupState.ABORTED: "The latest job was interrupted",
+    BackupState.NOT_RUN: "The backup job has stopped running",
+    BackupState.JOB_DISABLED: "The backup job is disabled",
+    BackupState.NO_JOB: "Not in any backup job",
+    BackupState.NO_LOGS: "The logs of the guest's node are not in the bundle",
+    BackupState.NOT_LOGGED: "No attempt in the period that the logs cover",
+    BackupState.SUCCEEDED: "The latest logged attempt succeeded",
+}
 
 
 class Row(NamedTuple):
@@ -399,3 +410,9 @@ def folds_by_group(report: ReportContent) -> dict[str, list[Fold]]:
         "history": [recent_changes(report), other_activity(report), node_boots(report)],
         "sources": [sources(report)],
     }
+
+
+def describe_backup(backup: schema.GuestBackup) -> str:
+    """Return the guest with the time and the storage of its last good backup."""
+    storage = f" on storage {backup.storage}" if backup.storage else ""
+    return f"{guest_label(backup.guest, backup.name)}: {timestamp(backup.at, 'no good backup is logged')}{storage}"

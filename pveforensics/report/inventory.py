@@ -15,8 +15,8 @@ from pveforensics.model import REMARK, NotRead, SourceInfo, WallClock, join_name
 from pveforensics.model.wording import count_words, date_words
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.clock_bases import name_zone_basis
-from pveforensics.report.inventory_contents import BundleFiles, list_subjects, name_log
 from pveforensics.report.safe_text import as_one_line, wrap_lines
+from pveforensics.resources import read_table
 from pveforensics.timebase import MINUTE, Instant, duration_words
 
 WIDTH = 80
@@ -27,6 +27,27 @@ _MOST_BOOTS = 3
 _WIDEST_NAME_COLUMN = 24
 _EARLY_END_US = 10 * MINUTE
 """Nodes are collected one after another, so logs that end within this time of each other end together."""
+
+_NAMES = read_table(__file__, "inventory_contents.toml")
+_SUBJECT_OF_KIND: dict[str, str] = {kind: name for name, kinds in _NAMES["subjects"].items() for kind in kinds}
+_OTHER_OUTPUT = "other output"
+
+
+class BundleFiles:
+    """The files of a bundle. A file with sections, such as a `pvereport`, gives many sources but counts once."""
+
+    def __init__(self, sources: Sequence[SourceInfo]) -> None:
+        paths = {source.path for source in sources}
+        self._nodes_of_file: dict[str, set[str]] = {}
+        for source in sources:
+            self._nodes_of_file.setdefault(_enclosing_file(source.path, paths), set()).add(source.node)
+        self.count = len(self._nodes_of_file)
+        lines_of_file = {source.path: source.lines for source in sources if source.path in self._nodes_of_file}
+        self.lines = sum(lines_of_file.values())
+
+    def count_of(self, nodes: set[str]) -> int:
+        """Return the number of files that belong to any of these nodes, at least in part."""
+        return sum(not nodes.isdisjoint(owners) for owners in self._nodes_of_file.values())
 
 
 def inventory_text(inventory: Inventory, *, colour: bool = False) -> str:
@@ -313,3 +334,20 @@ def _command(command: str) -> list[str]:
         start, _, end = lines.pop().rpartition(" > ")
         lines += [f"{start} \\", f"        > {end}"]
     return lines
+
+
+def name_log(kind: str) -> str:
+    """Return the display name of a kind of log."""
+    return str(_NAMES["logs"].get(kind, kind))
+
+
+def list_subjects(kinds: Iterable[str]) -> list[str]:
+    """Return the subjects that these kinds of command output and configuration files cover, each once."""
+    present = {_SUBJECT_OF_KIND.get(kind, _OTHER_OUTPUT) for kind in kinds}
+    return [name for name in (*_NAMES["subjects"], _OTHER_OUTPUT) if name in present]
+
+
+def _enclosing_file(path: str, paths: set[str]) -> str:
+    """Return the outermost of the `paths` that contains this one. The path of a section continues that of its file."""
+    prefixes = (path[:index] for index, character in enumerate(path) if character == "/")
+    return next((prefix for prefix in prefixes if prefix in paths), path)

@@ -1,14 +1,20 @@
-"""The kinds of responses: a page for a browser, JSON for everything else, and stored files."""
+"""The responses of the server: a page for a browser, JSON for every other client, and the values of both."""
 
+import datetime
 import json
+from collections.abc import Sequence
 from http import HTTPStatus
 from pathlib import Path
+from typing import Any
 
+import msgspec
 from starlette.requests import Request
 from starlette.responses import FileResponse, HTMLResponse, RedirectResponse, Response
 
 from pveforensics.report import serve_pages
+from pveforensics.serve.record import OUTPUTS, CaseRecord, CaseState
 from pveforensics.serve.refusal import RefusedRequestError
+from pveforensics.serve.settings import ServerSettings
 
 # A report holds foreign log text. In the sandbox it has no origin, so nothing in it can use the cookie.
 _REPORT_POLICY = "sandbox allow-scripts allow-modals allow-popups allow-downloads; frame-ancestors 'none'"
@@ -19,6 +25,8 @@ _MEDIA_TYPES = {
     ".csv": "text/csv",
     ".json": "application/json",
 }
+
+_LISTED = 50
 
 
 def wants_page(request: Request) -> bool:
@@ -70,3 +78,53 @@ def error_answer(request: Request, status: HTTPStatus, reason: str) -> Response:
         case_id = None if status == HTTPStatus.NOT_FOUND else request.path_params.get("id")
         return page_answer(serve_pages.error_page(reason, case_id), status)
     return json_answer({"reason": reason}, status)
+
+
+def describe_case(record: CaseRecord, settings: ServerSettings) -> dict[str, Any]:
+    """Return a case. The headline comes first because it is what the user of `curl` looks for."""
+    page = settings.case_address(record.id)
+    link = record.valid_link
+    return {
+        "sentence": record.result.sentence,
+        "state": record.state.value,
+        "complete": record.result.is_complete,
+        **msgspec.structs.asdict(record.result),
+        **msgspec.structs.asdict(record.options),
+        "reading": record.reading,
+        "files": msgspec.to_builtins(record.files),
+        "id": record.id,
+        "source": record.source,
+        "by": record.by,
+        "uploaded": _timestamp(record.uploaded),
+        "until": _timestamp(record.until) if record.until else None,
+        "page": page,
+        **{key: f"{page}/{name}" if record.state == CaseState.DONE else None for key, name in OUTPUTS.items()},
+        "link": {"address": f"{settings.address}/out/{link.token}", "until": _timestamp(link.until)} if link else None,
+    }
+
+
+def list_cases(records: Sequence[CaseRecord], query: str, settings: ServerSettings) -> dict[str, Any]:
+    """Return the first cases that contain every word of `query`, and how many there are."""
+    terms = query.casefold().split()
+    found = [record for record in records if _matches(record, terms)] if terms else records
+    cases = [describe_case(record, settings) for record in found[:_LISTED]]
+    return {"cases": cases, "total": len(found), "query": query}
+
+
+def _matches(record: CaseRecord, terms: Sequence[str]) -> bool:
+    """Return whether every term occurs in the ticket number, cluster, day, headline, uploader or file names of a case."""
+    result = record.result
+    fields = (
+        record.options.ticket_number,
+        result.cluster,
+        result.day,
+        result.sentence,
+        record.by,
+        *(file.name for file in record.files),
+    )
+    text = " ".join(filter(None, fields)).casefold()
+    return all(term in text for term in terms)
+
+
+def _timestamp(moment: datetime.datetime) -> str:
+    return moment.strftime("%Y-%m-%dT%H:%M:%SZ")

@@ -14,8 +14,10 @@ from pveforensics.inventory.wanted import collect_script
 from pveforensics.report import serve_pages
 from pveforensics.serve import quota
 from pveforensics.serve.answers import (
+    describe_case,
     file_answer,
     json_answer,
+    list_cases,
     page_answer,
     pending_answer,
     redirect_answer,
@@ -32,7 +34,6 @@ from pveforensics.serve.record import JIRA, OUTPUTS, TICKET, CaseRecord, CaseSta
 from pveforensics.serve.refusal import RefusedRequestError
 from pveforensics.serve.settings import ServerSettings, parse_duration
 from pveforensics.serve.store import CaseStore
-from pveforensics.serve.views import describe_case, list_cases
 from pveforensics.serve.whole_upload import receive_whole
 
 _LONGEST_WAIT_S = 50

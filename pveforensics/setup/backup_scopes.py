@@ -8,8 +8,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.setup.dependencies.listings import sections_of
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import split_words
+from pveforensics.setup.parts import is_set, split_words
 
 _LISTED_GUESTS = LazyPattern(r"vzdump([ \d]*)")
 _OPTION = LazyPattern(r" --(all|exclude|pool|node|storage|script|mode) '?([\w.,/-]+)")

@@ -30,8 +30,8 @@ from pveforensics.setup.earlier.storages import changes_of_storages, storages_at
 from pveforensics.setup.earlier.votes import collected_since, earlier_members, votes_at
 from pveforensics.setup.parts import Disk, Guest, HaConstraints, HaResource, Replica, ReplicationJob, Storage
 from pveforensics.setup.versions.earlier_values import differences_at
+from pveforensics.setup.versions.file_times import write_times, written_at
 from pveforensics.setup.versions.settings import file_of_guest
-from pveforensics.setup.versions.write_times import write_times, written_at
 from pveforensics.timebase import Instant
 
 

@@ -9,7 +9,6 @@ from msgspec import Struct, field
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import NO_FIELDS, Evidence, join_names
-from pveforensics.setup.options import is_set
 from pveforensics.timebase import Instant
 
 _BRIDGE = LazyPattern(r"(?:^|,)bridge=(?P<bridge>[\w.-]+)")
@@ -371,3 +370,15 @@ def node_priorities(rule: AffinityRule | None, nodes: Iterable[str]) -> dict[str
         return {node: rule.nodes[node] for node in nodes if node in rule.nodes}
     # A node that the group or rule does not name has the lowest priority (NodeAffinity.pm).
     return {node: rule.nodes.get(node, -1) for node in nodes}
+
+
+def is_set(row: Mapping[str, str], key: str) -> bool:
+    """Return whether a Boolean option of a configuration section is enabled."""
+    return row.get(key, "0") not in ("0", "no", "")
+
+
+def without_port(host: str) -> str:
+    """Return the name or address in a value such as `nas:3260` or `[fd00::1]:3260`."""
+    if host.startswith("["):
+        return host[1:].partition("]")[0]
+    return host.partition(":")[0] if host.count(":") == 1 else host

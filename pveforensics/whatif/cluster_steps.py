@@ -7,8 +7,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Evidence, join_names
 from pveforensics.model.wording import count_words, list_nodes, start_with_nodes
 from pveforensics.outlook.cluster_state import ClusterState
-from pveforensics.setup.quorum_votes import options_that_stop_corosync
-from pveforensics.setup.totem_timeouts import totem_timeouts
+from pveforensics.setup.quorum_votes import options_that_stop_corosync, totem_timeouts
 from pveforensics.whatif.connectivity import ClusterPartition, StorageLoss, StorageLossCause
 from pveforensics.whatif.engine.timing import WATCHDOG_S
 from pveforensics.whatif.failures import Failure, FailureKind

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.model import Finding, NextFailure, join_names
 from pveforensics.outlook.cluster_state import ClusterState
-from pveforensics.whatif.accepted_risks import without_accepted_risks
+from pveforensics.whatif.counted_harms import without_accepted_risks
 from pveforensics.whatif.failures import FailureKind, single_failures
 from pveforensics.whatif.not_known import describe_unchecked_memory
 from pveforensics.whatif.outcome import ScenarioOutcome

@@ -19,7 +19,7 @@ from pveforensics.pipeline import make_inventory_of
 from pveforensics.report.inventory import inventory_text
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.read import read_sources
-from pveforensics.unattended import peer_files, peers
+from pveforensics.unattended import peers
 
 SSH = """
 for argument; do case $argument in root@*) address=${argument#root@} ;; esac; command=$argument; done
@@ -280,7 +280,7 @@ def test_the_units_use_the_same_address_and_host_key_without_pmxcfs(without_pmxc
     monkeypatch.setattr(peers, "query", record_ssh)
     monkeypatch.setattr(peers, "configured_nodes", lambda: {"beta": ["192.0.2.12"]})
     monkeypatch.setattr(peers, "PVE_DIRECTORY", without_pmxcfs.root / "etc/pve")
-    monkeypatch.setattr(peer_files, "DATABASE", without_pmxcfs.root / "var/lib/pve-cluster/config.db")
+    monkeypatch.setattr(peers, "DATABASE", without_pmxcfs.root / "var/lib/pve-cluster/config.db")
     assert peers.ask_peers("alpha") == {}
     assert attempts == [(f"root@{address}", "stored key") for address in ("203.0.113.12", "beta", "192.0.2.12")]
 

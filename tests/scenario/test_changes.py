@@ -19,7 +19,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.report.html import report_html
 from pveforensics.rulepack import load_pack
 from pveforensics.setup.versions.baselines import files_to_store
-from pveforensics.unattended.baseline_store import MOST_BASELINES, store_baseline
+from pveforensics.unattended.nightly_analysis import MOST_BASELINES, store_baseline
 from pveforensics.unattended.nightly_memory import CheckMemory
 from pveforensics.unattended.nightly_news import find_news
 

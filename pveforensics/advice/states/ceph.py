@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.history.storage.ceph_daemons import daemon_of_unit, find_crashed_daemons, find_down_daemons
-from pveforensics.history.storage.ceph_usage import find_low_full_ratio
+from pveforensics.history.storage.ceph_absences import daemon_of_unit, find_crashed_daemons, find_down_daemons
+from pveforensics.history.storage.ceph_settings import find_low_full_ratio
 from pveforensics.model import Finding, Interval, RepairStage
 from pveforensics.model.wording import sort_names
 

@@ -13,8 +13,7 @@ from pveforensics.model import GoodBackup, GuestState, NodeState
 from pveforensics.model.wording import sort_names
 from pveforensics.outlook.placement.checks import PlacementCheck, PlacementRow, check_guest
 from pveforensics.setup.collected.affinity import affinity_of, nodes_taken_by_others
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Guest, node_priorities
+from pveforensics.setup.parts import Guest, is_set, node_priorities
 from pveforensics.timebase import MINUTE, Instant, upper_bound_words
 
 _WAITING_FOR_NODES = ("node-down", "no-quorum")

@@ -7,7 +7,7 @@ from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.storage_facts import guest_records, last_rows, name_on_node, open_faults
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.diagnosis.full_backup_storages import NEARLY_FULL
+from pveforensics.diagnosis.backup_states import NEARLY_FULL
 from pveforensics.model import Finding, StepMatch
 from pveforensics.setup.dependencies.disks import name_thin_pool, parse_mib
 

@@ -9,7 +9,7 @@ from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
 from pveforensics.setup.dependencies.units import listed_service
-from pveforensics.setup.options import is_set
+from pveforensics.setup.parts import is_set
 from pveforensics.setup.service_table import AUTOSTART
 
 GUEST_DOWN = "guest-down"

@@ -16,7 +16,7 @@ from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.backup_scopes import scope_of_options
 from pveforensics.setup.dependencies.listings import listing_of, sections_of
-from pveforensics.setup.options import is_set
+from pveforensics.setup.parts import is_set
 from pveforensics.setup.versions.collected_versions import current_versions
 from pveforensics.setup.versions.settings import CLUSTER_FIREWALL, STORAGE_CFG, UNSET, FileId
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Instant

@@ -22,8 +22,7 @@ from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.guest_networks import has_live_port, network_devices
 from pveforensics.setup.dependencies.listings import ListedRow, last_change_of, listing_of
 from pveforensics.setup.dependencies.node_defects import listed_status
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Guest, bridge_of
+from pveforensics.setup.parts import Guest, bridge_of, is_set
 from pveforensics.setup.references import parse_properties
 from pveforensics.setup.versions.baselines import time_of_collection
 from pveforensics.timebase import DAY, MINUTE, Instant

@@ -14,8 +14,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import Defect, DefectKind, ResourceKind
 from pveforensics.rulepack.reasons import is_specific
 from pveforensics.setup.dependencies.listings import ListedRow, listing_of
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Disk, Guest
+from pveforensics.setup.parts import Disk, Guest, is_set
 
 _FILE_SYSTEM_ERRORS = ("5", "30", "32", "74", "117", "255")
 """The hook exits with errno, with the status 32 of a failed `mount`, or with 255 if it knows neither."""

@@ -17,8 +17,7 @@ from pveforensics.model import Evidence
 from pveforensics.setup.collected.interfaces import parse_ip, parse_subnets
 from pveforensics.setup.dependencies.firewall import uses_nftables
 from pveforensics.setup.dependencies.listings import ListedRow, last_change_of, listing_of
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Guest
+from pveforensics.setup.parts import Guest, is_set
 from pveforensics.setup.references import parse_properties
 from pveforensics.setup.versions.settings import CLUSTER_FIREWALL
 from pveforensics.timebase import MINUTE, Instant

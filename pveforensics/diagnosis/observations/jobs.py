@@ -10,7 +10,7 @@ from pveforensics.model import ClosedBy, Interval
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.collected.successful_runs import runs_copied_to
+from pveforensics.setup.collected.replication_states import runs_copied_to
 from pveforensics.setup.parts import ReplicationJob, ReplicationState
 from pveforensics.timebase import MINUTE, Instant, Meaning
 

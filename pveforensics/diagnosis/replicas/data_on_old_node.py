@@ -10,7 +10,7 @@ from pveforensics.history.jobs.replication import FAILED, QUIET_US, REFUSED
 from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.collected.successful_runs import runs_copied_to
+from pveforensics.setup.collected.replication_states import runs_copied_to
 from pveforensics.setup.parts import Disk, NodeDatasets, copied_runs
 from pveforensics.timebase import SECOND, Instant
 

@@ -1,14 +1,15 @@
-"""Nodes that command output lists as members of a quorate cluster, which shows that they were online at that time."""
+"""What command output shows about the members of a quorate cluster and their LRMs."""
 
 from collections.abc import Iterator, Mapping
 
-from pveforensics.history.cluster.lrm_modes import UNFLAGGED_MODES, is_outdated_mode
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval, Snapshot
 
+UNFLAGGED_MODES = ("maintenance mode", "disarm mode")
 _LIVE_LRM = ("active", "idle", *UNFLAGGED_MODES)
+_OUTDATED_S = 60
 
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
@@ -55,3 +56,16 @@ def corosync_listings(view: TimelineIndex) -> Iterator[Interval]:
         for row in member_rows(dump):
             subject = f"node:{view.resolve(row['nodeid'])}"
             yield Interval(subject, "listed", dump.at, dump.at, evidence=lines_of_rows(dump, row))
+
+
+def is_outdated_mode(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> bool:
+    """Return whether a row shows an LRM in maintenance or disarm mode that has stopped writing its status.
+
+    `ha-manager status` never flags it as dead, but prints the last mode that the node wrote, however long ago (pve-ha-
+    manager:src/PVE/API2/HA/Status.pm).
+    """
+    if row.get("type") != "lrm" or row.get("status") not in UNFLAGGED_MODES:
+        return False
+    written = row_time(view, dump.node, row.get("at", ""))
+    newest = row_time(view, dump.node, max(other.get("at", "") for other in dump.rows))
+    return written is not None and newest is not None and newest.seconds_since(written) > _OUTDATED_S

@@ -41,7 +41,7 @@ from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, BootManner, Event, Evidence, Interval
-from pveforensics.setup.totem_timeouts import logged_membership_us
+from pveforensics.setup.quorum_votes import logged_membership_us
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _FINAL_EXPIRIES = ("watchdog_expired", "watchdog_client_died")

@@ -21,9 +21,9 @@ from pveforensics.setup.quorum_votes import (
     number_in_dump,
     quorum_by_votes,
     tie_breakers,
+    totem_timeouts,
     votes_of,
 )
-from pveforensics.setup.totem_timeouts import totem_timeouts
 from pveforensics.timebase import SECOND, Instant
 
 

@@ -9,12 +9,11 @@ from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.history.cluster.added_nodes import with_added_node
-from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.by_node import first_lines, for_every_node, group_neighbours, remembered
 from pveforensics.index.corosync_runs import DISCONNECTED, corosync_of, corosync_runs
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.rings import RingMembership, ring_memberships
-from pveforensics.index.row_times import row_time
+from pveforensics.index.row_times import newest_time, row_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy, Cluster, Event, Evidence, Interval, Snapshot, join_names

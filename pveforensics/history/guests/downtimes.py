@@ -32,8 +32,7 @@ from pveforensics.history.guests.guest_explanations import (
     explain_open_downtime,
     states_for_rules,
 )
-from pveforensics.history.guests.guest_implied_changes import with_implied_changes
-from pveforensics.history.guests.guest_kills import guest_kills
+from pveforensics.history.guests.guest_implied_changes import guest_kills, recorded_changes, with_implied_changes
 from pveforensics.history.guests.guest_listings import (
     confirm_by_listing,
     dated_listings,
@@ -43,12 +42,10 @@ from pveforensics.history.guests.guest_listings import (
 from pveforensics.history.guests.guest_reports import GuestReport, last_report
 from pveforensics.history.guests.guest_witnesses import find_idle_guests, find_later_guests, witness_of_run
 from pveforensics.history.guests.moves import find_stays, last_migrations
-from pveforensics.history.guests.recorded_starts import recorded_changes
 from pveforensics.history.guests.running_guests import listed_at_end, running_at_end
 from pveforensics.history.guests.sampled_guests import SampledGuest
 from pveforensics.history.guests.second_copies import remaining_starts, without_second_copies
-from pveforensics.history.guests.start_at_boot import starts_at_boot
-from pveforensics.history.guests.unstarted_guests import find_unstarted
+from pveforensics.history.guests.start_at_boot import find_unstarted, starts_at_boot
 from pveforensics.history.nodes.states import (
     LOCK_HOLDS_US,
     WATCHDOG_S,
@@ -57,9 +54,9 @@ from pveforensics.history.nodes.states import (
     is_off_on_purpose,
     nodes_missed_by_crm,
 )
-from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy, Evidence, Interval

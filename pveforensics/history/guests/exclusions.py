@@ -1,4 +1,4 @@
-"""Explains why HA found no node for a guest, with the reason that excludes each one."""
+"""Explains why HA found no node for a guest, or refused to move it."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
+from pveforensics.history.guests.guest_explanations import end_of_logs_us
 from pveforensics.history.guests.records import GuestRecord, location_records
 from pveforensics.index.by_node import group_neighbours
 from pveforensics.index.evidence import distinct_lines
@@ -15,7 +16,7 @@ from pveforensics.model import Event, Evidence, Interval, join_names
 from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import AffinityRule, HaConstraints, node_priorities
-from pveforensics.timebase import MINUTE, Instant
+from pveforensics.timebase import DAY, MINUTE, Instant
 
 _RETRY_GAP_US = 10 * MINUTE
 """The manager retries every ten seconds, so a failure after such a pause belongs to another outage."""
@@ -148,3 +149,33 @@ def _describe(constraints: HaConstraints, alike: Sequence[_Exclusion]) -> str:
     if alike[0].reason is ExclusionReason.STRICT:
         return f"the {strict} {kind} {rule.id} does not allow {nodes}"
     return f"the {kind} {rule.id} gives {nodes} a lower priority, which HA does not try"
+
+
+def track_refused_moves(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `guest:<sid>` kept_apart for each pair of guests in a refusal that a configured rule separates.
+
+    The messages of HA name neither the affinity rule nor the maintenance mode.
+    """
+    refusals = {
+        (event.fields["sid"], event.fields["other"]): at
+        for at, event in view.events_of_all("ha_move_refused_by_affinity")
+    }
+    for (sid, other), at in sorted(refusals.items()):
+        constraints = setup_of(view).ha_constraints(sid, at).value
+        if constraints and (rule := constraints.separations.get(other)):
+            fields = {"guest": sid, "other": other, "rule": rule.id}
+            yield Interval(f"guest:{sid}", "kept_apart", None, None, fields, distinct_lines(rule.evidence))
+
+
+def track_maintenance(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `ha:<n>` refusing_moves for the requests of the last day that a node's current maintenance made HA drop."""
+    for mode in (interval for interval in intervals if interval.state == "left_in_maintenance"):
+        changes_us = [at.us for at, _ in view.events_of_all_with("node", mode.node, "crm_node_state_changed")]
+        since_us = max([end_of_logs_us(view) - DAY, *changes_us])
+        dropped = view.events_of_all_with("target", mode.node, "crm_command_error")
+        refusals = [(at, event) for at, event in dropped if at.us >= since_us]
+        if refusals:
+            start, first = min(refusals, key=lambda refusal: refusal[0])
+            fields = {"sids": " ".join(sort_names({event.fields["sid"] for _, event in refusals}))}
+            lines = distinct_lines(*first.evidence[:1], *mode.evidence)
+            yield Interval(mode.subject, "refusing_moves", start, None, fields, lines)

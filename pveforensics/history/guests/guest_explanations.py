@@ -1,22 +1,29 @@
 """Explains the downtimes of guests: who requested each, whether nobody did, and why a guest is still down."""
 
 from collections.abc import Iterator
+from itertools import pairwise, takewhile
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.history.actions.actors import actor_of
 from pveforensics.history.episodes import is_stopping
-from pveforensics.history.guests.automated_guests import is_scheduled_run, is_swapped_out
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, STOPS
-from pveforensics.history.guests.guest_requests import GuestRequest, is_stop_for_unlogged_reboot, requests_between
+from pveforensics.history.guests.guest_listings import guests_listed_as_running
+from pveforensics.history.guests.guest_requests import (
+    GuestRequest,
+    guest_requests,
+    is_stop_for_unlogged_reboot,
+    requests_between,
+)
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.model.actions import HA
-from pveforensics.sources.task_types import REBOOTING_TASKS, STARTING_TASKS
+from pveforensics.setup.dated import setup_of
+from pveforensics.sources.task_types import REBOOTING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _REMOVING_TASKS = ("qmdestroy", "vzdestroy")
@@ -26,6 +33,12 @@ _REBOOT_TAKES_S = 30
 """A guest that is back this soon without HA was rebooted from inside."""
 _MISSED_WITHIN_US = 7 * DAY
 """A guest that nobody has started for this long is not missed, even if it is set to start at boot."""
+
+_COMMANDS = ("qm", "pct", "pvesh")
+_SCHEDULE_STEP_US = 5 * MINUTE
+_JITTER_US = 10 * SECOND
+_LONGEST_SCHEDULE_US = 8 * DAY
+_COMPARED_TASKS = 4
 
 
 class GuestSetup(Struct, frozen=True):
@@ -249,3 +262,44 @@ def _why_left_off(down: Interval, setup: GuestSetup) -> str:
         return "no_onboot"
     has_powered_off = (request, stays_down) == ("guest", "")
     return "guest" if has_powered_off and setup.starts_at_boot and not setup.has_ha else ""
+
+
+def is_scheduled_run(view: TimelineIndex, guest: str, ended: Instant) -> bool:
+    """Return whether a run that ended by itself was a job: commands start the guest on a schedule, and nothing stops it."""
+    tasks = requests_between(view, guest, ended.us - _LONGEST_SCHEDULE_US, ended.us)[-_COMPARED_TASKS:]
+    since_last_stop = takewhile(lambda task: task.type not in STOPPING_TASKS, reversed(tasks))
+    starts = [task.at.us for task in since_last_stop if _is_successful_start(task) and task.program in _COMMANDS]
+    intervals_us = (later - earlier for later, earlier in pairwise(starts))
+    return any(_fits_schedule(interval_us) and ended.us - starts[0] < interval_us for interval_us in intervals_us)
+
+
+def _fits_schedule(interval_us: int) -> bool:
+    steps, offset_us = divmod(interval_us + _JITTER_US, _SCHEDULE_STEP_US)
+    return steps > 0 and offset_us <= 2 * _JITTER_US
+
+
+def is_swapped_out(view: TimelineIndex, guest: str, node: str) -> bool:
+    """Return whether the hook script of a guest that is running now stopped this one, as to take over its GPU."""
+    stop = _last_power_tasks(view).get(guest)
+    if stop is None or stop.program not in _COMMANDS:
+        return False
+    starts = (start for start in _starts_with_hooks(view) if start.node == node)
+    return any(start.end and start.at <= stop.at <= start.end for start in starts)
+
+
+def _is_successful_start(task: GuestRequest) -> bool:
+    return task.type in STARTING_TASKS and task.has_succeeded
+
+
+@remembered
+def _last_power_tasks(view: TimelineIndex) -> dict[str, GuestRequest]:
+    types = STARTING_TASKS | STOPPING_TASKS
+    return {task.guest: task for task in guest_requests(view) if task.type in types}
+
+
+@remembered
+def _starts_with_hooks(view: TimelineIndex) -> list[GuestRequest]:
+    """Return the last start of each running guest that has a hook script."""
+    running = guests_listed_as_running(view)
+    starts = (task for sid, task in _last_power_tasks(view).items() if sid in running and _is_successful_start(task))
+    return [start for start in starts if setup_of(view).option(start.guest, "hookscript", start.at).value]

@@ -1,13 +1,22 @@
 """Adds the starts and ends of guests that no single line states."""
 
+import re
+from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import is_stopping
-from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, GuestChange, GuestChangeKind
+from pveforensics.history.guests.guest_changes import (
+    ORDER_HOLDS_US,
+    GuestChange,
+    GuestChangeKind,
+    guest_changes,
+    outcome_of_task,
+)
 from pveforensics.history.guests.guest_listings import listed_as_stopped
 from pveforensics.history.guests.guest_requests import (
     GuestRequest,
@@ -15,8 +24,10 @@ from pveforensics.history.guests.guest_requests import (
     is_stop_for_unlogged_reboot,
     requests_between,
 )
+from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event, Interval
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
@@ -25,6 +36,16 @@ _SAME_END_US = 30 * SECOND
 _PROMPT_CLEANUP_US = 2 * SECOND
 _STATED_ENDS = (GuestChangeKind.ENDED, GuestChangeKind.STOPPED, GuestChangeKind.KILLED, GuestChangeKind.MOVED)
 _SIGNS_OF_PROCESS = (*_STATED_ENDS, GuestChangeKind.STARTED, GuestChangeKind.UNIT_ENDED, GuestChangeKind.SEEN)
+
+_SAME_TASK_S = 60.0
+"""A system log reports the outcome of a task at most this far from the end time in the task list."""
+
+_OOM_KINDS = ("host.oom_detail", "oom_kill", "service.oom_killed")
+_CRASH_KINDS = ("process.segfault", "process.trap")
+_SCOPE = LazyPattern(r"(?:^|/)(?P<vmid>[1-9]\d{2,8})\.scope$", re.ASCII)
+_QEMU = LazyPattern(r"kvm|qemu-system-\w*|CPU \d+/KVM", re.ASCII)
+_CLEANUP_FOLLOWS_US = 15 * SECOND
+_SAME_KILL_US = 5 * SECOND
 
 
 def with_implied_changes(view: TimelineIndex, logged: Sequence[GuestChange]) -> list[GuestChange]:
@@ -153,3 +174,99 @@ def _has_stayed_off(view: TimelineIndex, end: GuestChange, proof: GuestChange | 
             return False  # The unit belongs to a failed start, or was left over from an earlier run.
     has_rebooted = view.starts_of_boots(end.node).any_between(end.at.us, proof.at.us)
     return not has_rebooted or is_stopping(view, end.node, end.at)
+
+
+def recorded_changes(
+    view: TimelineIndex, logged: Sequence[GuestChange], downs: Sequence[Interval]
+) -> list[GuestChange]:
+    """Return the outcomes of tasks that no system log shows, from each guest's first start that ends a downtime.
+
+    Earlier tasks are left out, because an old start does not show that the guest was still running much later.
+    """
+    unproven = group_by_key((down.subject, down) for down in downs if down.fields["end_basis"] != "start_logged")
+    if not unproven or not any(view.dumps("task_list")):
+        return []
+    logged_by_kind = group_by_key(((change.guest, change.what), change.at) for change in logged)
+    restarted: set[str] = set()
+    changes = []
+    for change in sorted(_task_outcomes(view), key=lambda outcome: outcome.at.us):
+        times = logged_by_kind.get((change.guest, change.what), ())
+        if any(abs(at.seconds_since(change.at)) <= _SAME_TASK_S for at in times):
+            continue
+        if any(_ends_downtime(change, down) for down in unproven.get(f"guest:{change.guest}", ())):
+            restarted.add(change.guest)
+        if change.guest in restarted:
+            changes.append(change)
+    return changes
+
+
+def _task_outcomes(view: TimelineIndex) -> Iterator[GuestChange]:
+    """Yield what each finished task did to its guest."""
+    for node in sorted(view.nodes):
+        for task in tasks_of_node(view, node):
+            what = outcome_of_task(task.type, task.status)
+            if what is not None and task.end is not None and task.guest:
+                yield GuestChange(task.end, task.guest, what, node, evidence=task.evidence[:1])
+
+
+def _ends_downtime(change: GuestChange, down: Interval) -> bool:
+    """Return whether a change is a start within a downtime, or the one that HA had ordered at its end."""
+    if change.what is not GuestChangeKind.STARTED or down.start is None or change.at.us <= down.start.us:
+        return False
+    margin_s = _SAME_TASK_S if down.fields["end_basis"] == "handed_to_lrm" else 0
+    return down.end is None or change.at.seconds_since(down.end) < margin_s
+
+
+def guest_kills(view: TimelineIndex) -> Iterator[GuestChange]:
+    """Yield a `killed` change for each line that shows an OOM kill or a crash of a known VM's process."""
+    for node in view.nodes:
+        for at, event in view.dated_events(node, *_OOM_KINDS, *_CRASH_KINDS):
+            if guest := _guest_of(view, at, event):
+                how = "killed" if event.kind in _OOM_KINDS else "crashed"
+                yield GuestChange(at, guest, GuestChangeKind.KILLED, node, to=how, evidence=event.evidence[:1])
+
+
+def _guest_of(view: TimelineIndex, at: Instant, event: Event) -> str:
+    """Return the VM whose process the line is about; empty for another process, or if the VM is unknown."""
+    scope = _SCOPE.search(event.fields.get("memcg") or event.fields.get("unit", ""))
+    if event.kind == "service.oom_killed":
+        return f"vm:{scope['vmid']}" if scope and not _killed_only_others(view, at, event.node) else ""
+    if not _is_qemu(event):
+        return ""
+    if scope:
+        return f"vm:{scope['vmid']}"
+    return _started_with_pid(view, at, event) or _only_guest_that_ended(guest_changes(view), at, event.node)
+
+
+def _is_qemu(event: Event) -> bool:
+    """Return whether a kill or crash concerns QEMU, by the name of the process or thread, or by the faulting binary."""
+    process = event.fields.get("task") or event.fields.get("comm") or event.fields.get("process", "")
+    return bool(_QEMU.fullmatch(process)) or event.fields.get("object", "").startswith("qemu-system-")
+
+
+def _killed_only_others(view: TimelineIndex, at: Instant, node: str) -> bool:
+    """Return whether the kernel names victims at that time and none is QEMU; a VM's scope also holds its helpers."""
+    kills = view.events_between(node, at.us - _SAME_KILL_US, at.us + _SAME_KILL_US, "oom_kill", "host.oom_detail")
+    return bool(kills) and not any(_is_qemu(kill) for _, kill in kills)
+
+
+def _started_with_pid(view: TimelineIndex, at: Instant, event: Event) -> str:
+    """Return the VM that was started with the line's process ID in the same boot."""
+    for started_at, start in reversed(view.events_between(event.node, 0, at.us, "task.vm_started")):
+        if event.fields.get("pid") and start.fields.get("pid") == event.fields["pid"]:
+            has_rebooted = view.starts_of_boots(event.node).any_between(started_at.us + 1, at.us)
+            return "" if has_rebooted else f"vm:{start.fields['vmid']}"
+    return ""
+
+
+def _only_guest_that_ended(changes: Sequence[GuestChange], at: Instant, node: str) -> str:
+    """Return the VM whose process ended on the node right after the line, if there is exactly one."""
+    first = bisect_left(changes, at.us - SECOND, key=lambda change: change.at.us)
+    last = bisect_right(changes, at.us + _CLEANUP_FOLLOWS_US, key=lambda change: change.at.us)
+    ends = (
+        change
+        for change in changes[first:last]
+        if change.node == node and change.what in (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED)
+    )
+    guests = {change.guest for change in ends if change.guest.startswith("vm:")}
+    return guests.pop() if len(guests) == 1 else ""

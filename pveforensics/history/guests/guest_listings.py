@@ -10,8 +10,8 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.index.by_node import remembered
+from pveforensics.index.command_outputs import GUEST_TYPES, listed_as_running, listed_guests
 from pveforensics.index.evidence import lines_of_rows
-from pveforensics.index.listed_guests import GUEST_TYPES, listed_as_running, listed_guests
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 

@@ -7,9 +7,9 @@ from pveforensics.history.jobs.backup_runs import BackupRun, runs_of_node
 from pveforensics.history.jobs.good_backups import good_backups_of
 from pveforensics.history.jobs.task_ends import killed_at
 from pveforensics.history.jobs.tasks import NO_RESULT, is_outside_window
-from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.by_node import first_lines
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.model.wording import count_words, list_guests

@@ -25,7 +25,7 @@ from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error, what_error_means
 from pveforensics.rulepack.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.options import is_set
+from pveforensics.setup.parts import is_set
 from pveforensics.sources.documents.dumps.tasks.failed_starts import START_DETAILS
 from pveforensics.sources.documents.dumps.tasks.task_files import upid_of_file
 from pveforensics.sources.documents.dumps.tasks.task_text import step_after_backup

@@ -16,9 +16,8 @@ from pveforensics.common.span_index import index_intervals
 from pveforensics.history.cluster.quorum import track as quorum_windows
 from pveforensics.history.network.connectivity import NetworkFault, count_lost_at_once, find_faults, members_before
 from pveforensics.history.network.links import ALL as ALL_LINKS
-from pveforensics.history.network.mirrored_losses import mark_mirrors
 from pveforensics.history.network.network_cards import HANGS, LOST
-from pveforensics.history.network.network_outages import count_outages, find_end, links_that_failed_apart
+from pveforensics.history.network.network_outages import count_outages, find_end, links_that_failed_apart, mark_mirrors
 from pveforensics.history.network.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
 from pveforensics.history.nodes.power_states import powered_off
 from pveforensics.history.nodes.states import NodeCondition, corosync_at, state_at
@@ -29,7 +28,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Cluster, Evidence, Interval, is_id_name, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.totem_timeouts import logged_membership_us
+from pveforensics.setup.quorum_votes import logged_membership_us
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _TOO_SHORT_FOR_A_REBOOT_US = 30 * SECOND

@@ -6,11 +6,11 @@ from pveforensics.history.nodes.metric_samples import (
     MAX_SAMPLE_AGE_US,
     Recording,
     Sample,
+    find_overloads,
     read_samples,
     split_recordings,
 )
 from pveforensics.history.nodes.node_life import lives_with_ends
-from pveforensics.history.nodes.overloads import find_overloads
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject

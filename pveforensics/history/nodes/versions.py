@@ -1,4 +1,4 @@
-"""Finds the versions of each node's components at the end of the logs.
+"""Finds the machine ID of each node, and the versions of its components at the end of the logs.
 
 A version is spelled the same whatever its source, so that two bundles can be compared. For this reason, the start
 message of corosync is no source: it says 3.1.7 where the package is 3.1.7-pve3.
@@ -9,7 +9,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from pveforensics.common.grouping import group_by_key
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ComponentVersion, Event, Snapshot
+from pveforensics.model import ComponentVersion, Event, Snapshot, SourceInfo
+from pveforensics.sources.host_names import JOURNAL_DIRECTORY
 from pveforensics.timebase import MINUTE
 
 KERNEL = "kernel"
@@ -141,3 +142,31 @@ def was_installed(log: Snapshot, row: Mapping[str, str]) -> bool:
     if log.kind == "apt_history":
         return bool(row["end"]) and not row["error"]
     return row["package"] not in log.fields.get("cut", "").split()
+
+
+def find_machine_ids(view: TimelineIndex) -> dict[str, str]:
+    """Return the machine ID of each node, or an empty string if its files show none or contradict each other.
+
+    By these IDs, a cluster is recognized in another bundle.
+    """
+    return {node: _machine_id(view, node) for node in view.nodes}
+
+
+def _machine_id(view: TimelineIndex, node: str) -> str:
+    stated = {dump.fields["machine_id"] for dump in view.snapshots_of(node, "machine_id")} - {""}
+    candidates = stated or _ids_of_newest_journal([each for each in view.timeline.sources if each.node == node])
+    return candidates.pop() if len(candidates) == 1 else ""
+
+
+def _ids_of_newest_journal(sources: list[SourceInfo]) -> set[str]:
+    """Return the ID after which journald named the directory that it wrote last.
+
+    Older directories are left over from the image that the node was made from, or from before its ID was changed.
+    """
+    journals = [
+        (source.last.us, found["machine_id"])
+        for source in sources
+        if source.last is not None and (found := JOURNAL_DIRECTORY.search(source.path))
+    ]
+    newest_us = max((last_us for last_us, _ in journals), default=None)
+    return {machine_id for last_us, machine_id in journals if last_us == newest_us}

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import NodeEpisodes, events_of_kinds, is_starting, is_stopping
-from pveforensics.history.nodes.usb_hubs import losses_by_hub
+from pveforensics.history.nodes.devices import losses_by_hub
 from pveforensics.history.storage.damaged_data import damage_of_all_copies
 from pveforensics.history.undated_lines import uptime_us
 from pveforensics.index.by_node import (

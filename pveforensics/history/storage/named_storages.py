@@ -8,8 +8,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.options import without_port
-from pveforensics.setup.parts import Storage
+from pveforensics.setup.parts import Storage, without_port
 from pveforensics.timebase import Instant
 
 _TARGETS = ("iscsi", "iscsidirect")

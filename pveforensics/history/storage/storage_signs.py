@@ -7,9 +7,9 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import first_field
+from pveforensics.index.command_outputs import thin_pool_fault
 from pveforensics.index.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows
 from pveforensics.index.meanings import meaning_of
-from pveforensics.index.storage_outputs import thin_pool_fault
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Snapshot, join_names
 from pveforensics.resources import read_table

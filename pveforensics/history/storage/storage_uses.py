@@ -7,9 +7,9 @@ from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.guests.records import GuestRecord, location_records
 from pveforensics.history.storage.disks import count_failed_writes
 from pveforensics.history.storage.storages import SURE_SOURCES
-from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.finished_tasks import finished_tasks
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Interval, join_names
 from pveforensics.model.dependencies import ResourceKind

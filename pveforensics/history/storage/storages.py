@@ -15,8 +15,7 @@ from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
-from pveforensics.history.storage.pool_repairs import PoolRepairs, is_repaired_pool
-from pveforensics.history.storage.scheduled_runs import ScheduledRuns
+from pveforensics.history.storage.outage_ends import PoolRepairs, ScheduledRuns, is_repaired_pool
 from pveforensics.history.storage.storage_signs import (
     REFUSALS,
     STORAGE_EVENTS,
@@ -26,10 +25,10 @@ from pveforensics.history.storage.storage_signs import (
     read_storage_reports,
     read_storage_sign,
 )
-from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.by_node import for_every_node, remembered
+from pveforensics.index.command_outputs import is_unmounted, mount_table
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.index.storage_outputs import is_unmounted, mount_table
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.setup.dated import setup_of

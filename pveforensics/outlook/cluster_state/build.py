@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.history.guests.records import guest_records
-from pveforensics.index.bundle_time import newest_time
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import History, Interval
 from pveforensics.outlook.cluster_state import ClusterState

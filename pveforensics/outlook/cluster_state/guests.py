@@ -6,9 +6,9 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.records import EndOfLogs, GuestRecord
-from pveforensics.index.bundle_time import end_of_logs
 from pveforensics.index.copies_of_etc_pve import copy_of_file
 from pveforensics.index.evidence import evidence_of_row, whole_number
+from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import GuestState, NodeAtEnd
 from pveforensics.outlook.cluster_state import ClusterNode, GuestRuntime, HaManager

@@ -5,8 +5,7 @@ from typing import Generic, TypeVar
 
 from msgspec import Struct
 
-from pveforensics.index.bundle_time import end_of_logs, newest_time
-from pveforensics.index.row_times import row_time
+from pveforensics.index.row_times import end_of_logs, newest_time, row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 

@@ -20,12 +20,13 @@ from pveforensics.setup.collected.interfaces import Stanza, network_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.listings import sections_of
 from pveforensics.setup.parts import SERVER_OPTIONS, Storage, split_words
-from pveforensics.setup.quorum_votes import options_against_qdevice, options_that_stop_corosync
-from pveforensics.setup.totem_timeouts import (
+from pveforensics.setup.quorum_votes import (
     CONSENSUS_PER_TOKEN,
     DEFAULT_TOKEN_MS,
     NEW_COEFFICIENT_MS,
     SAFE_MEMBERSHIP_MS,
+    options_against_qdevice,
+    options_that_stop_corosync,
     totem_timeouts,
 )
 from pveforensics.timebase import SECOND, Instant, duration_words

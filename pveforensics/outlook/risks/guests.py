@@ -14,8 +14,7 @@ from pveforensics.outlook.risks import make_risk
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.standalone import is_standalone
 from pveforensics.setup.dependencies.backup_jobs import lacks_backup_job
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Guest, name_guests
+from pveforensics.setup.parts import Guest, is_set, name_guests
 
 FULL_PERCENT = 95.0
 _FULL_METADATA_PERCENT = 90.0

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from itertools import count, pairwise, takewhile
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.index.bundle_time import newest_time
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
 from pveforensics.metrics.store import MetricStore

@@ -7,10 +7,9 @@ from pveforensics.case import schema
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing import action_marks
-from pveforensics.report.drawing.canvas import NARROW, WIDE, Canvas, text_width
+from pveforensics.report.drawing.canvas import NARROW, WIDE, Canvas, plan_axis, text_width
 from pveforensics.report.drawing.event_labels import EventLabel, draw_labels
 from pveforensics.report.drawing.lanes import Bar, Lane, find_lanes, guest_spans
-from pveforensics.report.drawing.time_breaks import plan_axis
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.prose import plain_prose
 

@@ -7,9 +7,8 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.drawing import curves
-from pveforensics.report.drawing.canvas import NARROW, Canvas, fit_text, text_width
+from pveforensics.report.drawing.canvas import NARROW, Canvas, Span, fit_text, text_width
 from pveforensics.report.drawing.curves import BOTTOM, TOP, ValueScale, Vertex
-from pveforensics.report.drawing.time_breaks import Span
 from pveforensics.report.phrases import time_us
 from pveforensics.timebase import SECOND, duration_words
 

@@ -12,8 +12,7 @@ from msgspec.structs import replace
 from pveforensics.index.evidence import whole_number
 from pveforensics.model import Evidence, join_names
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import AffinityRule, HaResource, node_priorities, split_words
+from pveforensics.setup.parts import AffinityRule, HaResource, is_set, node_priorities, split_words
 
 
 def read_affinity_rules(lines: Iterable[tuple[Mapping[str, str], Evidence | None]]) -> list[AffinityRule]:

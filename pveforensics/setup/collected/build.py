@@ -25,7 +25,6 @@ from pveforensics.setup.collected.affinity import (
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import network_of
 from pveforensics.setup.collected.replication_states import replication_states
-from pveforensics.setup.options import is_set
 from pveforensics.setup.parts import (
     OLD_RECOVERY_CLEARS,
     RECOVERY_CLEARS,
@@ -38,6 +37,7 @@ from pveforensics.setup.parts import (
     NodeDatasets,
     ReplicationJob,
     Storage,
+    is_set,
     replication_snapshot_time,
     split_words,
 )

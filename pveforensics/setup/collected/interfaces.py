@@ -13,8 +13,7 @@ from pveforensics.index.evidence import whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.setup.options import without_port
-from pveforensics.setup.parts import GUEST_PORT
+from pveforensics.setup.parts import GUEST_PORT, without_port
 
 IpAddress = ipaddress.IPv4Address | ipaddress.IPv6Address
 Subnet = ipaddress.IPv4Network | ipaddress.IPv6Network

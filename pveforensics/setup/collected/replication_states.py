@@ -8,11 +8,13 @@ from msgspec.structs import replace
 
 from pveforensics.index.copies_of_etc_pve import CopiesOfEtcPve
 from pveforensics.index.evidence import evidence_of_row, whole_number
+from pveforensics.index.logged_runs import instants_of_epochs
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import NodeClock, Snapshot
 from pveforensics.rulepack.reasons import shorten_command
-from pveforensics.setup.parts import ReplicationJob, ReplicationState
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.parts import ReplicationJob, ReplicationState, copied_runs
 from pveforensics.setup.schedules import next_scheduled
 from pveforensics.timebase import SECOND, Instant, load_zone
 
@@ -124,3 +126,10 @@ def _due_epoch(row: Mapping[str, str], schedule: str, zone_name: str) -> int | N
     zone = load_zone(zone_name)
     due = next_scheduled(schedule, datetime.fromtimestamp(tried, zone)) if zone else None
     return int(due.timestamp()) if due else None
+
+
+def runs_copied_to(configuration: Configuration, node: str, job_id: str) -> list[Instant]:
+    """Return the runs of a job that left a snapshot of any disk on the node."""
+    listing = configuration.listing(node)
+    snapshots_of_disks = (listing.snapshots[dataset] for dataset in listing.datasets_of_job(job_id))
+    return instants_of_epochs(epoch for snapshots in snapshots_of_disks for epoch in copied_runs(snapshots, job_id))

@@ -13,7 +13,7 @@ from pveforensics.setup.backup_scopes import (
 )
 from pveforensics.setup.collected.build import copies_of_view
 from pveforensics.setup.dependencies.listings import sections_of
-from pveforensics.setup.options import is_set
+from pveforensics.setup.parts import is_set
 
 
 @remembered

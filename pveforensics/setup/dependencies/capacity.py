@@ -10,8 +10,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.model.dependencies import Defect, DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.setup.dependencies.listings import ListedRow, listing_of
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Guest
+from pveforensics.setup.parts import Guest, is_set
 from pveforensics.setup.references import parse_properties
 
 _FLAGS_OF_CPU_TYPE = {

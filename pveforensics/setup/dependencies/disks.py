@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
+from pveforensics.index.command_outputs import thin_pool_fault
 from pveforensics.index.evidence import line_of_field, whole_number
-from pveforensics.index.storage_outputs import thin_pool_fault
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.model.dependencies import (

@@ -14,8 +14,7 @@ from pveforensics.setup.collected.interfaces import NodeNetwork, network_of
 from pveforensics.setup.dependencies.listings import listing_of, sections_of
 from pveforensics.setup.dependencies.network import applied_section, guest_network
 from pveforensics.setup.dependencies.node_defects import listed_status
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Guest, bridge_of, split_words
+from pveforensics.setup.parts import Guest, bridge_of, is_set, split_words
 from pveforensics.setup.references import GuestReference, parse_properties
 
 

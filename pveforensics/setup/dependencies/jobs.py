@@ -10,8 +10,7 @@ from pveforensics.setup.collected.affinity import priorities
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dependencies.listings import ListedRow, option_line, sections_of
 from pveforensics.setup.dependencies.storage import content_defect
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import ReplicationJob, split_words
+from pveforensics.setup.parts import ReplicationJob, is_set, split_words
 
 
 def build(view: TimelineIndex) -> Iterator[Requirement]:

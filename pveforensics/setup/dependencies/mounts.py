@@ -6,9 +6,10 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
+from pveforensics.index.command_outputs import mount_point_of, mount_table
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.index.storage_outputs import mount_point_of, mount_table
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event
 from pveforensics.model.dependencies import (
     Defect,
     DefectKind,
@@ -20,11 +21,21 @@ from pveforensics.model.dependencies import (
 )
 from pveforensics.setup.dependencies.disks import disk_resource
 from pveforensics.setup.dependencies.listings import ListedRow, listing_of
-from pveforensics.setup.dependencies.mount_failures import with_logged_reason
-from pveforensics.setup.options import without_port
+from pveforensics.setup.dependencies.node_defects import NodeDefect
+from pveforensics.setup.dependencies.units import ListedUnit, listed_units
+from pveforensics.setup.parts import without_port
 
 _SHARE = LazyPattern(r"//(?P<smb>[^/]+)/|(?P<nfs>[^/,]+):/")
 _READ_ONLY = LazyPattern(r"[ ,](?:emergency_)?ro[, ]")
+
+_PROBLEMS = {
+    "wrong fs type": "bad_superblock",
+    "can't read superblock": "unreadable",
+    "Structure needs cleaning": "inconsistent",
+    "unknown filesystem type": "unknown_type",
+    "special device": "device_absent",
+    "can't find": "device_absent",
+}
 
 
 @remembered
@@ -134,3 +145,54 @@ def state_of_path(row: ListedRow | None) -> ResourceState:
         return ResourceState(is_seen=row is not None and row["state"] == "present")
     siblings = tuple(filter(None, row["siblings"].split("/")))
     return ResourceState(defect=replace(row.defect(DefectKind.MISSING, row["path"], row["parent"]), similar=siblings))
+
+
+def with_logged_reason(view: TimelineIndex, mount: Resource, device: str, defect: Defect) -> Defect:
+    """Return the defect of an unmounted file system with its `problem`, and with its device as the `actual` value."""
+    if error := _last_in_this_boot(view, mount.node, "filesystem.mount_failed", "path", mount.name):
+        problem = _PROBLEMS[error.fields["what"]]
+        device = error.fields.get("device") or device
+    elif error := _last_in_this_boot(view, mount.node, "service.failed", "unit", _check_unit(device)):
+        problem = "inconsistent"
+    else:
+        return defect
+    if problem == "bad_superblock" and not device:
+        return defect  # A share fails with these words if its mount helper is not installed.
+    lines = distinct_lines(*error.evidence[:1], *defect.evidence)
+    return replace(defect, actual=device, problem=problem, evidence=lines)
+
+
+def _check_unit(device: str) -> str:
+    """Return the unit in which systemd runs fsck for a device."""
+    escaped = device.removeprefix("/").replace("-", r"\x2d").replace("/", "-")
+    return f"systemd-fsck@{escaped}.service"
+
+
+def _last_in_this_boot(view: TimelineIndex, node: str, kind: str, field: str, value: str) -> Event | None:
+    booted_us = max((boot.start.us for boot in view.boots_of(node)[-1:] if boot.start), default=0)
+    return next((event for at, event in view.events_with(node, field, value, kind)[-1:] if at.us >= booted_us), None)
+
+
+@remembered
+def find_boot_mount(view: TimelineIndex, node: str) -> NodeDefect | None:
+    """Return a mount that the boot requires and that systemd has given up on. An entry with `nofail` is only wanted."""
+    units = listed_units(view, node)
+    target = units.get("local-fs.target", ListedUnit())
+    has_booted = units.get("multi-user.target", ListedUnit()).active == "active"
+    if not target.is_down or has_booted or mount_table(view, node) is None:
+        return None
+    failed = {name: units[name] for name in target.requires if name in units and units[name].is_down}
+    for path, entry in known_mounts(view, node).items():
+        unit = failed.get(_unit_of_mount(path))
+        if unit is not None and not unit.is_queued:
+            lines = distinct_lines(entry.line, *unit.evidence)
+            facts = {"file": "/etc/fstab", "number": entry["line"]}
+            return NodeDefect(
+                DefectKind.INACTIVE, path, entry["device"], evidence=lines, problem="boot_mount", facts=facts
+            )
+    return None
+
+
+def _unit_of_mount(path: str) -> str:
+    escaped = path.strip("/").replace("-", r"\x2d").replace(" ", r"\x20")
+    return f"{escaped.replace('/', '-')}.mount"

@@ -12,8 +12,7 @@ from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_ip, parse_subnets
 from pveforensics.setup.dependencies.listings import ListedRow, last_change_of
 from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction
-from pveforensics.setup.options import is_set
-from pveforensics.setup.parts import Guest
+from pveforensics.setup.parts import Guest, is_set
 from pveforensics.timebase import Instant
 
 

@@ -7,8 +7,8 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
+from pveforensics.index.command_outputs import is_unmounted
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.index.storage_outputs import is_unmounted
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import (
     Defect,
@@ -24,8 +24,7 @@ from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.dependencies.disks import lack_of_space
 from pveforensics.setup.dependencies.listings import listing_of, missing, option_line, sections_of
 from pveforensics.setup.dependencies.mounts import known_mounts, mount_above, state_of_path
-from pveforensics.setup.options import without_port
-from pveforensics.setup.parts import SERVER_OPTIONS, Storage, split_words
+from pveforensics.setup.parts import SERVER_OPTIONS, Storage, split_words, without_port
 
 _OWNED_VOLUME = LazyPattern(r"(?:vm|base|subvol|basevol)-(?P<vmid>\d+)-[^/@]*$")
 _DISTRIBUTED = ("rbd", "cephfs", "glusterfs")

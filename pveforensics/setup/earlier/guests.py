@@ -17,8 +17,8 @@ from pveforensics.setup.parts import Disk, Guest, bridge_of
 from pveforensics.setup.references import parse_properties
 from pveforensics.setup.versions.differences import NEW_VOLUME
 from pveforensics.setup.versions.earlier_values import dated_versions, differences_at, history_of_file
+from pveforensics.setup.versions.file_times import written_at
 from pveforensics.setup.versions.settings import file_of_guest
-from pveforensics.setup.versions.write_times import written_at
 from pveforensics.timebase import SECOND, Instant
 
 DISK_MOVES = ("qmmove", "move_volume")

@@ -8,7 +8,7 @@ from pveforensics.setup.collected.affinity import affinity_of
 from pveforensics.setup.collected.build import configuration_of_view, copies_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.parts import AffinityRule, HaConstraints, HaResource
-from pveforensics.setup.versions.write_times import written_at
+from pveforensics.setup.versions.file_times import written_at
 from pveforensics.timebase import Instant
 
 

@@ -16,7 +16,7 @@ from pveforensics.setup.collected.build import configuration_of_view, copies_of_
 from pveforensics.setup.earlier.guests import DISK_MOVES, RESTORES, disks_at, tasks_since
 from pveforensics.setup.earlier.storages import storages_at
 from pveforensics.setup.parts import Disk, Replica, ReplicationJob, replication_snapshot_time
-from pveforensics.setup.versions.write_times import written_at
+from pveforensics.setup.versions.file_times import written_at
 from pveforensics.timebase import DAY, HOUR, Instant
 
 _NEVER_SHARED_TYPES = ("zfspool", "lvmthin", "btrfs")  # These are local even if storage.cfg marks them as shared.

@@ -7,8 +7,8 @@ from pveforensics.setup.earlier.guests import guest_at, known_guests
 from pveforensics.setup.earlier.storages import storages_at
 from pveforensics.setup.references import references_of
 from pveforensics.setup.versions.earlier_values import differences_at
+from pveforensics.setup.versions.file_times import written_at
 from pveforensics.setup.versions.settings import INTERFACES, STORAGE_CFG, FileId
-from pveforensics.setup.versions.write_times import written_at
 from pveforensics.timebase import Instant
 
 _INTERFACES = (ResourceKind.BRIDGE, ResourceKind.BOND, ResourceKind.VLAN, ResourceKind.NIC, ResourceKind.ROUTE)

@@ -13,8 +13,8 @@ from pveforensics.setup.basis import Basis, Dated, date_by_file
 from pveforensics.setup.collected.build import configuration_of_view, parse_storage
 from pveforensics.setup.parts import Storage
 from pveforensics.setup.versions.earlier_values import dated_versions, differences_at
+from pveforensics.setup.versions.file_times import written_at
 from pveforensics.setup.versions.settings import STORAGE_CFG, FileId
-from pveforensics.setup.versions.write_times import written_at
 from pveforensics.timebase import Instant
 
 

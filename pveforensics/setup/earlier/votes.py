@@ -12,7 +12,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Cluster, Event, Member, Snapshot
 from pveforensics.setup.basis import Basis, Dated
 from pveforensics.setup.quorum_votes import cluster_of_status, number_in_dump, with_votes_counted
-from pveforensics.setup.versions.write_times import written_at
+from pveforensics.setup.versions.file_times import written_at
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _LAG_US = 2 * SECOND

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.index.bundle_time import newest_time
 from pveforensics.index.by_node import remembered
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.model.changes import ValueSource

@@ -16,7 +16,7 @@ from pveforensics.model.changes import ValueSource
 from pveforensics.setup.collected.build import copies_of_view
 from pveforensics.setup.versions import running_state
 from pveforensics.setup.versions.differences import FileVersion
-from pveforensics.setup.versions.file_times import modification_times
+from pveforensics.setup.versions.file_times import modification_times, written_at
 from pveforensics.setup.versions.settings import (
     COROSYNC_CONF,
     FILE_KINDS,
@@ -32,7 +32,6 @@ from pveforensics.setup.versions.settings import (
     identify_file,
     read_settings,
 )
-from pveforensics.setup.versions.write_times import written_at
 from pveforensics.timebase import SECOND, Instant
 
 VersionOfFile = tuple[FileId, FileVersion]

@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
+from pveforensics.index.command_outputs import listed_as_running
 from pveforensics.index.finished_tasks import finished_tasks
-from pveforensics.index.listed_guests import listed_as_running
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.model.changes import SECTION_KEY, ValueSource

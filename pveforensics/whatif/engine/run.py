@@ -2,13 +2,20 @@
 
 from collections.abc import Collection, Sequence
 
-from pveforensics.setup.totem_timeouts import totem_timeouts
+from pveforensics.setup.quorum_votes import totem_timeouts
 from pveforensics.whatif.connectivity import Connectivity
-from pveforensics.whatif.engine.fencing import has_armed_watchdog
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.engine.manager import HaStack
-from pveforensics.whatif.engine.planned_stops import StopMode, evacuate, freeze, nodes_that_wait, stop_mode
-from pveforensics.whatif.engine.recovery import await_fencing, recover
+from pveforensics.whatif.engine.node_losses import (
+    StopMode,
+    await_fencing,
+    evacuate,
+    freeze,
+    has_armed_watchdog,
+    nodes_that_wait,
+    recover,
+    stop_mode,
+)
 from pveforensics.whatif.engine.scheduler import Assumptions
 from pveforensics.whatif.engine.timing import DELAY_S, WATCHDOG_S, delay_after_loss
 from pveforensics.whatif.failures import Failure, FailureKind

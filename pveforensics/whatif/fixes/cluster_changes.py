@@ -9,11 +9,12 @@ from pveforensics.model import join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.outlook.cluster_state import ClusterState, LinkAddress, NetworkAddress, QDeviceSettings
 from pveforensics.setup.quorum_votes import (
+    NEW_COEFFICIENT_MS,
     options_against_qdevice,
     options_that_stop_corosync,
+    totem_timeouts,
     without_options_against_qdevice,
 )
-from pveforensics.setup.totem_timeouts import NEW_COEFFICIENT_MS, totem_timeouts
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.fixes.draft import ConfigurationChange, FixStep, StateDraft
 from pveforensics.whatif.outcome import HarmKind, ScenarioOutcome

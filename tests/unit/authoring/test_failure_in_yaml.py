@@ -7,7 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 from pveforensics.authoring.run_examples import case_of_example
-from pveforensics.authoring.step_fact_lint import step_fact_problems
+from pveforensics.authoring.template_lint import step_fact_problems
 from pveforensics.findings.matched_facts import read_part
 from pveforensics.model import StepMatch
 from pveforensics.rulepack import load_pack

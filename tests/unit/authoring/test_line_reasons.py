@@ -2,8 +2,7 @@
 
 import pytest
 
-from pveforensics.authoring.line_answers import LineExplainer
-from pveforensics.authoring.line_reasons import load_error_checks
+from pveforensics.authoring.line_answers import LineExplainer, load_error_checks
 from pveforensics.rulepack import rule_folders
 from pveforensics.rulepack.errors import error_meanings
 from pveforensics.rulepack.verdicts import load_looks

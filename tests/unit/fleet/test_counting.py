@@ -13,6 +13,7 @@ from pveforensics.case.fleet_schema import FleetGenerator
 from pveforensics.compare.identity import ClusterIdentity, NodeIdentity, same_cluster
 from pveforensics.fleet import clusters, summary, tables
 from pveforensics.fleet.clusters import assign_clusters
+from pveforensics.fleet.correlations import discovery_threshold, fisher_p_value
 from pveforensics.fleet.results import write_results
 from pveforensics.fleet.rows import (
     CaseRows,
@@ -24,7 +25,6 @@ from pveforensics.fleet.rows import (
     VersionRow,
     rows_of_document,
 )
-from pveforensics.fleet.significance import discovery_threshold, fisher_p_value
 from pveforensics.timebase import DAY, HOUR, SECOND, rfc3339
 
 DAY_ZERO = 20_000 * DAY

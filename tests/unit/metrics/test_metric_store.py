@@ -5,7 +5,7 @@ from cluster_simulation import tarball
 from command_line import run
 from metric_files import DB, JOURNAL, journal_line, rrd_file, sources_from, store_from
 
-from pveforensics.clocks.manual_offsets import manual_shifts
+from pveforensics.clocks.align import manual_shifts
 from pveforensics.clocks.sample_times import make_metric_store
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.metrics.text_files import read_journal

@@ -8,9 +8,8 @@ from pveforensics.case.document import make_document
 from pveforensics.model import WallClock
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
-from pveforensics.report.drawing.canvas import WIDE, Canvas
+from pveforensics.report.drawing.canvas import WIDE, Canvas, plan_axis
 from pveforensics.report.drawing.incident import draw_incident
-from pveforensics.report.drawing.time_breaks import plan_axis
 from pveforensics.timebase import DAY, HOUR, SECOND
 
 NOON = cases.t(0).us // DAY * DAY + 12 * HOUR

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from small_cases import NIC_HANG, account, at, finding, line
 
 from pveforensics.authoring.run_examples import compare_narrative
-from pveforensics.authoring.story_lint import story_problems
+from pveforensics.authoring.template_lint import story_problems
 from pveforensics.errors import RulePackError
 from pveforensics.index.timeline_index import index_timeline
 from pveforensics.index.tracker_runs import STRICT

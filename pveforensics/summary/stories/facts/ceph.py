@@ -1,6 +1,6 @@
 """The facts of a Ceph cluster that blocks I/O."""
 
-from pveforensics.history.storage.ceph_usage import find_low_full_ratio
+from pveforensics.history.storage.ceph_settings import find_low_full_ratio
 from pveforensics.index.evidence import line_of_field, lines_of_rows
 from pveforensics.summary.stories.cited import cited_events
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts

@@ -10,7 +10,7 @@ from fleet_bundles import Fault, Visit, bundle_files, machine_id
 import pveforensics
 from pveforensics.case.document import load_document
 from pveforensics.findings.counting import choose_head
-from pveforensics.history.nodes.machines import _ids_of_newest_journal
+from pveforensics.history.nodes.versions import _ids_of_newest_journal
 from pveforensics.model import Link, SourceInfo
 from pveforensics.sources.documents import read_document
 from pveforensics.timebase import Instant

@@ -1,20 +1,27 @@
-"""Checks the names in a story. A misspelled fact counts as unknown, so its sentence would silently disappear."""
+"""Checks the names that stories and repairs read."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.sentences import OPTIONAL
 from pveforensics.rulepack.clauses import Rule
 from pveforensics.rulepack.fields import suggest_word
-from pveforensics.rulepack.procedures import FACT
+from pveforensics.rulepack.procedures import FACT, Procedure
 from pveforensics.rulepack.stories import SentenceTemplate, StoryTemplate
+from pveforensics.rulepack.unknown_names import KnownNames, texts_in
 from pveforensics.summary.stories.facts import describe_facts, list_fact_modules
 
 _STRAY_MARK = re.compile(r"\{[^{} ]*\}?|\}|\[\[|\]\]")
 
+_FIELD_OF_STEP = LazyPattern(r"\b(?:every_)?(?P<step>\w+)\.(?:fields|words)\.(?P<field>\w+)")
+
 
 def story_problems(story: StoryTemplate, rules: Sequence[Rule]) -> Iterator[tuple[int, str]]:
-    """Yield the line and the message of each problem."""
+    """Yield the line and the message of each problem.
+
+    A misspelled fact counts as unknown, so its sentence would silently disappear.
+    """
     if missing := list(_unknown("module of facts", story.facts, list_fact_modules())):
         yield from ((story.line, problem) for problem in missing)
         return
@@ -47,3 +54,20 @@ def _unknown(kind: str, names: Iterable[str], known: Iterable[str]) -> Iterator[
     choices = frozenset(known)
     for name in sorted({re.split("[.=]", condition)[0] for condition in names} - choices):
         yield f"unknown {kind} '{name}'{suggest_word(name, choices)}"
+
+
+def step_fact_problems(entry: Procedure | StoryTemplate, rules: Mapping[str, Rule], names: KnownNames) -> Iterator[str]:
+    """Yield a message for each unknown rule, and for each field that none of the rules can supply."""
+    for unknown in sorted(set(entry.rules) - rules.keys()):
+        yield f"unknown rule '{unknown}'{suggest_word(unknown, rules)}"
+    steps = [step for key in entry.rules if key in rules for step in rules[key].find]
+    # A fragment names no rules, and gets the facts of the procedure that includes it.
+    if not steps:
+        return
+    used = {reference for text in texts_in(entry) for reference in _FIELD_OF_STEP.findall(text)}
+    for name, field in sorted(used):
+        supplied = [names.fields_of(step.clause) for step in steps if step.name == name]
+        if not supplied:
+            yield f"its rules have no step '{name}'"
+        elif all(fields is not None and field not in fields for fields in supplied):
+            yield f"the step '{name}' has no field '{field}'"

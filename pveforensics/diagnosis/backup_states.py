@@ -1,12 +1,13 @@
-"""Gives each guest its last good backup, and the reason why it has none or no newer one."""
+"""The last good backup of each guest, why it has no newer one, and the storages that still lack space for it."""
 
+import re
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.jobs.backup_runs import runs_of_node
-from pveforensics.history.jobs.good_backups import good_backups_of
+from pveforensics.history.jobs.good_backups import find_good_backups, good_backups_of
 from pveforensics.history.jobs.guest_lives import created_us, first_sign_on_node
-from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.finished_tasks import start_of_task_index
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import GoodBackup, Interval
@@ -23,6 +24,9 @@ from pveforensics.sources.documents.dumps.tasks.task_text import step_after_back
 from pveforensics.timebase import DAY, SECOND, Instant, duration_words
 
 _SHORTEST_OUTDATED_S = 7 * DAY_S
+
+NEARLY_FULL = re.compile(r"(?:9\d|100)\b")
+"""A failed backup removes its partial archive, so its storage no longer shows 100%."""
 
 
 def find_guest_backups(
@@ -132,3 +136,32 @@ def _shows_all_backups(view: TimelineIndex, node: str, since: Instant) -> bool:
     indexed_from = start_of_task_index(view, node)
     has_later_job = any(run.start > since and not run.task.tid for run in runs_of_node(view, node))
     return indexed_from is not None and indexed_from.us <= since.us + DAY and not has_later_job
+
+
+def track_full_storages(view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `storage:<s>@<n>` still_full, from the last backup that did not fit and has not succeeded since."""
+    failed = [task for task in intervals if task.fields.get("full_storage") and task.fields["guest"]]
+    if not failed:
+        return
+    last_good_us = {backup.vmid: backup.at.us for backup in find_good_backups(view)}
+    unrepeated = {
+        f"storage:{task.fields['full_storage']}@{task.node}": task
+        for task in failed
+        for guest in task.fields["guest"].split()
+        if task.end is not None and last_good_us.get(guest.partition(":")[2], 0) < task.end.us
+    }
+    reported = {full.subject for full in intervals if full.state == "full" and full.end is None}
+    for subject, task in unrepeated.items():
+        if subject not in reported:
+            yield from _shown_as_full(view, subject, task)
+
+
+def _shown_as_full(view: TimelineIndex, subject: str, task: Interval) -> Iterator[Interval]:
+    """Yield the state if the node's last storage status is newer than the task and shows little free space."""
+    name = task.fields["full_storage"]
+    for dump in view.snapshots_of(task.node, "pvesm_status")[-1:]:
+        is_later = dump.at is not None and task.start is not None and dump.at >= task.start
+        for row in dump.rows:
+            if is_later and row["storage"] == name and (usage := NEARLY_FULL.match(row.get("percent", ""))):
+                lines = (*lines_of_rows(dump, row), *task.evidence[:1])
+                yield Interval(subject, "still_full", task.end, None, {"storage": name, "percent": usage[0]}, lines)

@@ -1,17 +1,33 @@
-"""Finds the nodes that were removed from the cluster. Nobody waits for their return, so their outages are over."""
+"""Finds the nodes that left the cluster as planned, because corosync was stopped or they were removed."""
 
 from collections.abc import Iterator
 
-from pveforensics.index.bundle_time import newest_time
+from pveforensics.index.corosync_runs import ANNOUNCED
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.rings import ring_memberships
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Cluster, Interval
 from pveforensics.setup.dated import setup_of
 
 
-def track(view: TimelineIndex) -> tuple[Interval, ...]:
-    """Return `node:<n>` removed for each node that has not joined again, as it does after a reinstallation."""
+def track_announced_stops(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return a `stop_announced` interval of `node:<n>` for each line that announces a stop of its corosync.
+
+    Every member logs it with the ID of the node that stops.
+    """
+    return tuple(
+        Interval(f"node:{view.resolve(event.fields['node'])}", "stop_announced", at, at, {}, event.evidence[:1])
+        for at, event in view.events_of_all(ANNOUNCED)
+        if "node" in event.fields
+    )
+
+
+def track_removed_nodes(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return `node:<n>` removed for each node that has not joined again, as it does after a reinstallation.
+
+    Nobody waits for the return of such a node, so its outage is over.
+    """
     signs = sorted(_signs_of_removal(view), key=lambda sign: sign.start.us if sign.start else 0)
     joins = ((ring.at.us, name) for node in view.nodes for ring in ring_memberships(view, node) for name in ring.joined)
     last_join_us = {name: at_us for at_us, name in sorted(joins)} if signs else {}
