@@ -137,3 +137,28 @@ def test_two_absences_are_two_incidents(tmp_path, loss):
     headline = case_of_paste(tmp_path, log).summary.headline
     assert "10 Feb" in headline
     assert "Jan" not in headline
+
+
+FULL_ROOT = "root@wiki1:~# df -h\nFilesystem Size Used Avail Use% Mounted on\n/dev/sda1 32G 32G 0 100% /\n"
+
+
+@pytest.mark.parametrize(
+    "on_node",
+    [
+        "qm list\n      VMID NAME   STATUS     MEM(MB)    BOOTDISK(GB) PID\n       517 wiki1  running    512   8.00 12\n",
+        "pct list\nVMID       Status     Lock         Name\n517        running                 wiki1\n",
+        f"qm config 517\nname: wiki1.example.com\n{GUEST}",
+        "pct enter 517\n",
+    ],
+)
+def test_a_root_prompt_in_a_guest_is_no_node(tmp_path, on_node):
+    notes = block(f"root@alpha:~# {on_node}") + block(FULL_ROOT) + block(FULL_POOL)
+    result = case_of_paste(tmp_path, notes, "notes.md")
+    assert [node.name for node in result.nodes] == ["alpha"]
+    assert "thin" in result.summary.headline.lower()
+    assert [entry.damage for entry in result.not_read if "inside a guest" in entry.reason] == [False]
+
+
+def test_a_host_that_is_not_shown_to_be_a_guest_is_a_node(tmp_path):
+    result = case_of_paste(tmp_path, f"root@alpha:~# qm config 517\n{GUEST}{FULL_ROOT}", "notes.md")
+    assert {node.name for node in result.nodes} == {"alpha", "wiki1"}

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.bundle.layouts import guess_node_from_path
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import node_asked, prompt_command
+from pveforensics.sources.documents.terminal_session import guests_with_prompts
 
 _HOST = r"[A-Za-z0-9](?:[\w.-]{0,252}\w)?"
 _HEADING = LazyPattern(
@@ -103,6 +104,8 @@ def _find_part_starts(lines: Sequence[bytes]) -> dict[int, str]:
     host that no heading names then starts a part of no node, which has an empty name.
     """
     forms, prompts = _collect_headings(lines)
+    guests = guests_with_prompts([line.decode("utf-8", "replace") for line in lines]) if prompts else ()
+    prompts = {index: host for index, host in prompts.items() if host not in guests}
     addressed = forms.pop("asked", {})
     if addressed_nodes := _name_nodes(addressed | prompts):
         return addressed_nodes

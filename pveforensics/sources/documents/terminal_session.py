@@ -1,7 +1,7 @@
 """Extracts context from a saved terminal session: the files that it prints, and the node and date above a log."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import pairwise, takewhile
 
 from msgspec.structs import replace
@@ -27,6 +27,26 @@ _PROSE = LazyPattern(r"#{2,6} |\*\*|[A-Z][\w']*,?(?: \S+){2}")
 """A heading or a sentence, which ends a file in a page of notes. No setting begins with a capitalized word."""
 _LINES_BETWEEN_BLOCKS = 3
 _SETTING = LazyPattern(r"[a-z][\w.-]*(?::| \{)|[\s#\[}]")
+_GUEST_NAME = LazyPattern(
+    r"(?:host)?name: (\S+)|\s*\d{3,9} +(?:(\S+) +(?:running|stopped) |(?:running|stopped) +(?:\S+ +)?(\S+)\s*$)"
+)
+"""A name in the configuration of a guest, or in a row of `qm list` or `pct list`."""
+_ENTERS_GUEST = LazyPattern(r"(?:pct (?:enter|console)|qm terminal) ")
+_PROXMOX_COMMAND = LazyPattern(r"\b(?:pve|proxmox|corosync|ha-manager|qm |pct |vzdump)")
+
+
+def guests_with_prompts(lines: Sequence[str]) -> set[str]:
+    """Return the hosts in the root prompts of a session that the session itself shows to be guests."""
+    candidates = (line for line in lines if line.startswith(("root@", "[root@")))
+    prompts = [prompt for prompt in map(prompt_command, candidates) if prompt and prompt[0]]
+    hosts = {host for host, _ in prompts}
+    if len(hosts) < 2:
+        return set()
+    named = {found[found.lastindex or 0].partition(".")[0] for found in map(_GUEST_NAME.match, lines) if found}
+    entered = {host for (_, command), (host, _) in pairwise(prompts) if _ENTERS_GUEST.match(command)}
+    # A guest can itself be a node, a QDevice or a backup server.
+    nodes = {host for host, command in prompts if _PROXMOX_COMMAND.search(command)}
+    return hosts.intersection(named | entered) - nodes
 
 
 def path_shown_by(command: str) -> str:

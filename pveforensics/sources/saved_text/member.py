@@ -14,6 +14,7 @@ from pveforensics.sources.saved_text import (
     damaged_json,
     drawn_tables,
     frames,
+    guest_sessions,
     inline_markup,
     joined_lines,
     journal_entries,
@@ -68,6 +69,7 @@ AROUND_TEXT: tuple[FindChange, ...] = (
     side_by_side.find_change,
     frames.find_change,
     kept_outputs.find_change,
+    guest_sessions.find_change,
 )
 """These find what programs did to a text as a whole. What was done last is undone first."""
 
