@@ -17,7 +17,7 @@ from pveforensics.history.cluster import (
     undated_losses,
 )
 from pveforensics.history.guests import detached_ports, downtimes, guest_changes, second_copies, unresponsive_guests
-from pveforensics.history.jobs import backup_server, replication, tasks, zfs_send
+from pveforensics.history.jobs import backup_server, failed_tasks, replication, zfs_send
 from pveforensics.history.network import (
     link_speeds,
     links,
@@ -71,7 +71,7 @@ TRACKERS = (
     disks.track,
     damaged_data.track,
     devices.track,
-    tasks.track,
+    failed_tasks.track,
     replication.track,
     zfs_send.track,
     backup_server.track,

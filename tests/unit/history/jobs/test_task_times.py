@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 from nodelog import NODE, event
 
-from pveforensics.history.jobs import tasks
+from pveforensics.history.jobs import failed_tasks
 from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Timeline
 from pveforensics.sources.readings import NodeNames
@@ -25,7 +25,7 @@ def test_the_clock_of_a_upid_is_not_mixed_with_an_assumed_zone(zone_hours, start
     end = _in_assumed_zone(113, f"pvedaemon: <root@pam> end task {upid} clone failed: got timeout")
     events = (start, end) if start_is_logged else (end,)
     view = index_timeline(Timeline(events), NodeNames((NODE,), frozenset({NODE}), {}, {}, {}), None, ())
-    (failed,) = tasks.track(view)
+    (failed,) = failed_tasks.track(view)
     assert (failed.start, failed.end) == (events[0].at, end.at)
 
 
@@ -38,4 +38,4 @@ def test_a_failed_task_counts_only_if_it_overlaps_the_window(since_s, until_s, c
     end = event(113, f"pvedaemon: <root@pam> end task {upid} clone failed: got timeout")
     window = tuple(None if seconds is None else ended.plus(seconds) for seconds in (since_s, until_s))
     view = index_timeline(Timeline((end,), window=window), NodeNames((NODE,), frozenset({NODE}), {}, {}, {}), None, ())
-    assert len(tasks.track(view)) == count
+    assert len(failed_tasks.track(view)) == count

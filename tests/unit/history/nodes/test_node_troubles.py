@@ -1,6 +1,6 @@
 from nodelog import boot, dump, event, log, told
 
-from pveforensics.history.jobs import replication, tasks
+from pveforensics.history.jobs import failed_tasks, replication
 from pveforensics.history.network import network_cards
 from pveforensics.history.nodes import resources
 from pveforensics.history.storage import disks
@@ -100,7 +100,7 @@ def test_a_failed_task_is_reported_once_regardless_of_source():
         (30, end_of("qmstart", "start failed: QEMU exited with code 1")),
         snapshots=[log_of_task, dump("task_list", {}, [row])],
     )
-    [(_, _, found)] = told(tasks.track(view), "task:qmstart:206@alpha", "failed")
+    [(_, _, found)] = told(failed_tasks.track(view), "task:qmstart:206@alpha", "failed")
     assert (found["how"], found["guest"]) == ("start", "vm:206")
 
 
@@ -114,7 +114,7 @@ def test_commands_that_failed_in_one_terminal_are_a_task_each():
         )
         for kind, number in (("qmstart", "101"), ("qmstart", "103"), ("vzstart", "205"))
     ]
-    found = {interval.subject: interval.fields["error"] for interval in tasks.track(log(snapshots=typed))}
+    found = {interval.subject: interval.fields["error"] for interval in failed_tasks.track(log(snapshots=typed))}
     assert found == {
         f"task:{kind}@alpha": f"no disk of {kind[-3:]}" for kind in ("qmstart:101", "qmstart:103", "vzstart:205")
     }
@@ -127,7 +127,7 @@ def test_good_warned_stopped_and_closed_tasks_did_not_fail():
         ("vzdump", "interrupted by signal"),
         ("vncproxy", "Failed to run vncproxy."),
     ):
-        assert tasks.track(log((30, end_of(kind, status)))) == (), status
+        assert failed_tasks.track(log((30, end_of(kind, status)))) == (), status
 
 
 def test_list_of_tasks_is_read_on_the_common_clock():
@@ -142,7 +142,7 @@ def test_list_of_tasks_is_read_on_the_common_clock():
         "text": "x",
     }
     views = [log(snapshots=[dump("task_list", {}, [row])], clock_s=shift) for shift in (0.0, 100.0)]
-    [(one, _, _)], [(other, _, _)] = (told(tasks.track(view), "task:vzdump:@alpha", "failed") for view in views)
+    [(one, _, _)], [(other, _, _)] = (told(failed_tasks.track(view), "task:vzdump:@alpha", "failed") for view in views)
     assert one - other == 100
 
 
@@ -151,7 +151,7 @@ LOCKED = "pvedaemon: VM 101 is locked (backup)"
 
 def test_a_lock_without_an_owner():
     [(_, _, fields)] = told(
-        tasks.track(log((5000, LOCKED), boots=[boot("alpha", 0, None, "open")])), "lock:vm:101@alpha", "met"
+        failed_tasks.track(log((5000, LOCKED), boots=[boot("alpha", 0, None, "open")])), "lock:vm:101@alpha", "met"
     )
     assert fields["held"] == "no"
 
@@ -159,7 +159,7 @@ def test_a_lock_without_an_owner():
 def test_lock_of_a_running_backup():
     begun = "pvescheduler: INFO: Starting Backup of VM 101 (qemu)"
     [(_, _, fields)] = told(
-        tasks.track(log((4000, begun), (5000, LOCKED), boots=[boot("alpha", 0, None, "open")])),
+        failed_tasks.track(log((4000, begun), (5000, LOCKED), boots=[boot("alpha", 0, None, "open")])),
         "lock:vm:101@alpha",
         "met",
     )
@@ -169,13 +169,17 @@ def test_lock_of_a_running_backup():
 def test_backup_that_died_with_its_node_holds_nothing():
     begun = "pvescheduler: INFO: Starting Backup of VM 101 (qemu)"
     boots = [boot("alpha", 0, 4500, "unclean", 4600), boot("alpha", 4600, None, "open")]
-    [(_, _, fields)] = told(tasks.track(log((4000, begun), (5000, LOCKED), boots=boots)), "lock:vm:101@alpha", "met")
+    [(_, _, fields)] = told(
+        failed_tasks.track(log((4000, begun), (5000, LOCKED), boots=boots)), "lock:vm:101@alpha", "met"
+    )
     assert fields["held"] == "no"
 
 
 def test_hibernated_guest_and_a_log_that_does_not_reach_back():
-    assert tasks.track(log((5000, "pvedaemon: VM 101 is locked (suspended)"))) == ()
-    assert [f["held"] for _, _, f in told(tasks.track(log((5000, LOCKED))), "lock:vm:101@alpha", "met")] == ["untold"]
+    assert failed_tasks.track(log((5000, "pvedaemon: VM 101 is locked (suspended)"))) == ()
+    assert [f["held"] for _, _, f in told(failed_tasks.track(log((5000, LOCKED))), "lock:vm:101@alpha", "met")] == [
+        "untold"
+    ]
 
 
 def test_job_fails_with_its_cause_and_recovers_in_silence():

@@ -1,0 +1,334 @@
+"""Finds the failed tasks of each node, with their reasons and their guests."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterator, Mapping
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.jobs.lock_refusals import blocking_locks
+from pveforensics.history.jobs.ordinary_work import mark_ordinary_work
+from pveforensics.history.jobs.tasks import (
+    NO_FAILURE,
+    NO_RESULT,
+    PURPOSES,
+    NodeTask,
+    TaskMention,
+    is_outside_window,
+    lines_of_backup,
+    storage_of_backup_job,
+    task_of_mention,
+    tasks_of_node,
+    upid_of,
+    when_overtaken,
+)
+from pveforensics.index.by_node import first_lines, for_every_node, remembered
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event, Interval, NodeClock
+from pveforensics.rulepack.errors import look_up_error, what_error_means
+from pveforensics.rulepack.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
+from pveforensics.sources.documents.dumps.tasks.task_text import step_after_backup
+from pveforensics.sources.identity import UNKNOWN
+from pveforensics.sources.task_types import CONSOLE_TASKS
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning, TimeBasis
+
+
+@for_every_node
+def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
+    """Return the intervals `task:<type>:<id>@<n>` failed and breaks_off, and `lock:<guest>@<n>` met."""
+    return (*_failed_tasks(view, node), *_logs_without_end(view, node), *blocking_locks(view, node))
+
+
+def _logs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield each task log that shows no result, unless another record has the result of that task."""
+    ended = {task.upid for task in tasks_of_node(view, node) if task.status}
+    for log in view.snapshots_of(node, "task_log"):
+        # The end of a log that a limit or damage has cut is unknown.
+        if not log.fields.get("breaks_off") or log.fields.get("is_cut"):
+            continue
+        kind, number = log.fields.get("type", ""), log.fields.get("tid", "")
+        if kind not in CONSOLE_TASKS and upid_of(log.fields) not in ended:
+            yield Interval(f"task:{kind}:{number}@{node}", "breaks_off", None, None, {}, log.evidence[:1])
+
+
+def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield each failed task from its start to its failure. The interval has no end if that time is unknown."""
+    failures = []
+    for task in filter(_has_failed, tasks_of_node(view, node)):
+        failure = replace(task, start=_start_on_clock_of_end(view, task))
+        if task.type == "vzdump":
+            failure = _with_lines_of_backup(view, failure)
+        if task.type == "vzstart" and is_vague(task.reason):
+            failure = replace(failure, reason=_error_of_hook(view, node, failure) or task.reason)
+        if not is_outside_window(view, failure):
+            failures.append(mark_ordinary_work(view, failure))
+    parts = [part for failure in _join_guest_backup_logs(failures) for part in _split_off_written(view, failure)]
+    for failure in (*parts, *_later_errors_without_task(view, node, parts)):
+        yield _failure_interval(failure, _guests_of_undated_errors(view, node))
+
+
+def _has_failed(task: NodeTask) -> bool:
+    if task.type == "vzdump" and task.upid and task.status.endswith(NO_RESULT):
+        return False  # `backups/aborted_runs.py` reports it, with the guests that it skipped.
+    return bool(task.status) and task.type not in CONSOLE_TASKS and not task.status.startswith(NO_FAILURE)
+
+
+def _join_guest_backup_logs(failures: list[NodeTask]) -> list[NodeTask]:
+    """Return the failures without those that only repeat a backup task. vzdump also logs each guest without a UPID."""
+    jobs = [task for task in failures if task.type == "vzdump" and task.upid and task.start]
+    jobs.sort(key=lambda job: job.start or Instant(0))
+    jobs_by_start = TimeSequence(jobs, lambda job: job.start)
+    distinct = []
+    for task in failures:
+        if task.type != "vzdump" or task.upid or task.end is None:
+            distinct.append(task)
+            continue
+        job = jobs_by_start.last_until(task.end.us + SECOND)
+        if job is None or not _is_part_of_job(task.guest, task.end, job):
+            distinct.append(task)
+        elif job.guest == task.guest:
+            job.add(task)
+        elif job.reason != task.reason:  # A job for several guests states only the reason of the first.
+            distinct.append(replace(task, target=job.target))
+    return distinct
+
+
+def _is_part_of_job(guest: str, failed_at: Instant, job: NodeTask) -> bool:
+    return guest in job.guest.split() and job.end is not None and failed_at.us <= job.end.us + SECOND
+
+
+def _start_on_clock_of_end(view: TimelineIndex, task: NodeTask) -> Instant | None:
+    """Return a start time for the task that is comparable with its end, and never later than that end.
+
+    The start comes from the UPID, which holds UTC. If the time zone of the end's timestamp is only assumed, the two
+    cannot be compared. The timestamp of the `starting task` line is then used instead, or else the end itself.
+    """
+    if task.start is None or task.end is None:
+        return task.start
+    clock = view.timeline.clocks.get(task.node, NodeClock())
+    if task.end.basis is TimeBasis.STATED or clock.timezone is not None:
+        return min(task.start, task.end)
+    return min(_logged_starts(view, task.node).get(task.upid, task.end), task.end)
+
+
+@remembered
+def _logged_starts(view: TimelineIndex, node: str) -> Mapping[str, Instant]:
+    """Return the timestamps of the `starting task` lines of a node by UPID."""
+    return {upid_of(event.fields): at for at, event in view.dated_events(node, "task.start")}
+
+
+def _with_lines_of_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
+    """Return a failed backup task with the details from the lines that were logged while it ran.
+
+    The task itself ends only with "job errors". The lines supply the target storage, the guests that failed and the
+    reason. If those failures have exact times, the first and last replace the start and end of the task.
+    """
+    if task.start is None:
+        return task
+    until_us = task.end.us if task.end is not None else when_overtaken(view, task.node, task.start.us)
+    span = task.start.us - SECOND, until_us + SECOND
+    jobs = view.events_between(task.node, *span, "backup.job_start")
+    storages = (storage_of_backup_job(event) for _, event in jobs)
+    task = replace(task, target=task.target or next(filter(None, storages), ""))
+    failed = view.events_between(task.node, *span, "backup.guest_failed")
+    # Lines of a task log that have no timestamp are dated by the start of the task, which is not when they failed.
+    if dated := [each for each in failed if each[0].error_us < MINUTE]:
+        failed, task = dated, replace(task, start=dated[0][0], end=dated[-1][0])
+    return _with_failed_guests(view, task, [event for _, event in failed])
+
+
+_FAILED_PRUNE = LazyPattern(r"error pruning backups|ERROR: prune '")
+
+
+def _split_off_written(view: TimelineIndex, task: NodeTask) -> Iterator[NodeTask]:
+    """Yield a failed task, in parts if some of its backups were written before their pruning or hook script failed."""
+    if task.type != "vzdump":
+        yield task
+        return
+    guests = {guest.partition(":")[2]: guest for guest in task.guest.split()}
+    logged = {event.fields["vmid"]: event for event in lines_of_backup(view, task, "backup.guest_failed")}
+    errors = [logged[vmid] for vmid in guests if vmid in logged]
+    by_step = group_by_key((step_after_backup(error.fields.get("reason", "")), error) for error in errors)
+    if len(by_step) < 2:
+        step = next(iter(by_step)) if errors else _step_without_guest_error(task)
+        yield _as_written(task, step) if step else _with_shared_error(_with_finished_backup(view, task), errors)
+        return
+    for step, own in by_step.items():
+        part = replace(
+            task,
+            guest=" ".join(guests[error.fields["vmid"]] for error in own),
+            reason=_cause_of(own[0]),
+            evidence=first_lines(own, 4),
+        )
+        yield _as_written(part, step) if step else _with_shared_error(part, own)
+
+
+def _cause_of(error: Event) -> str:
+    """Return why the backup of a guest failed. Its task log can have a better reason than its closing line."""
+    return error.fields.get("cause") or unwrap_reason(error.fields.get("reason", ""))
+
+
+def _with_shared_error(task: NodeTask, errors: list[Event]) -> NodeTask:
+    """Set the detail `same_error` if all guests of a task failed for the same known reason."""
+    known = map(look_up_error, (task.reason, *map(_cause_of, errors)))
+    kinds = {(error.meaning.id, *sorted(error.fields.items())) if error else None for error in known}
+    is_shared = len(errors) == len(task.guest.split()) > 1 and len(kinds) == 1 and None not in kinds
+    return replace(task, details={**task.details, "same_error": "yes"}) if is_shared else task
+
+
+def _step_without_guest_error(task: NodeTask) -> str:
+    has_prune_error = len(task.guest.split()) == 1 and any(_FAILED_PRUNE.search(line.text) for line in task.evidence)
+    return "prune" if has_prune_error else step_after_backup(task.status)
+
+
+def _as_written(task: NodeTask, failed_step: str) -> NodeTask:
+    return replace(task, details={**task.details, "saved": task.guest, "failed_part": failed_step})
+
+
+def _later_errors_without_task(view: TimelineIndex, node: str, failures: list[NodeTask]) -> Iterator[NodeTask]:
+    """Yield a task for each failed pruning or hook that only the system log shows. The scheduler logs no task ends."""
+    kinds = ("backup.guest_failed", "backup.job_end")
+    backups = (task for task in failures if task.type == "vzdump")
+    known = {event.evidence for task in backups for event in lines_of_backup(view, task, *kinds)}
+    for at, event in view.dated_events(node, *kinds):
+        error = event.fields.get("reason", "")
+        step = step_after_backup(error)
+        if step and event.program and event.evidence not in known:
+            fields = {"type": "vzdump", "tid": event.fields.get("vmid", "")}
+            mention = TaskMention(fields, error, at, at, event.evidence[:1])
+            yield _as_written(task_of_mention(view, node, mention), step)
+
+
+def _with_finished_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
+    """Note that a failed task had backed up its only guest."""
+    vmid = task.guest.partition(":")[2]
+    ends = lines_of_backup(view, task, "backup.guest_end") if task.upid else ()
+    lines = [line for event in ends if event.fields.get("vmid") == vmid for line in event.evidence[:1]]
+    if not lines:
+        return task
+    details = {**task.details, "saved": task.guest, "failed_part": "task"}
+    return replace(task, details=details, evidence=distinct_lines(*task.evidence[:3], *lines[:2]))
+
+
+def _with_failed_guests(view: TimelineIndex, task: NodeTask, failed: list[Event]) -> NodeTask:
+    """Add the lines of the guests whose backup failed and, if the task names no guest, those guests and the reason."""
+    if not failed:
+        return task
+    by_position = {(line.path, line.line): line for line in (*task.evidence, *first_lines(failed, 4))}
+    task = replace(task, evidence=tuple(by_position.values())[:4])
+    if task.guest:
+        return task
+    guests = " ".join(dict.fromkeys(name_guest(view, event.fields["vmid"]) for event in failed))
+    return replace(task, guest=guests, reason=unwrap_reason(failed[0].fields.get("reason", "")))
+
+
+@remembered
+def _guests_of_undated_errors(view: TimelineIndex, node: str) -> Mapping[str, list[str]]:
+    """Return the VMIDs of the `Backup of VM ... failed` lines without a timestamp, by file."""
+    events = (event for event in view.events_of(node, "backup.guest_failed") if event.at is None and event.evidence)
+    return group_by_key((event.evidence[0].path, event.fields["vmid"]) for event in events)
+
+
+_VOLUME = LazyPattern(r"(?<![\w./:-])\w[\w.-]*[:/][\w./-]*\b(?:vm|subvol|base)-\d+-disk-\d+(?:\.\w+)?")
+"""Matches the disk of a guest with its storage, volume group or pool, such as `san:100/vm-100-disk-0.raw`."""
+
+
+def _volume_in(error: str) -> str:
+    """Return the first guest disk that an error names, or an empty string."""
+    found = _VOLUME.search(error)
+    return found[0] if found else ""
+
+
+_MISSING_VOLUME = ("volume-missing", "zvol-link")
+_MISSING_STORAGE = {
+    "storage-not-on-node": "storage",
+    "storage-undefined": "storage",
+    "pool-missing": "pool",
+    "thin-pool-missing": "pool",
+    "volume-group-missing": "vg",
+}
+"""The entries of `errors.yaml` for a storage that a node lacks, each with the field that names it."""
+
+
+def _missing_disk(error: str) -> dict[str, str]:
+    """Return what the node `lacks` according to an error (a disk, `storage`, `pool` or `vg`), with the latter's name."""
+    known = look_up_error(error)
+    if known is not None and known.meaning.id in _MISSING_STORAGE:
+        layer = _MISSING_STORAGE[known.meaning.id]
+        return {"lacks": layer, "lacked_name": known.fields[layer]}
+    # A missing ISO image or hook script is reported in the same words as a missing disk.
+    is_disk = known is not None and known.meaning.id in _MISSING_VOLUME and "-disk-" in error
+    if not is_disk:
+        return {}
+    return {"lacks": "disk" if _volume_in(error) else "unnamed_disk"}
+
+
+_ARCHIVE_WRITER = LazyPattern(r"(?:\b(?:zstd|gzip|pigz|lzop|vma_queue_write|tar: -): |/dump/vzdump-).*No space left")
+
+
+def _full_backup_storage(task: NodeTask) -> str:
+    """Return the storage of a backup if a write to it failed. The temporary directory can be elsewhere."""
+    may_differ = len(task.guest.split()) > 1 and "same_error" not in task.details
+    if task.type != "vzdump" or may_differ or what_error_means(task.reason) != "full":
+        return ""
+    return task.target if any(_ARCHIVE_WRITER.search(line.text) for line in task.evidence) else ""
+
+
+def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -> Interval:
+    """Return the state of a failed task. Its `reason` is the original error, without the lines that passed it on."""
+    error = shorten_command(task.status)[:300]
+    is_informative = not is_vague(task.reason) or names_failed_step(task.reason)
+    reason = task.reason.rstrip(".! ")[:300] if is_informative else ""
+    fields = {
+        **task.details,
+        "type": task.type,
+        "how": PURPOSES.get(task.type, "start" if error.startswith("start failed") else "other"),
+        "guest": task.guest,
+        "tid": task.tid,
+        "error": error,
+        "told": error if reason in error else f"{error} ({reason})",
+        "further_reason": "" if reason in error else reason,
+        "undated_guests": " ".join(
+            sorted({vmid for line in task.evidence for vmid in undated_errors.get(line.path, ())})
+        ),
+        "dated": "no" if task.start is None and task.end is None else "yes",
+        "user": task.user,
+        # A log in the directory of the migration's target does not show where the guest came from.
+        "from_node": "" if task.node in (task.target, UNKNOWN) else task.node,
+        "target": task.target,
+        "reason": reason,
+        "volume": _volume_in(reason),
+        "full_storage": _full_backup_storage(task),
+        **_missing_disk(reason),
+        "upid": f"UPID:{task.upid}:{task.user}:" if task.upid and task.user else "",
+    }
+    subject = f"task:{task.type or 'task'}:{task.guest.partition(':')[2]}@{task.node}"
+    start = task.start.meant_as(Meaning.TASK_START) if task.start else None
+    return Interval(subject, "failed", start, task.end, fields, task.evidence)
+
+
+def _error_of_hook(view: TimelineIndex, node: str, task: NodeTask) -> str:
+    """Return what a container's hook printed while this task was starting it. An undated line is assumed to fit."""
+    lines = _hook_messages(view, node).get(task.guest.partition(":")[2], [])
+    first = (
+        0
+        if task.start is None
+        else bisect_left(lines, task.start.us, key=lambda each: each.at.us if each.at is not None else FOREVER_US)
+    )
+    # The candidates are the first message after the start of the task and the last message, which may be undated.
+    for event in (*lines[first : first + 1], *lines[-1:]):
+        if task.start is None or event.at is None or 0 <= event.at.seconds_since(task.start) <= 60:
+            return event.fields["reason"]
+    return ""
+
+
+@remembered
+def _hook_messages(view: TimelineIndex, node: str) -> Mapping[str, list[Event]]:
+    """Return the messages of container hooks by VMID, sorted by time with the undated ones last."""
+    return group_by_key((event.fields["vmid"], event) for event in view.events_of(node, "guest.container_hook_said"))
