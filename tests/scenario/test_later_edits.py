@@ -236,3 +236,14 @@ def test_the_story_does_not_apply_a_later_start_setting():
 
     assert "VM 102" in story
     assert "start at boot" not in story
+
+
+def test_a_failed_restart_stays_an_outage_after_start_at_boot_is_turned_off():
+    cluster = ChangingCluster()
+    cluster.add_guest(LOCAL, "gamma", "tank", EDITED)
+    for second, kind, vmid in ((200, "startall", ""), (201, "qmstart", LOCAL), (FAULT, "qmstop", LOCAL)):
+        cluster.task("gamma", second, kind, vmid)
+    log_task(cluster, "gamma", FAULT + 20, "qmstart", LOCAL, result="start failed: QEMU exited with code 1")
+    cluster.task("gamma", FAULT + 400, "qmstart", LOCAL)
+
+    assert "guest-start-failed" in {finding.rule for finding in cluster.analyze().findings}

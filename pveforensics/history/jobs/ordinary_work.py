@@ -7,14 +7,13 @@ from collections.abc import Mapping
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.start_at_boot import starts_at_boot
 from pveforensics.history.jobs.tasks import PURPOSES, TASK_TABLE, NodeTask, tasks_of_node
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.rulepack.errors import look_up_error
-from pveforensics.setup.dated import setup_of
-from pveforensics.setup.parts import is_set
 from pveforensics.sources.task_types import CONSOLE_TASKS, STOPPING_TASKS
 from pveforensics.timebase import DAY, MINUTE, Instant
 
@@ -66,9 +65,9 @@ def _successful_retry(view: TimelineIndex, task: NodeTask, failed_at: Instant) -
 
 
 def _tolerated_delay_us(view: TimelineIndex, start: NodeTask, previous: NodeTask | None) -> int:
-    guest = setup_of(view).guest(start.guest, start.start).value
     is_restart = previous is not None and previous.type in STOPPING_TASKS
-    return _RESTART_RETRY_US if is_restart and guest and is_set(guest.options, "onboot") else _START_RETRY_US
+    was_in_service = is_restart and starts_at_boot(view, start.guest, start.node, start.start)
+    return _RESTART_RETRY_US if was_in_service else _START_RETRY_US
 
 
 def _was_off_on_purpose(view: TimelineIndex, node: str, successes: TimeSequence[NodeTask], at: Instant) -> bool:
