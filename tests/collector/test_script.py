@@ -275,10 +275,19 @@ def test_the_newest_journal_beyond_the_size_limit_is_collected_as_text(make_node
     assert manifest(files)[path][0] == "cut"
 
 
+def test_an_error_does_not_split_a_line_of_the_output(make_node):
+    systemctl = "printf 'one ha'; printf 'No such unit.' >&2; echo 'lf and the other'"
+    files = members(make_node(stubs={"pvesr": None, "pvecm": None, "systemctl": systemctl}).bundle("alpha.tgz"))
+    for name in ("systemctl-status", "systemctl-failed"):
+        assert files[f"alpha/commands/{name}.txt"].splitlines()[2:-1] == [b"No such unit.", b"one half and the other"]
+
+
 def test_a_command_with_endless_output_is_stopped_at_the_size_limit(make_node):
-    node = make_node(stubs={"pvesr": None, "pvecm": None, "dmesg": "head -c 40000000 /dev/zero; exec sleep 60"})
+    endless = "head -c 40000000 /dev/zero; exec sleep 60"
+    node = make_node(stubs={"pvesr": None, "pvecm": None, "dmesg": endless, "lspci": f"exec >&2; {endless}"})
     files = members(node.bundle("alpha.tgz", "--command-limit=10"))
     assert manifest(files)["commands/dmesg.txt"][0] == "cut"
+    assert manifest(files)["commands/lspci.txt"][0] == "cut"
 
 
 def test_an_earlier_archive_is_evidence_and_stays(make_node):

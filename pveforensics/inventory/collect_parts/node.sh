@@ -43,15 +43,17 @@ stop_at_bytes=''
 # is_larger FILE BYTES: Succeed if the file exceeds that size.
 is_larger() { [ -s "$1" ] && [ -n "$(find "$1" -size "+${2}c")" ]; }
 
-# bounded SECONDS OUTPUT ERRORS COMMAND...: Run a command without input, write its output to a new file and stop it at its time limit.
+# bounded SECONDS OUTPUT ERRORS COMMAND...: Run a command without input, write its output and errors to new files and stop it at its time limit.
 # A command that hangs in the kernel (state D) is left running, because timeout would wait for it indefinitely.
 # $code is set to the exit status: 124 or 137 after a timeout, or `none` if the command was left running.
 bounded() {
     seconds=$1 out=$2 errors=$3
     shift 3
-    # A command that was stopped may hang and still have the previous file open.
-    if is_known command-stopped && [ -f "$out" ]; then rm -f "$out"; fi
-    true >"$out"
+    for stream in "$out" "$errors"; do
+        # A command that was stopped may hang and still have the previous file open.
+        if is_known command-stopped && [ -f "$stream" ]; then rm -f "$stream"; fi
+        true >"$stream"
+    done
     read_clock
     left=$((deadline - clock))
     [ "$left" -lt "$seconds" ] && seconds=$left
@@ -64,7 +66,8 @@ bounded() {
     ticks=0
     while is_running && [ "$ticks" -lt $(((seconds + 4) * 10)) ]; do
         [ $((ticks % 10)) != 0 ] || beat
-        if [ -n "$stop_at_bytes" ] && [ $((ticks % 2)) = 1 ] && is_larger "$out" "$stop_at_bytes"; then
+        if [ -n "$stop_at_bytes" ] && [ $((ticks % 2)) = 1 ] &&
+            { is_larger "$out" "$stop_at_bytes" || is_larger "$errors" "$stop_at_bytes"; }; then
             kill -s TERM "$child" 2>/dev/null
         fi
         sleep 0.1
@@ -77,7 +80,14 @@ bounded() {
 # Succeed if $code says that the last command did not finish in time.
 has_timed_out() { [ "$code" = 124 ] || [ "$code" = 137 ] || [ "$code" = none ]; }
 
-# run NAME SECONDS COMMAND...: Save the output, times and exit status of a command to commands/NAME.txt.
+# append_lines SOURCE TARGET: Append up to $most_bytes of a file, and complete its last line.
+append_lines() {
+    [ -s "$1" ] || return 0
+    head -c "$most_bytes" "$1" | tr -d '\0' >>"$2"
+    [ -z "$(tail -c 1 "$2")" ] || echo >>"$2"
+}
+
+# run NAME SECONDS COMMAND...: Save the errors, output, times and exit status of a command to commands/NAME.txt.
 # The output is cut off at $most_bytes, and the command is stopped before it can fill the disk. A $title is shown in place of the command.
 run() {
     name=commands/$1.txt
@@ -99,9 +109,11 @@ run() {
     printf '### [%s] %s ###\n# began %s, limit %s s\n' "$node" "$shown" "$(stamp)" "$limit" >"$file"
     began=$clock
     stop_at_bytes=$OUTPUT_BYTES
-    bounded "$limit" "$work/output$lane" "$work/output$lane" "$@"
+    # Programs write their output in blocks, so an error in the same file could land in the middle of a line.
+    bounded "$limit" "$work/output$lane" "$work/stderr$lane" "$@"
     stop_at_bytes=''
-    head -c "$most_bytes" "$work/output$lane" | tr -d '\0' >>"$file"
+    append_lines "$work/stderr$lane" "$file"
+    append_lines "$work/output$lane" "$file"
     read_clock
     took=$((clock - began))
     case $code in
@@ -110,10 +122,9 @@ run() {
     none) outcome=hangs why="$shown: hung in the kernel and was left running after $took s" ;;
     *) outcome=failed why="$shown: failed with exit status $code" ;;
     esac
-    if ! has_timed_out && is_larger "$work/output$lane" "$most_bytes"; then
+    if ! has_timed_out && { is_larger "$work/output$lane" "$most_bytes" || is_larger "$work/stderr$lane" "$most_bytes"; }; then
         outcome='cut' why="$shown: the output was cut off after $most_bytes bytes"
     fi
-    [ -n "$(tail -c 1 "$file")" ] && echo >>"$file"
     printf '# ended %s, %s, exit %s\n' "$(stamp)" "$outcome" "$code" >>"$file"
     note "$outcome" "$name" "$why"
     require_space
