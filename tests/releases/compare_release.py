@@ -67,8 +67,8 @@ def list_runs(accept_file):
 
 
 def _fingerprint(arguments):
-    """Return a hash of everything but the program that decides the results of a run."""
-    digest = hashlib.sha256(repr(arguments).encode())
+    """Return a hash of everything but the program that decides the results of a run, in any checkout."""
+    digest = hashlib.sha256(repr(arguments).replace(str(ROOT), "").encode())
     for path in (OBSERVER, *(argument for argument in arguments if isinstance(argument, Path))):
         for file in filter(Path.is_file, (path, *sorted(path.rglob("*")))):
             digest.update(file.read_bytes())
