@@ -16,7 +16,7 @@ from pveforensics.incidents.incident_view import IncidentView, is_planned_work, 
 from pveforensics.incidents.long_standing import mark_long_standing
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import view_notable_finding, view_requested_stops, view_undated_errors
-from pveforensics.incidents.outages import is_outage, length_of_failure, outages_of_incident
+from pveforensics.incidents.outages import is_management_outage, is_outage, length_of_failure, outages_of_incident
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
@@ -48,9 +48,13 @@ def assess_case(case: Case) -> Assessment:
 
 
 def findings_of_outages(case: Case) -> set[str]:
-    """Return the ids of all findings of the incidents that are outages."""
+    """Return the ids of all findings of the outages that cannot be accepted.
+
+    Released accept files cover a failed web interface or a held lock, so an outage of management alone is left out.
+    """
     outages = (incident for incident in assess_case(case).incidents if incident.is_outage)
-    return {finding.id for outage in outages for finding in outage.view.findings}
+    serious = (outage for outage in outages if not is_management_outage(outage.view, outage.impact, outage.guests))
+    return {finding.id for outage in serious for finding in outage.view.findings}
 
 
 def assess_incident(

@@ -7,7 +7,16 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bounded_duration, duration_between
 from pveforensics.incidents.failures import interrupts_web_interface, is_failure
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, FailureHarm, Finding, ImpactRow
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    Course,
+    Criticality,
+    Ending,
+    FailureHarm,
+    Finding,
+    GuestOutage,
+    ImpactRow,
+)
 from pveforensics.model.outages import (
     Aspect,
     Capability,
@@ -41,19 +50,32 @@ def outages_of_incident(index: CaseIndex, view: IncidentView) -> list[Outage]:
 
 def is_outage(view: IncidentView, impact: Sequence[ImpactRow]) -> bool:
     """Return whether a guest, a node, quorum, the web interface or the storage of guests was lost."""
-    has_harmed_guest = any(row.effect != "unknown" or row.restart == "doubled" for row in impact)
-    return has_harmed_guest or any(map(is_loss, filter(is_failure, view.findings)))
+    return any(map(_was_harmed, impact)) or any(map(is_loss, filter(is_failure, view.findings)))
+
+
+def is_management_outage(view: IncidentView, impact: Sequence[ImpactRow], downtimes: Sequence[GuestOutage]) -> bool:
+    """Return whether an outage took nothing down but the web interface, or guests that a user restarted to repair it."""
+    restarted = {down.guest for down in downtimes if down.is_repair}
+    restarted -= {down.guest for down in downtimes if not down.is_repair and not down.planned}
+    has_lost_guest = any(row.effect != "down" or row.guest not in restarted for row in filter(_was_harmed, impact))
+    return not has_lost_guest and not any(map(_is_loss_for_guests, filter(is_failure, view.findings)))
+
+
+def _was_harmed(row: ImpactRow) -> bool:
+    return row.effect != "unknown" or row.restart == "doubled"
 
 
 def is_loss(failure: Finding) -> bool:
     """Return whether a node went down, or was without quorum, its web interface or a storage for more than a moment."""
+    return _is_loss_for_guests(failure) or (interrupts_web_interface(failure) and _has_lasted(failure))
+
+
+def _is_loss_for_guests(failure: Finding) -> bool:
     if failure.traits.harm in (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN):
         return True  # However brief, it can have damaged data.
     if failure.class_ in NODE_ENDING_CLASSES:
         # A node survives an oops or a lockup, unless another finding shows its end.
         return failure.class_ != "kernel_crash" or failure.rule == "kernel-panicked"
-    if interrupts_web_interface(failure):
-        return _has_lasted(failure)
     if failure.class_ not in ("quorum_loss", "storage_failure") or failure.course is not Course.OUTAGE:
         return False
     start, end = failure.start, failure.end

@@ -1,4 +1,5 @@
 id: lock-held-by-task
+split_from: [guest-locked, guest-start-failed, lock-file-timeout, task-failed]
 class: stuck_lock
 title: "The {lock.fields.task} task of {guests}[[ on {node}]] kept it locked"
 summary: "{guests} stayed locked because {lock.fields.why}. It could not be {lock.fields.refused}.[[ {lock.fields.user} had started that task at {lock.fields.began}.]]"
