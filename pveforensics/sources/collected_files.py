@@ -2,13 +2,16 @@
 
 import codecs
 
+from pveforensics.bundle.member import HEAD
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps import collect_manifest
+from pveforensics.sources.members import MadeMember, TextMember
 from pveforensics.sources.readings import Document
 
 _STORED_OUTPUT = LazyPattern(r"(?:^|/)commands/[^/]+\.txt$")
 _BYTE_ORDER_MARKS = (codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 """A file begins with one of these only if an editor saved it again."""
+_SPLIT_LINE = LazyPattern(r"(?<=.)(?P<errors>(?:Unit [\w-]+\.service could not be found\.\n)+)(?P<rest>.*\n)")
 
 
 class CollectedFiles:
@@ -37,3 +40,11 @@ def is_collected_output(path: str, head: bytes) -> bool:
         return False
     first_lines = head.split(b"\n", 2)[:2]
     return collect_manifest.is_heading([line.decode(errors="replace") for line in first_lines])
+
+
+def rejoin_split_lines(output: TextMember, head: bytes) -> TextMember:
+    """Return the output of a command with whole lines. Up to 0.4.0, `collect` let the errors of systemctl split them."""
+    if not output.path.endswith("/systemctl-status.txt") or len(head) >= HEAD:
+        return output
+    text = _SPLIT_LINE.sub(r"\g<rest>\g<errors>", output.read(HEAD).decode("latin-1"))
+    return MadeMember(output.path, text.encode("latin-1"), output.mtime, "")

@@ -21,7 +21,7 @@ from pveforensics.errors import NO_MEMORY, UsageError, is_out_of_memory
 from pveforensics.model import LIMIT, REMARK, NotRead
 from pveforensics.rulepack.short_forms import add_short_forms
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
-from pveforensics.sources.collected_files import CollectedFiles, is_collected_output
+from pveforensics.sources.collected_files import CollectedFiles, is_collected_output, rejoin_split_lines
 from pveforensics.sources.documents import best_reader, read_document, read_long_history, score_document
 from pveforensics.sources.documents.cut_lists import mark_cut
 from pveforensics.sources.documents.dumps import DATED, QUOTING, collect_manifest, ip_state
@@ -293,8 +293,10 @@ class MemberReader:
     def _restore(self, stored: TextMember, head: bytes) -> TextMember | RestoredMember:
         """Return the plain content of a file. What a program stored itself was never pasted, wrapped or truncated."""
         is_task_log = is_stored_task_log(stored.path) and not head.startswith(_RESAVED)
-        if not head or is_task_log or is_collected_output(stored.path, head):
+        if not head or is_task_log:
             return stored
+        if is_collected_output(stored.path, head):
+            return rejoin_split_lines(stored, head)
         if self._collected.is_copied_file(stored.path, head):
             return convert_log_format(stored) if _SYSTEM_LOG.search(stored.path) else stored
         return restore_member(stored)
