@@ -2,7 +2,7 @@
 
 import pytest
 from command_line import run
-from repair_traces import NAMES, SECRETS, broken_node, repair
+from repair_traces import NAMES, REMOVALS, SECRETS, broken_node, repair
 
 from pveforensics.redaction.collect import Collector
 from pveforensics.redaction.columns import collect_from_cited_row
@@ -38,7 +38,7 @@ def plain(folder):
 def test_a_plain_report_has_the_names_but_no_secret(plain):
     assert found(SECRETS, plain) == set()
     assert found(NAMES, plain) == set(NAMES)
-    assert "zfs destroy -r ravensburg/achterberg@pfaffenhut" in plain
+    assert found(REMOVALS, plain) == set(REMOVALS)
 
 
 def test_a_comparison_has_no_secret(folder):
