@@ -4,6 +4,7 @@ rules: [services-blocked]
 sentences:
   - role: trigger
     text: "[[{failure.at}, ]]{failure} because {because}."
+    link: unavailable
     covers: [emergency-mode, proxy-without-certificate, proxy-without-access-log, ordering-cycle, unit-in-bad-state]
   - text: "Without a working {part.fields.package}, the programs of Proxmox VE do not load."
     when: part.fields.units

@@ -5,6 +5,7 @@ sentences:
   - role: trigger
     text: "{lock.fields.user} had started a {lock.fields.task} task for {guests} at {lock.fields.began}."
     cite: lock
+    link: had started
   - text:
       - {text: "That task waited for {lock.fields.storage} and kept the guest locked.", when: lock.fields.why=storage}
       - {text: "That task was interrupted before it could remove its lock.", when: lock.fields.why=interrupted}
@@ -12,6 +13,7 @@ sentences:
     cite: lock
   - role: effect
     text: "{failure.at}, the guest could not be {lock.fields.refused} because of this lock."
+    link: because of this lock
     covers: [lock-file-timeout, guest-locked, guest-start-failed, task-failed]
 examples:
   - name: a VM ignores its shutdown

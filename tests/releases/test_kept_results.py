@@ -1,12 +1,14 @@
 """Custom rules, filters and accept files give the results for which they were written."""
 
+import hashlib
 import json
 import shutil
 
 import pytest
 from command_line import run
-from compare_release import HERE, PACK, find_losses, print_losses
+from compare_release import FIXTURES, HERE, PACK, find_losses, print_losses
 from release_results import count_results
+from repaired_recordings import recorded_case
 
 AGENT_LOG = HERE / "samples/own-agent"
 HOOK_ERROR = "hookscript error for 100 on pre-start: command '/opt/gate --site=eastwing' failed: exit code 1"
@@ -69,6 +71,51 @@ def test_an_accept_entry_covers_the_rules_that_were_split_from_its_own(tmp_path,
     done, report = analyze(tmp_path, HERE / "samples/backup-hook", "--accept", "ok.yaml", "--fail-on", "low")
     assert count_results(report)["finding backup-task-hook-failed"] == 1
     assert done.returncode == exit_code
+
+
+@pytest.mark.parametrize(
+    ("recording", "rules", "remaining"),
+    [
+        ("access-log-owned-by-root", ["daemon-reports-error"], set()),
+        ("shutdown-holds-lock", ["lock-file-timeout", "task-failed"], set()),
+        ("idmap-not-delegated", ["guest-start-failed"], {"guest-start-failed"}),
+    ],
+)
+def test_an_accept_file_covers_an_outage_only_if_no_guest_failed(tmp_path, recording, rules, remaining):
+    (tmp_path / "ok.yaml").write_text("".join(f"- {{rule: {rule}, reason: known}}\n" for rule in rules))
+    _, report = analyze(tmp_path, FIXTURES / f"repaired/{recording}-after.tar.xz", "--accept", "ok.yaml", "--no-logs")
+    counted = (
+        finding for finding in report["findings"] if not finding["accepted"] and finding["criticality"] != "info"
+    )
+    assert {finding["rule"] for finding in counted if finding["class"] != "misconfiguration"} == remaining
+
+
+def test_a_start_after_a_lock_timeout_shows_that_the_guest_is_unlocked():
+    states = {(state.subject, state.state) for state in recorded_case("shutdown-holds-lock").history.intervals}
+    assert ("worked:unlocked:vm:100", "again") in states
+
+
+def test_a_fault_that_command_output_shows_keeps_its_first_line_as_the_trigger():
+    incidents = recorded_case("access-log-owned-by-root", "during").incidents
+    assert any("unable to open log file" in incident.trigger for incident in incidents)
+
+
+def test_an_interrupted_backup_is_still_due_after_its_guest_has_recovered():
+    assert [repair.procedure for repair in recorded_case("network-edit").repairs] == ["repeat-backups"]
+
+
+def test_a_line_that_an_older_collection_script_split_is_read_whole(tmp_path):
+    status = tmp_path / "bundle/alpha/commands/systemctl-status.txt"
+    status.parent.mkdir(parents=True)
+    status.write_text(
+        "### [alpha] systemctl status pve-cluster pvescheduler ###\n# began 2026-03-14T02:20:00+0000, limit 20 s\n"
+        "Unit corosync.service could not be found.\n"
+        "Mar 14 02:10:00 alpha pmxcfs[9]: [status] notice: node loUnit pvescheduler.service could not be found.\n"
+        "st quorum\n"
+    )
+    _, report = analyze(tmp_path, "bundle")
+    assert [line["line"] for line in report["evidence"].values() if line["text"].endswith("node lost quorum")] == [4]
+    assert report["sources"][0]["sha256"] == hashlib.sha256(status.read_bytes()).hexdigest()
 
 
 def outcome(exit_code, **keys):

@@ -111,7 +111,11 @@ class StateContext:
         if self.index.has_recovered(finding) or finding.ending is Ending.SILENCE:
             return False
         incident = self.incident_of(finding)
-        return finding.end is None or incident is None or incident.status is not Status.RECOVERED
+        # The end of an outage does not make up for the backups that it interrupted.
+        lacks_backups = finding.rule == "backup-task-aborted" and any(
+            run.first.fields["pending"] for run in finding.facts
+        )
+        return lacks_backups or finding.end is None or incident is None or incident.status is not Status.RECOVERED
 
     def open_findings(self, *rules: str) -> list[Finding]:
         """Return the findings of these rules that may persist."""

@@ -54,7 +54,7 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
         yield from _describe_hold(view, own, offline)
 
 
-def _lock_in_error(error: str) -> str:
+def lock_in_error(error: str) -> str:
     """Return the guest lock that an error names, `_LOCK_FILE` for a guest's lock file, or an empty string."""
     known = look_up_error(error)
     if known is not None and known.meaning.id == "guest-locked":
@@ -65,7 +65,7 @@ def _lock_in_error(error: str) -> str:
 
 def _read_refusal(view: TimelineIndex, task: Interval) -> _BlockedTask | None:
     """Return a failed task with the holder of the lock that it met, if the task lists show one."""
-    lock = _lock_in_error(task.fields["reason"])
+    lock = lock_in_error(task.fields["reason"])
     if not lock or task.start is None or task.end is None:
         return None
     candidates = _possible_holders(view, task.node, lock).get(task.fields["tid"])
@@ -93,7 +93,7 @@ def _possible_holders(view: TimelineIndex, node: str, lock: str) -> Mapping[str,
 
 
 def _was_refused(task: NodeTask) -> bool:
-    return not task.has_succeeded and bool(_lock_in_error(task.reason))
+    return not task.has_succeeded and bool(lock_in_error(task.reason))
 
 
 def _next_success(view: TimelineIndex, guest: str, after: Instant) -> Instant | None:

@@ -5,6 +5,7 @@ Command output shows only the state at collection. Without these lines, a later 
 
 from collections.abc import Iterator, Sequence
 
+from pveforensics.history.guests.lock_holders import lock_in_error
 from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
@@ -64,7 +65,7 @@ def _of_failed_task(task: Interval) -> Iterator[Observation]:
         yield Observation(Capability(Aspect.RUNNING, guest), task.end, Effect.CANNOT_START, task.evidence[:1])
     if task.fields["how"] == "migration":
         yield Observation(Capability(Aspect.MIGRATION, guest), task.end, Effect.FAILING, task.evidence[:1])
-    if "is locked (" in task.fields["error"]:
+    if any(map(lock_in_error, (task.fields["error"], task.fields["reason"]))):
         yield Observation(Capability(Aspect.UNLOCKED, guest), task.end, Effect.FAILING, task.evidence[:1])
 
 

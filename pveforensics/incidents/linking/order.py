@@ -46,6 +46,10 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
     later = [each for each in consequences_of[root.id] if _is_known_to_follow(root, each)]
     worst = max(later, key=lambda each: (each.criticality.rank, start_us(each), each.id), default=None)
     led_to = f". Consequence: {worst.title}" if worst and worst.criticality.rank >= root.criticality.rank else ""
+    trigger = _trigger(root, [by_id[name] for name in effects.get(root.id, ())], consequences_of, by_id)
+    if not trigger and root.start is None:
+        # Only the collected state shows the root, so the first logged failure stands in for it.
+        trigger = next(filter(None, map(_event_text, sorted(group, key=time_order))), "")
     return Incident(
         title=f"{root.title}{led_to}",
         root=root.id,
@@ -53,7 +57,7 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
         links=tuple(sorted(links, key=lambda link: (places[link.effect], places[link.cause]))),
         start=start,
         end=end,
-        trigger=_trigger(root, [by_id[name] for name in effects.get(root.id, ())], consequences_of, by_id),
+        trigger=trigger,
         head=choose_head(root.id, list(places), links, {each.id: each.criticality.rank for each in group}),
     )
 
