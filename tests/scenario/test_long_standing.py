@@ -6,6 +6,7 @@ from functools import cache
 import pytest
 from fenced_cluster import fenced_cluster_case
 from msgspec.structs import replace
+from pve import case_on_disk
 
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.case.document import make_document
@@ -23,6 +24,10 @@ CRASH = (
     (3, "systemd[1]: pveproxy.service: Failed with result 'signal'."),
     (2.9, "systemd[1]: Started pveproxy.service - PVE API Proxy Server."),
 )
+FAILED_UPDATE = (
+    "pveupdate[31]: <root@pam> end task UPID:alpha:00001408:02FA9FE5:69A70000:aptupdate::root@pam: "
+    "command 'apt-get update' failed: exit code 100"
+)
 shipped_pack = cache(lambda: load_pack(examples=False))
 
 
@@ -31,13 +36,17 @@ def failed_backups(nights, vmid=140):
     return tuple((5 + 24 * night, error) for night in nights)
 
 
-@cache
-def analyze(*messages):
-    """Return the case of twelve days. Each message has its number of hours before the end."""
+def files_with(*messages):
+    """Return the log of twelve days. Each message has its number of hours before the end."""
     routine = ((hours, "CRON[70]: (root) CMD (true)") for hours in range(12 * 24))
     ordered = sorted((*routine, *messages), key=lambda message: -message[0])
     log = "".join(f"{(END - timedelta(hours=hours)).isoformat()} alpha {text}\n" for hours, text in ordered)
-    return case_of_example(Example(name="weeks", fires=True, files={"alpha/var/log/syslog": log}), shipped_pack())
+    return {"alpha/var/log/syslog": log}
+
+
+@cache
+def analyze(*messages):
+    return case_of_example(Example(name="weeks", fires=True, files=files_with(*messages)), shipped_pack())
 
 
 def screen_of(case):
@@ -49,6 +58,18 @@ def test_without_news_the_headline_says_so_and_counts_the_failed_nights():
     assert screen.startswith("Nothing new has failed.")
     assert "on 10 days since 4 Mar" in screen
     assert "No new failure as of" in screen
+
+
+def test_a_nightly_failure_does_not_make_an_old_error_look_new(tmp_path):
+    errors = ((1 + 24 * day, FAILED_UPDATE) for day in range(10))
+    case = case_on_disk(tmp_path, files_with(*failed_backups(range(10)), *errors))
+    assert [error.count for error in case.unexplained] == [10]
+    assert screen_of(case).startswith("Nothing new has failed.")
+
+
+def test_a_nightly_failure_hides_no_error_between_its_runs(tmp_path):
+    case = case_on_disk(tmp_path, files_with(*failed_backups(range(10)), (40, FAILED_UPDATE)))
+    assert [error.program for error in case.unexplained] == ["pveupdate"]
 
 
 def test_a_newer_failure_leads_with_its_own_status_and_the_trouble_gets_one_line():

@@ -747,11 +747,20 @@ def _spans_around_findings(
         if finding.start is None or finding.class_ in _NO_NOISE:
             continue
         # Planned work is under way before its first line.
-        start = finding.start.plus(-_BEFORE_S if finding.class_ == "planned_shutdown" else -before_s)
-        end = (finding.end or finding.start).plus(_AFTER_S)
+        lead_s = _BEFORE_S if finding.class_ == "planned_shutdown" else before_s
+        periods = list(_failed_runs(finding)) or [(finding.start, finding.end or finding.start)]
         for node in finding.nodes:
-            spans[node].append((start, end))
+            spans[node] += ((start.plus(-lead_s), end.plus(_AFTER_S)) for start, end in periods)
     return {node: merge_spans(each) for node, each in spans.items()}
+
+
+def _failed_runs(finding: Finding) -> Iterator[tuple[Instant, Instant]]:
+    """Yield each run of a task that failed repeatedly. A nightly backup explains no error of the days in between."""
+    if finding.class_ != "task_failure" or finding.course is not Course.EVENT or len(finding.facts) < 2:
+        return
+    for run in (match.first for match in finding.facts):
+        if moments := list(filter(None, (run.start, run.end, *(line.at for line in run.evidence)))):
+            yield min(moments), max(moments)
 
 
 def _starts_of_open_failures(findings: Iterable[Finding]) -> dict[str, int]:
