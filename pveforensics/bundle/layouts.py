@@ -90,6 +90,18 @@ def guess_node_from_path(path: str, bundle_name: str) -> str:
     `pve1-syslog.log` yields `pve1`, because `syslog` only describes the file. If the bundle has a typical node name
     (`pve1`), that name wins over a file name that is not a typical one.
     """
+    directory = path.rpartition("/")[0] + "/"
+    return _guess_node(directory if _is_system_directory(directory) else path, bundle_name)
+
+
+@functools.lru_cache(maxsize=256)
+def _is_system_directory(directory: str) -> bool:
+    """Return whether a directory is like `pve1/var/log/`, where the name of a file says nothing about its node."""
+    return not _MAIL_OR_OFFICE_FILE.search(directory) and _index_of_system_root(directory.split("/")) is not None
+
+
+@functools.lru_cache(maxsize=256)  # Thousands of task logs share a few directories.
+def _guess_node(path: str, bundle_name: str) -> str:
     parts = _without_inner_parts(path).split("/")
     for part in (*parts[:-1], bundle_name):
         if collected := _COLLECTED.match(part):

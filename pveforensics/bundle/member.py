@@ -74,6 +74,7 @@ class BundleMember:
         self._size = 0
         self._head = b""
         self._open = True
+        self._is_finished = False
 
     @property
     def node_hint(self) -> str:
@@ -146,6 +147,9 @@ class BundleMember:
 
     def _finish(self) -> None:
         """Consume the rest of the file, up to the size limit, so that its size and hash are complete."""
+        if self._is_finished:
+            return
+        self._is_finished = True
         while self._open and self._take(1 << 20):
             pass
         allowed = self._limit - self._tally.size

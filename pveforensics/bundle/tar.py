@@ -49,7 +49,7 @@ _DAMAGE = (tarfile.TarError, ValueError, LookupError, OverflowError, RecursionEr
 def begins_tar(head: bytes) -> bool:
     """Return whether data starts like a tar archive, even if its first header is damaged or missing."""
     # The magic bytes are at offset 257 of a header.
-    return _MAGIC.match(head, 257) is not None or _find_header(head) >= 0
+    return _MAGIC.match(head, 257) is not None or (len(head) >= BLOCK and _find_header(head) >= 0)
 
 
 def walk_tar(reader: StreamReader, note: NoteProblem) -> Iterator[ArchiveEntry]:

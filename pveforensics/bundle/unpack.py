@@ -47,6 +47,7 @@ UNSUPPORTED: tuple[tuple[bytes, str], ...] = (
     (b"\x02\x21\x4c\x18", "lz4 data in the legacy format"),
     (b"LZIP\x01", "lzip data"),
 )
+_UNSUPPORTED_HEADS = tuple(magic for magic, _ in UNSUPPORTED)
 
 SMALL = 1 << 16
 """A file of fewer bytes is a small file."""
@@ -64,9 +65,15 @@ _STAMPED_LINE = re.compile(rb"^.{0,40}\d\d:\d\d:\d\d\S* (?:\S+ ){1,2}(?:kernel|[
 def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> Iterator[BundleMember]:
     """Yield the stream as one member, or its members if it is an archive. The ledger records what is not read."""
     first, stored = count_and_hash(reader)
-    layers = [first]
     expanded_before = ledger.budget.expanded
     head = reader.peek(HEAD)
+    if _is_plain(head):  # This spares thousands of small files the handling of layers.
+        path = ledger.unique(origin.path)
+        yield from _yield_then_close(BundleMember(replace(origin, path=path), first, (first, stored)))
+        if first.faults:
+            ledger.faults(path, first.faults)
+        return
+    layers = [first]
     if _defer_parts(ledger, origin, stored, head):
         return
     with contextlib.ExitStack() as opened:
@@ -92,6 +99,11 @@ def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> 
             path = ledger.unique(path)
             yield from _yield_then_close(BundleMember(replace(origin, path=path), layers[-1], (first, stored)))
         ledger.faults(path, [fault for layer in layers for fault in layer.faults])
+
+
+def _is_plain(head: bytes) -> bool:
+    """Return whether data that starts with these bytes is neither compressed nor an archive."""
+    return not (codec_of(head) or head.startswith(_UNSUPPORTED_HEADS) or _archive_kind(head))
 
 
 def _gains_from_thread(origin: StreamPlace, compressed: StreamReader) -> bool:

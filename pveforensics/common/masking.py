@@ -269,10 +269,15 @@ def _apply_patterns(text: str) -> tuple[str, frozenset[str]]:
     has_word = _has_word(text.casefold())
     with collect_secrets() as secrets:
         for form in forms:
-            if not form.has_name or (has_word and _NAME.search(text)):
+            if not form.has_name or (has_word and _has_name(text)):
                 text = form.pattern.sub(form.change, text)
     # The forms come first, so that a password among the arguments is also removed from other lines.
     return typed_input.omit_typed_input(text), frozenset(secrets)
+
+
+@functools.lru_cache(maxsize=1)  # Several forms ask about a text, and few of them change it.
+def _has_name(text: str) -> bool:
+    return _NAME.search(text) is not None
 
 
 def mask_lines(lines: Sequence[str]) -> tuple[str, ...]:

@@ -24,6 +24,7 @@ from pveforensics.rulepack.errors import look_up_error
 
 _TABLES = read_table(__file__, "checks.toml")
 BOOT_END_CLASSES = frozenset(_TABLES["boot_end_classes"])
+_WITH_PARTS = (clauses.AnyClause, clauses.AllClause)
 _GENERAL_COMPONENTS = ("", "cluster")
 _HA_CLASSES = ("fencing", "ha_failure")
 _LOGGED_WITHOUT_FINDING = "Related messages or settings were found, but do not amount to a finding"
@@ -41,7 +42,9 @@ def write_checks(
     `doubts` has the reasons why nodes could not be checked. `was_tried` is True if the first step of the rule gave a
     definite result on any node. If no row results, one general "could not check" row is returned.
     """
-    reasons = {doubt.node: doubt.reason for doubt in reversed(doubts)} | _beyond_model(rule, index)
+    reasons = {doubt.node: doubt.reason for doubt in reversed(doubts)}
+    if index.unevaluated:
+        reasons |= _beyond_model(rule, index)
     checked = [node for node in index.nodes if node not in reasons]
     rows: list[Check] = []
     if findings:
@@ -50,8 +53,8 @@ def write_checks(
         passed, unproven = _pass_where_provable(rule, checked, index)
         rows += passed
         reasons.update(unproven)
-    unchecked = sorted(reasons.keys() - _nodes_with_result(findings))
-    rows += (Check(rule.id, Outcome.COULD_NOT_CHECK, _capitalize(reasons[node]), node) for node in unchecked)
+    unchecked = sorted(reasons.keys() - _nodes_with_result(findings) if findings else reasons)
+    rows += [Check(rule.id, Outcome.COULD_NOT_CHECK, _capitalize(reasons[node]), node) for node in unchecked]
     if rows:
         return rows
     reason = (
@@ -72,10 +75,10 @@ def _beyond_model(rule: Rule, index: FactIndex) -> dict[str, str]:
 def _nodes_with_result(findings: Sequence[Finding]) -> set[str]:
     """Return the nodes that need no "could not check" row, because a finding names them or cites their lines.
 
-    If there is any finding, this includes the empty and the unknown node, whose rows would seem to deny it.
+    This includes the empty and the unknown node, whose rows would seem to deny the findings.
     """
     witnesses = {line.node for finding in findings for line in finding.evidence}
-    return {"", UNKNOWN_NODE}.union(witnesses, *(finding.nodes for finding in findings)) if findings else set()
+    return {"", UNKNOWN_NODE}.union(witnesses, *(finding.nodes for finding in findings))
 
 
 def find_inconclusive_check(rule: Rule, checks: Sequence[Check], run: RuleRun) -> Check | None:
@@ -104,10 +107,11 @@ def withhold_pass(rule: Rule, checks: Sequence[Check], run: RuleRun, *, has_matc
     if not _has_check_or_component(rule):
         return tuple(checks)
     outcomes = {check.outcome for check in checks}
+    tasks = rule.check_conditions.tasks
     if Outcome.CLEAR in outcomes and (has_matched or _is_in_logs(rule.find[0].clause, run.index)):
         withheld = _logged_without_finding(rule, checks, run.index)
         return tuple(withheld if check.outcome is Outcome.CLEAR else check for check in checks)
-    if outcomes == {Outcome.COULD_NOT_CHECK} and _has_events(rule.check_conditions.tasks, run.index):
+    if tasks and outcomes == {Outcome.COULD_NOT_CHECK} and _has_events(tasks, run.index):
         return (Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_SOME_TASKS),)
     if not rule.check_conditions.outputs:
         return tuple(checks)
@@ -121,6 +125,8 @@ def withhold_contradicted_passes(
 
     A rule can miss such an error, for example because the tracker that it reads does not use this message.
     """
+    if not contradicted:
+        return tuple(checks)
     withheld = {rule.id for rule in rules if rule.id in contradicted and _has_check_or_component(rule)}
     searched = _searched_by_rule((check for check in checks if check.rule in withheld), nodes)
     return tuple(
@@ -155,7 +161,7 @@ def _credit_command_output(rule: Rule, check: Check, index: FactIndex) -> Check:
 
 def _is_in_logs(clause: Clause, index: FactIndex) -> bool:
     """Return whether any node logged what a clause is about, whatever its fields, count, duration or outcome."""
-    if isinstance(clause, clauses.AnyClause | clauses.AllClause):
+    if isinstance(clause, _WITH_PARTS):
         return any(_is_in_logs(part, index) for part in clause.parts)
     if isinstance(clause, clauses.ThresholdClause):
         return _is_in_logs(clause.inner, index)
@@ -200,21 +206,25 @@ def qualify_checks(
     ranked = sorted(worst.values(), key=lambda finding: -finding.criticality.rank)
     denied = _find_checks_of_stated_errors(findings, by_id)
     checks = list(checks)
-    searched = _searched_by_rule(checks, facts.nodes)
+    by_rule = group_by_key((check.rule, check) for check in checks)
+    searched = functools.cache(lambda rule_id: _searched_nodes(by_rule[rule_id], facts.nodes))
+    related = functools.cache(lambda class_: [finding for finding in ranked if _shares_subject(class_, finding)])
     rows = []
     for check in checks:
         rule = by_id[check.rule]
         row = check
         if reason := _why_inapplicable(rule, check, components, facts):
-            row = Check(rule.id, Outcome.NOT_APPLICABLE, reason, searched=searched[rule.id])
+            row = Check(rule.id, Outcome.NOT_APPLICABLE, reason, searched=searched(rule.id))
         elif rule.check_conditions.fallback and check.outcome is not Outcome.FOUND:
             row = Check(rule.id, Outcome.NOT_APPLICABLE, _ONLY_A_FALLBACK)
         elif check.outcome is Outcome.CLEAR and (
             opposite := denied.get(rule.id) or _find_contradicting_finding(rule, ranked, by_id)
         ):
             reason = f"See the related finding: {opposite.title}"
-            row = Check(rule.id, Outcome.NOT_APPLICABLE, reason, searched=searched[rule.id])
-        elif check.outcome is Outcome.COULD_NOT_CHECK and (answer := _find_answer(rule, check.node, ranked, by_id)):
+            row = Check(rule.id, Outcome.NOT_APPLICABLE, reason, searched=searched(rule.id))
+        elif check.outcome is Outcome.COULD_NOT_CHECK and (
+            answer := _find_answer(rule, check.node, related(rule.class_), by_id)
+        ):
             row = Check(rule.id, Outcome.NOT_APPLICABLE, f"See the related finding: {answer.title}")
         rows.append(replace(row, name=rule.check or rule.id.replace("-", " ").capitalize(), class_=rule.class_))
     return tuple(dict.fromkeys(rows))
@@ -301,11 +311,16 @@ def _find_contradicting_finding(rule: Rule, findings: Sequence[Finding], rules: 
     return next(iter(opposites), None)
 
 
+def _shares_subject(class_: str, finding: Finding) -> bool:
+    """Return whether a finding has this class. All classes about the end of a boot count as one."""
+    return finding.class_ == class_ or BOOT_END_CLASSES.issuperset((class_, finding.class_))
+
+
 def _find_answer(rule: Rule, node: str, findings: Sequence[Finding], rules: Mapping[str, Rule]) -> Finding | None:
     """Return a finding of another rule on the same subject and node, or None.
 
-    Next to such a finding, "could not check" would seem to deny it. The subject is the class and component of a rule,
-    except that all classes about the end of a boot count as one subject.
+    Next to such a finding, "could not check" would seem to deny it. The `findings` are those of the rule's class.
+    They must also have its component, unless they are about the end of a boot.
     """
     if (
         not findings
@@ -316,9 +331,8 @@ def _find_answer(rule: Rule, node: str, findings: Sequence[Finding], rules: Mapp
         return None
     others = (finding for finding in findings if finding.rule != rule.id and (not node or node in finding.nodes))
     if rule.class_ in BOOT_END_CLASSES:
-        return next((finding for finding in others if finding.class_ in BOOT_END_CLASSES), None)
-    subject = (rule.class_, rule.component)
-    return next((finding for finding in others if (finding.class_, rules[finding.rule].component) == subject), None)
+        return next(others, None)
+    return next((finding for finding in others if rules[finding.rule].component == rule.component), None)
 
 
 def _claimed_cause(finding: Finding) -> str:
@@ -362,7 +376,7 @@ def _describe_file(kind: str, name: str) -> str:
 
 def _needs_log(clause: Clause) -> bool:
     """Return whether a clause is answered by logs, and not by configuration files or command output alone."""
-    if isinstance(clause, clauses.AnyClause | clauses.AllClause):
+    if isinstance(clause, _WITH_PARTS):
         return any(map(_needs_log, clause.parts))
     if isinstance(clause, clauses.StateClause):
         return not clause.shown_by

@@ -10,6 +10,8 @@ _REASON = "The rule names something that this version does not know. Run `pvefor
 
 def report_unknown_names(verdicts: Verdicts, pack: RulePack) -> Verdicts:
     """Add a note for each unknown name. Such a rule keeps its findings, and otherwise counts as not run."""
+    if not pack.unknown_names:
+        return verdicts
     found = {finding.rule for finding in verdicts.findings}
     idle = {each.entry for each in pack.unknown_names} - found
     checks = [

@@ -183,7 +183,7 @@ def parse_file(path: Path, parse: Callable[[Any, YamlPlace], Loaded]) -> tuple[t
     return _parse_text(yamlfile.read_rule_text(path), path, parse)
 
 
-@functools.lru_cache(maxsize=1024)  # Linting a pack, or adding one, reads the hundreds of shipped files again.
+@functools.lru_cache(maxsize=4096)  # Linting a pack, or adding one, reads the hundreds of shipped files again.
 def _parse_text(text: str, path: Path, parse: Callable[[Any, YamlPlace], Any]) -> tuple[tuple[Any, YamlPlace], ...]:
     return tuple((parse(data, origin), origin) for data, origin in _entries_of_text(text, path))
 

@@ -46,6 +46,8 @@ def read_noting_long_lines(read: Callable[[DocumentPage], DocumentReading], page
     use the ends of these lines.
     """
     reading = read(page)
+    if max(map(len, page.lines), default=0) < LONGEST_LINE:
+        return reading
     cut = [number for number, line in enumerate(page.lines, 1) if _is_cut_line(line)]
     if not cut:
         return reading

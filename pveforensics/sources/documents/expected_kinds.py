@@ -3,7 +3,10 @@
 import re
 
 _BY_COMMAND = {
+    "corosync-cmapctl -m stats": ("link_statistics",),
     "ha-manager status": ("ha_status",),
+    "ip -details -statistics address": ("interface_counters", "ip_addresses"),
+    "ps -eo pid,ppid,stat,etimes,": ("processes", "process_waits", "vm_processes"),
     "pvesh get /cluster/resources --type storage": ("json_state", "storage_usage"),
     "pvesr list": ("pvesr_list",),
     "qm list": ("qm_list",),

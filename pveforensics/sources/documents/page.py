@@ -186,6 +186,6 @@ def make_page(path: str, data: bytes, link_target: str = "") -> DocumentPage:
     lines = text.replace("\r\n", "\n").split("\n")
     if lines and not lines[-1]:
         lines.pop()
-    return DocumentPage(
-        path, data, tuple(line[:LONGEST_LINE].rstrip("\r").replace("\r", " ") for line in lines), link_target
-    )
+    if len(text) > LONGEST_LINE or "\r" in text:
+        lines = [line[:LONGEST_LINE].rstrip("\r").replace("\r", " ") for line in lines]
+    return DocumentPage(path, data, tuple(lines), link_target)

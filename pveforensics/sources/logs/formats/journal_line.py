@@ -2,7 +2,8 @@
 
 import functools
 from datetime import date, timedelta
-from typing import NamedTuple
+
+from msgspec import Struct
 
 from pveforensics.timebase import DAY, MINUTE, SECOND
 
@@ -13,7 +14,7 @@ _START = date(1970, 1, 1)
 _TWO_DIGITS = tuple(f"{number:02}" for number in range(60))
 
 
-class EntryAuthor(NamedTuple):
+class EntryAuthor(Struct, frozen=True, gc=False):
     """The host and program that wrote an entry, and the prefix that shows them in its line."""
 
     host: str

@@ -29,25 +29,28 @@ NAMES = (
     b"_SOURCE_REALTIME_TIMESTAMP=",
 )
 NO_NUMBER = -1
-_DATA = 1 << 8
+_OTHER_FIELD, _FIRST_NAME = 1, 2
 _WORD = 8
 _LONGEST_NUMBER = 17
+_TIME_NAME = np.frombuffer(NAMES[-1], np.uint8)
+_PLACE_VALUES = 10 ** np.arange(15, -1, -1, dtype=np.int64)
+"""The microseconds since 1970 have had 16 digits since 2001."""
 
 
 class JournalFields:
     """Classifies each word of the file.
 
-    Bit k marks the start of an object of the field `NAMES[k]`, and `_DATA` marks the start of any DATA object.
+    An object of the field `NAMES[k]` starts at class `_FIRST_NAME + k`, and any other DATA object at `_OTHER_FIELD`.
     """
 
     def __init__(self, found: JournalObjects, buffer: Any, unpacker: FieldUnpacker) -> None:
         """Classify the DATA objects by the beginning of their payload."""
         self._found = found
-        self._classes: npt.NDArray[np.uint16] = np.zeros(len(found.cells), np.uint16)
+        self._classes: npt.NDArray[np.uint8] = np.zeros(len(found.cells), np.uint8)
         self._buffer = memoryview(buffer)
         self._unpacker = unpacker
         self._head = found.layout.head
-        self._classes[found.data] = _DATA
+        self._classes[found.data] = _OTHER_FIELD
         # Uncompressed objects are classified in bulk, by comparing up to 16 bytes with each field name.
         places = found.data.compress(found.data_flags == 0)
         heads = places + self._head // _WORD
@@ -57,12 +60,12 @@ class JournalFields:
             if len(name) > _WORD:
                 second = found.cells.take(heads.take(fits) + 1, mode="clip")
                 fits = fits.compress((second & _mask(name[8:16])) == _word(name[8:16]))
-            self._classes[places.take(fits)] = _DATA | 1 << field
+            self._classes[places.take(fits)] = _FIRST_NAME + field
         # Compressed objects must be unpacked one by one to see their field name.
         compressed = found.data.compress(found.data_flags != 0)
         for offset, payload in zip(compressed.tolist(), self._payloads(compressed), strict=True):
             if (name := payload[: payload.find(b"=") + 1]) in NAMES:
-                self._classes[offset] |= np.uint16(1 << NAMES.index(name))
+                self._classes[offset] = _FIRST_NAME + NAMES.index(name)
 
     def _payloads(self, offsets: Indexes) -> Iterator[bytes]:
         """Return the beginning of the payload at each position, or empty bytes for position 0 or an unreadable one."""
@@ -87,18 +90,32 @@ class JournalFields:
         """
         # journald stores equal fields once, so most positions repeat.
         distinct, choices = np.unique(offsets, return_inverse=True)
-        values = list(map(_as_line, self._payloads(distinct)))
+        values = _as_lines(list(self._payloads(distinct)))
         return list(map(values.__getitem__, choices.tolist()))
 
     def numbers(self, offsets: Indexes) -> Indexes:
         """Return the value of the field at each position as an integer, or `NO_NUMBER` if it is not one."""
-        is_present = offsets != 0
-        values = [payload.partition(b"=")[2] for payload in self._payloads(offsets[is_present])]
-        numbers = np.full(len(offsets), NO_NUMBER, np.int64)
-        numbers[is_present] = [
+        numbers = self._plain_times(offsets)
+        is_left = (offsets != 0) & (numbers == NO_NUMBER)
+        values = [payload.partition(b"=")[2] for payload in self._payloads(offsets[is_left])]
+        numbers[is_left] = [
             int(value) if value.isdigit() and len(value) <= _LONGEST_NUMBER else NO_NUMBER for value in values
         ]
         return numbers
+
+    def _plain_times(self, offsets: Indexes) -> Indexes:
+        """Convert in bulk the time that nearly every entry states. Any other field gives `NO_NUMBER`."""
+        cells = self._found.cells
+        length = len(_TIME_NAME) + len(_PLACE_VALUES)
+        is_uncompressed = cells.take(offsets) >> np.uint64(8) == 0
+        rows = np.flatnonzero((offsets != 0) & is_uncompressed & (cells.take(offsets + 1) == self._head + length))
+        windows = np.lib.stride_tricks.sliding_window_view(cells.view(np.uint8), length)
+        names, values = np.hsplit(windows[offsets[rows] * _WORD + self._head], [len(_TIME_NAME)])
+        digits = values - np.uint8(ord("0"))
+        is_time = (names == _TIME_NAME).all(axis=1) & (digits < 10).all(axis=1)
+        times = np.full(len(offsets), NO_NUMBER, np.int64)
+        times[rows] = np.where(is_time, digits @ _PLACE_VALUES, NO_NUMBER)
+        return times
 
     def places(self) -> tuple[Mask, Indexes]:
         """Return a mask of the intact entries, and the positions of their fields.
@@ -107,16 +124,22 @@ class JournalFields:
         items refer to DATA objects.
         """
         sound = np.zeros(len(self._found.entry), np.bool_)
-        table = np.zeros((len(self._found.entry), len(NAMES)), np.int64)
+        table = np.zeros((len(self._found.entry), _FIRST_NAME + len(NAMES)), np.int64)
         for block in entry_blocks(self._found):
-            kinds = self._classes[block.objects]
-            sound[block.rows] = 2 * np.count_nonzero(kinds & _DATA, axis=1) >= kinds.shape[1]
-            for field in range(len(NAMES)):
-                has = (kinds & (1 << field)) != 0
-                first = has.argmax(axis=1)[:, None]  # If a field occurs twice, journalctl shows the first.
-                offsets = np.take_along_axis(block.objects, first, axis=1)[:, 0]
-                table[block.rows, field] = np.where(np.take_along_axis(has, first, axis=1)[:, 0], offsets, 0)
-        return sound, table
+            # The last value that is put in a cell stays, and journalctl shows the first of two equal fields.
+            objects = np.ascontiguousarray(block.objects[:, ::-1])
+            classes = self._classes.take(objects)
+            sound[block.rows] = 2 * np.count_nonzero(classes, axis=1) >= classes.shape[1]
+            table.put((block.rows * table.shape[1])[:, None] + classes, objects)
+        return sound, table[:, _FIRST_NAME:]
+
+
+def _as_lines(payloads: list[bytes]) -> list[str]:
+    """Return `_as_line` of each payload. They are decoded together unless one is truncated or has a NUL byte."""
+    texts = b"\0".join(payloads).replace(b"\n", b" ").decode("utf-8", "replace").split("\0")
+    if len(texts) != len(payloads) or max(map(len, payloads)) > _REACH:
+        return list(map(_as_line, payloads))
+    return [text.partition("=")[2] for text in texts]
 
 
 def _as_line(payload: bytes) -> str:

@@ -10,8 +10,13 @@ from pveforensics.sources.logs.routine.gathered import Numbers
 from pveforensics.sources.logs.routine.habits import HABIT
 
 _KINDS = frozenset({"session.opened", "session.closed", "sudo.command"})
-_PID_AND_ORIGIN = re.compile(rb"(?:\[(\d+)\])?: (?:Accepted \S+ for (\S+ from \S+)|pam_unix| *(\S+ : (?:TTY=[pt])?))")
-"""The origin is a user with an address, or a user of sudo. A logout and a login at a console have none."""
+_PID_AND_ORIGIN = re.compile(
+    rb"[\[:](?:(?<=:)|(?<=\[)(\d+)\]:) (?:Accepted \S+ for (\S+ from \S+)|pam_unix| *(\S+ : (?:TTY=[pt])?))"
+)
+"""The origin is a user with an address, or a user of sudo. A logout and a login at a console have none.
+
+It begins with `[pid]: ` or `: `. A class as the first element lets the search skip all other characters quickly.
+"""
 
 
 def find_session_lines(log: RoutineLog, index: SignatureIndex) -> Numbers:

@@ -1,5 +1,6 @@
 """The Hyperscan engine, which searches for all literals at once at about a gigabyte per second."""
 
+import functools
 import threading
 from collections.abc import Sequence
 from typing import Any
@@ -16,8 +17,23 @@ strides that it would otherwise choose.
 """
 
 
+@functools.lru_cache(maxsize=16)  # Different rule packs mostly have the same literals.
+def _compile(hyperscan: Any, literals: tuple[bytes, ...], alarms: tuple[bytes, ...], frequent: frozenset[int]) -> Any:
+    database = hyperscan.Database(mode=hyperscan.HS_MODE_BLOCK)
+    # Expressions are as fast as literals and can also match any digit.
+    database.compile(
+        expressions=[*(literal_expression(each) for each in (*literals, *alarms)), _QUICKENER],
+        ids=[*range(len(literals)), *[len(literals)] * len(alarms), len(literals) + 1],
+        elements=len(literals) + len(alarms) + 1,
+        flags=[hyperscan.HS_FLAG_SINGLEMATCH if index in frequent else 0 for index in range(len(literals))]
+        + [hyperscan.HS_FLAG_CASELESS] * len(alarms)
+        + [hyperscan.HS_FLAG_QUIET],
+    )
+    return database
+
+
 class HyperscanMatcher:
-    """Compiles all literals into one Hyperscan database, which takes a few hundredths of a second."""
+    """Compiles all literals into one Hyperscan database, which takes about a tenth of a second."""
 
     name = "hyperscan"
 
@@ -30,16 +46,7 @@ class HyperscanMatcher:
         import hyperscan  # noqa: PLC0415 - on another processor the import itself may crash
 
         self._engine: Any = hyperscan
-        self._database = hyperscan.Database(mode=hyperscan.HS_MODE_BLOCK)
-        # Expressions are as fast as literals and can also match any digit.
-        self._database.compile(
-            expressions=[*(literal_expression(each) for each in (*literals, *alarms)), _QUICKENER],
-            ids=[*range(len(literals)), *[len(literals)] * len(alarms), len(literals) + 1],
-            elements=len(literals) + len(alarms) + 1,
-            flags=[hyperscan.HS_FLAG_SINGLEMATCH if index in frequent else 0 for index in range(len(literals))]
-            + [hyperscan.HS_FLAG_CASELESS] * len(alarms)
-            + [hyperscan.HS_FLAG_QUIET],
-        )
+        self._database = _compile(hyperscan, tuple(literals), tuple(alarms), frequent)
         self._local = threading.local()
 
     def hits(self, buffer: bytes) -> list[int]:

@@ -18,7 +18,7 @@ class _ShortSearch(NamedTuple):
 
 
 # Signatures cannot be hashed, so this is not a dictionary.
-_recent: deque[_ShortSearch] = deque(maxlen=4)
+_recent: deque[_ShortSearch] = deque(maxlen=8)
 
 
 def search_for_short_files(

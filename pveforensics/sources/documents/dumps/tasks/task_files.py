@@ -6,6 +6,8 @@ import re
 from collections.abc import Sequence
 from itertools import takewhile
 
+from msgspec.structs import replace
+
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.raw_lines import shown_part
 from pveforensics.rulepack.reasons import (
@@ -104,8 +106,7 @@ _TYPES = {
 _MAX_OUTPUT_LINES = 200
 """The number of output lines that are examined for each command."""
 _SHORT_LOG = 1024
-_read_short_text = functools.lru_cache(maxsize=1024)(read_task_text)
-"""Most tasks write only a line or two, and the same ones each time, so logs of up to `_SHORT_LOG` bytes are cached."""
+"""Most tasks write only a line or two, and the same ones each time, so logs of up to this many bytes are cached."""
 
 
 def upid_of_file(path: str) -> dict[str, str]:
@@ -169,9 +170,24 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
     Each guest that vzdump backed up has a row with `vmid` and the start time `at`. Other rows have a `kind`.
     """
     upid = upid_of_file(page.path)
-    number, result, error = _find_result(page.lines)
+    is_routine = len(page.data) <= _SHORT_LOG and page.lines[-1:] == ("TASK OK",)
+    if not upid or not is_routine or upid["type"] == "vzdump":
+        return _read_log(page.lines, upid, "" if upid else page.name)
+    log = _read_routine_log(page.lines)
+    named = replace(log, node=upid["node"], epoch_us=task_start_us(upid), fields={**log.fields, **upid})
+    return DocumentReading(snapshots=(named,))
+
+
+@functools.lru_cache(maxsize=1024)
+def _read_routine_log(lines: tuple[str, ...]) -> UndatedSnapshot:
+    """Return the snapshot of a successful task other than a backup, with empty fields for the parts of its UPID."""
+    return _read_log(lines, dict.fromkeys(_IN_NAME[0].groupindex, ""), "").snapshots[0]
+
+
+def _read_log(lines: tuple[str, ...], upid: dict[str, str], name: str) -> DocumentReading:
+    number, result, error = _find_result(lines)
     unfinished = ""
-    text = _read_text_of_log(page, "" if upid else page.name, error)
+    text = read_task_text(lines, name, error)
     if not result and text.failed:
         number, result, error = text.line, "error", text.reason
         unfinished = "yes" if text.goes_on else ""
@@ -185,18 +201,18 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
     fields.update(reason=text.reason, guests=" ".join(text.guests), target=text.target, unfinished=unfinished)
     proof_line, proof_text = text.proof
     fields.update(line=str(proof_line), text=proof_text[:300], said_by=text.said_by)
-    ending = page.lines[number - 1].strip()[:300]
+    ending = lines[number - 1].strip()[:300]
     node = upid.get("node", "")
-    rows = (*finished_backups(page.lines), *(unfinished_backups(page.lines) if result != "ok" else ()))
+    rows = (*finished_backups(lines), *(unfinished_backups(lines) if result != "ok" else ()))
     at = task_start_us(upid)
-    fields |= _details_of_log(page.lines, fields, text.began)
-    if any(line.startswith("task started by HA resource agent") for line in page.lines[:5]):
+    fields |= _details_of_log(lines, fields, text.began)
+    if any(line.startswith("task started by HA resource agent") for line in lines[:5]):
         fields["started_by"] = "ha"
-    if any("remote: started tunnel worker" in line for line in page.lines[:20]):
+    if any("remote: started tunnel worker" in line for line in lines[:20]):
         fields["to_other_cluster"] = "yes"
-    fields |= _missing_end(page.lines, result) | _details_of_failure(page.lines, fields)
+    fields |= _missing_end(lines, result) | _details_of_failure(lines, fields)
     log = UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows)
-    states = read_backup_states(page.lines, node) if fields["type"] == "vzdump" else ()
+    states = read_backup_states(lines, node) if fields["type"] == "vzdump" else ()
     return DocumentReading(snapshots=(log, *states))
 
 
@@ -209,12 +225,6 @@ def _find_result(lines: Sequence[str]) -> tuple[int, str, str]:
             parts = (found["error"], *below) if found["error"] else ()
             return number, result, " ".join(part.strip() for part in parts if part.strip())
     return 1, "", ""
-
-
-def _read_text_of_log(page: DocumentPage, name: str, error: str) -> TaskText:
-    """Return the facts in the text of a task log, from the cache if the log is short."""
-    read_text = _read_short_text if len(page.data) <= _SHORT_LOG else read_task_text
-    return read_text(page.lines, name, error)
 
 
 def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
