@@ -1,11 +1,15 @@
-"""Shared test setup: the scenario bundles, the garbage collector and the Hypothesis settings."""
+"""Shared test setup: the scenario bundles, shared work, the garbage collector and the Hypothesis settings."""
 
 import functools
 import gc
+import os
+import tempfile
 
 import compose
 import pytest
 from hypothesis import HealthCheck, settings
+from shared_cases import FOLDER_VARIABLE
+from shared_work import sharing_work
 
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
@@ -16,6 +20,42 @@ settings.load_profile("no clock")
 
 # The command line also raises this threshold. With the default, the search for cycles takes a large share of each test.
 gc.set_threshold(250_000)
+
+
+# These tests replace parts of the readers or the rule cache, or count the work of an analysis.
+_WITHOUT_SHARED_WORK = (
+    "tests/fuzz/",
+    "tests/scenario/test_growth.py",
+    "tests/unit/bundle/",
+    "tests/unit/report/test_prebuild.py",
+    "tests/unit/rulepack/test_cache.py",
+    "tests/unit/sources/",
+    "tests/unit/timeline/",
+)
+
+
+def pytest_configure(config):
+    """Create the directory of the shared cases. Workers inherit its name."""
+    if hasattr(config, "workerinput"):
+        return
+    folder = tempfile.TemporaryDirectory(prefix="cases-")
+    config.add_cleanup(folder.cleanup)
+    os.environ[FOLDER_VARIABLE] = folder.name
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection():
+    with sharing_work():
+        return (yield)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_protocol(item):
+    """Share work during a test. Unlike a fixture, this hook also covers the fixtures of wider scopes."""
+    if item.nodeid.startswith(_WITHOUT_SHARED_WORK):
+        return (yield)
+    with sharing_work():
+        return (yield)
 
 
 def pytest_collection_finish():

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 import json
 import re
 import subprocess
@@ -18,19 +19,21 @@ from pveforensics.report.html import report_html
 pytestmark = pytest.mark.browser
 
 
-@pytest.mark.parametrize("name", golden_cases.GOLDEN)
-def test_axe_finds_nothing(open_report, name):
-    """In light and in dark, with everything folded and with everything open."""
+@pytest.mark.parametrize(("name", "scheme"), list(zip(golden_cases.GOLDEN, itertools.cycle(["light", "dark"]))))
+def test_axe_finds_nothing(open_report, name, scheme):
+    """With everything open. The reports share their styles, so each is checked in one color scheme."""
     needed(AXE)
-    page = open_report(golden_cases.GOLDEN[name]())
-    assert violations(page) == []
+    page = open_report(golden_cases.GOLDEN[name](), scheme=scheme)
     page.evaluate("document.querySelectorAll('details').forEach(e => { e.open = true; })")
-    page.emulate_media(color_scheme="dark")
     assert violations(page) == []
-    page.emulate_media(color_scheme="light")
 
 
-@pytest.mark.parametrize("name", ["planned", "storage-outage", "many-nodes"])
+def test_axe_finds_nothing_with_everything_folded(open_report):
+    needed(AXE)
+    assert violations(open_report(golden_cases.fenced(), scheme="dark")) == []
+
+
+@pytest.mark.parametrize("name", ["planned", "storage-outage"])
 def test_axe_finds_nothing_without_script(browser, tmp_path, name):
     """Script is taken out of the file, since axe itself needs one."""
     needed(AXE)

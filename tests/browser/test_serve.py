@@ -10,16 +10,17 @@ import socket
 import socketserver
 import subprocess
 import sys
-import tarfile
 import threading
 from pathlib import Path
 from typing import NamedTuple
 
+import compose
 import pytest
 from axe_core import AXE, needed, violations
+from cluster_simulation import tarball
 
 pytestmark = pytest.mark.browser
-DEMO = Path(__file__).parents[2] / "demo" / "demo-cluster.tgz"
+FILES = compose.SCENARIOS["isolated-node-fenced"]().files
 HEADLINE = "gamma was reset by its watchdog"
 PATIENCE_MS = 90_000
 
@@ -132,19 +133,14 @@ def drop_file(page, name, content, repeat=1):
     page.evaluate(script, [name, content, repeat])
 
 
-def padded_demo(path):
-    """Writes the demo bundle with enough padding for several chunks."""
-    padding = path.with_name("photo.bin")
-    padding.write_bytes(random.Random(1).randbytes(9 << 20))
-    with tarfile.open(DEMO) as demo, tarfile.open(path, "w") as bundle:
-        bundle.add(padding, padding.name)
-        for member in demo:
-            bundle.addfile(member, demo.extractfile(member))
+def padded_bundle(path):
+    """Writes the bundle of a fence with enough padding for several chunks."""
+    path.write_bytes(tarball({**FILES, "photo.bin": random.Random(1).randbytes(9 << 20)}))
     return path
 
 
 def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_path):
-    bundle = padded_demo(tmp_path / "outage.tar")
+    bundle = padded_bundle(tmp_path / "outage.tgz")
     page = new_page()
     page.goto(f"{site.url}/?key={site.key}")
     assert site.key not in page.url
@@ -195,7 +191,9 @@ def test_a_case_without_javascript(site, new_page):
     page.goto(site.url)
     page.get_by_label("Access key").fill(site.key)
     page.get_by_role("button", name="Sign in").click()
-    page.locator("#bundle").set_input_files(DEMO)
+    page.locator("#bundle").set_input_files(
+        {"name": "outage.tgz", "mimeType": "application/gzip", "buffer": tarball(FILES)}
+    )
     page.get_by_role("button", name="Upload and analyze").click()
     next_link = page.get_by_role("link", name=re.compile("Check for the result|Open the report"))
     while next_link.inner_text() != "Open the report":

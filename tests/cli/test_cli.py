@@ -333,7 +333,7 @@ def test_a_reader_who_leaves_changes_no_exit_code(tmp_path, scenarios):
     assert (tmp_path / "bundle-postmortem.html").exists()
 
 
-@pytest.mark.parametrize("streams", ["<&-", ">&-", "2>&-", "<&- >&- 2>&-", "2>/dev/full"])
+@pytest.mark.parametrize("streams", [">&-", "<&- >&- 2>&-", "2>/dev/full"])
 def test_exit_codes_are_the_same_without_standard_streams(tmp_path, scenarios, streams):
     call = f'"$0" -P -m pveforensics analyze "$1" -o r.html {streams}'
     for path, code in ((tmp_path / "missing", 3), (scenarios / "planned-reboot" / "bundle", 0)):

@@ -51,6 +51,7 @@ def test_exit_codes(run, tmp_path):
 
 
 @pytest.mark.filterwarnings("always::pveforensics.errors.AcceptWarning")
+@pytest.mark.usefixtures("inline_fleet")
 def test_an_accepted_finding_does_not_count_until_its_entry_expires(run, tmp_path):
     write_bundle(tmp_path / "in/whole.tgz", SMALL)
     run("in", "-q", "--jobs", "1")

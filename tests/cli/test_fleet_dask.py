@@ -25,7 +25,9 @@ def count_reports(output):
 def test_a_cluster_that_loses_a_worker_gives_the_tables_of_a_local_run(tmp_path):
     bundles, output = tmp_path / "bundles", tmp_path / "on-dask"
     for number in range(BUNDLES):
-        visit = Visit(machines=f"m{number % 2}", day=f"2026-03-{number + 1:02}", faults=(Fault("disk-errors"),))
+        visit = Visit(
+            machines=f"m{number % 2}", hours=3, day=f"2026-03-{number + 1:02}", faults=(Fault("disk-errors"),)
+        )
         write_bundle(bundles / f"customer{number % 2}" / f"{number}.tgz", visit)
     (bundles / "page.tgz").write_text("<html>Not found</html>")
 

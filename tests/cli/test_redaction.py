@@ -7,6 +7,7 @@ import sys
 import tarfile
 
 import pytest
+from shared_cases import demo_json
 
 import pveforensics
 from pveforensics.cli import main
@@ -74,7 +75,7 @@ def test_no_output_of_analyze_names_the_cluster(run, tmp_path):
 
 
 def test_no_output_of_the_demo_names_a_node_or_a_guest(run, tmp_path):
-    plain = json.loads(pveforensics.analyze(demo_bundle()).to_json())
+    plain = json.loads(demo_json())
     names = {each["name"] for each in (*plain["nodes"], *plain["impact"]) if each.get("name")}
     code, printed = run("analyze", str(demo_bundle()), "--redact", "--redact-map", "../map.json", *ALL_OUTPUTS)
     outputs = printed + "".join(path.read_text() for path in (tmp_path / "out").iterdir())

@@ -142,7 +142,7 @@ def test_the_function_works_before_and_after_the_package_of_the_same_name_is_imp
         "assert schema.SCHEMA in first.to_json() and first.to_html() and first.to_markdown()\n"
         "print(first.scenarios[0].guests[0].fate)\n"
     )
-    command = [sys.executable, "-c", script, str(CLUSTER.write(tmp_path))]
+    command = [sys.executable, "-P", "-c", script, str(CLUSTER.write(tmp_path))]
     assert subprocess.run(command, capture_output=True, text=True, check=True).stdout == "restarts\n"
 
 

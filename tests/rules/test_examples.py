@@ -64,11 +64,15 @@ def test_each_example_gives_the_expected_findings(analyzed):
 def test_each_inconclusive_example_is_inconclusive_by_the_steps_of_its_rule(analyzed):
     # A report also qualifies its checks, so these examples need the analysis of `rules test`, which does not.
     inconclusive = tuple(example for example in analyzed.rule.examples if example.fires is None)
-    assert not inconclusive or failures_of(rules=(replace(analyzed.rule, examples=inconclusive),)) == []
+    own = (replace(analyzed.rule, examples=inconclusive),)
+    results = run_examples(PACK._replace(rules=own), NOTHING._replace(rules=own))
+    assert [result for result in results if not result.ok] == []
 
 
 def test_the_report_of_each_example_agrees_with_itself(analyzed):
-    assert [(example.name, fault) for example, case in analyzed.cases for fault in find_contradictions(case)] == []
+    for example, case in analyzed.cases:
+        # The outputs of an example that does not fire have no text of its rule.
+        assert find_contradictions(case, renders=bool(example.fires)) == [], example.name
 
 
 def test_an_example_is_decided_the_same_with_scrambled_sentences(analyzed):

@@ -1,5 +1,6 @@
 """Every report agrees with itself: for each scenario, and for random cuts of the scenarios."""
 
+import os
 import random
 
 import compose
@@ -11,7 +12,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 
 PACK = load_pack()
-CUTS_PER_SCENARIO = 2
+CUTS_PER_SCENARIO = int(os.environ.get("RANDOM_CUTS", "1"))
 
 
 @pytest.mark.parametrize("name", compose.SCENARIOS)

@@ -4,8 +4,9 @@ import gzip
 import json
 
 import pytest
-from cluster_simulation import tarball
+from cluster_simulation import tarball, write_tree
 from demo_cluster import demo_files
+from shared_cases import demo_json
 
 import pveforensics
 from pveforensics.resources import demo_bundle
@@ -18,7 +19,7 @@ def test_the_shipped_bundle_is_the_composed_one():
 
 
 def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
-    report = json.loads(pveforensics.analyze(demo_bundle()).to_json())
+    report = json.loads(demo_json())
     assert report["summary"]["status"] == "recovered"
     assert report["summary"]["headline"].endswith("lost its link. VM 105 (shop) restarted from an older replica.")
     assert [row["label"] for row in report["story"] if row["label"]] == [
@@ -55,9 +56,8 @@ def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
 )
 def test_a_guest_with_another_path_is_not_said_to_have_lost_its_network(tmp_path, path, old, new):
     files = {name: data.replace(old, new) if name.endswith(path) else data for name, data in demo_files().items()}
-    bundle = tmp_path / "cluster.tgz"
-    bundle.write_bytes(tarball(files))
-    report = json.loads(pveforensics.analyze(bundle).to_json())
+    write_tree(files, tmp_path)
+    report = json.loads(pveforensics.analyze(tmp_path).to_json())
     texts = [row["text"] for row in report["story"]]
     assert "NIC eno1 on gamma lost its link." in texts
     assert LOST_NETWORK not in texts
@@ -68,8 +68,7 @@ def test_without_the_network_configuration_a_disabled_bridge_port_makes_the_loss
     files["gamma/var/log/kern.log"] = (
         b"2026-03-14T02:11:13+01:00 gamma kernel: vmbr0: port 1(eno1) entered disabled state\n"
     )
-    bundle = tmp_path / "cluster.tgz"
-    bundle.write_bytes(tarball(files))
-    (shop,) = json.loads(pveforensics.analyze(bundle).to_json())["impact"]
+    write_tree(files, tmp_path)
+    (shop,) = json.loads(pveforensics.analyze(tmp_path).to_json())["impact"]
     assert (shop["start"][11:19], shop["bound"]) == ("01:11:13", "at_most")
     assert shop["text"].startswith("Likely unreachable, then down")

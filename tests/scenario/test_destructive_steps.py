@@ -10,6 +10,7 @@ from cluster_simulation import write_tree
 from less_evidence import guarded_commands
 
 from pveforensics.authoring.run_examples import case_of_example
+from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.clauses import Example
@@ -173,5 +174,5 @@ def test_no_part_of_the_evidence_leads_to_the_run_that_destroys_the_newest_data(
     removed = random.Random(seed).sample(KINDS_OF_EVIDENCE, 1 + seed % 3)
     files = recorded_files("fenced-newer-data-on-old-node")
     write_tree({path: data for path, data in files.items() if not any(kind in path for kind in removed)}, tmp_path)
-    case = analyze([str(tmp_path)], PACK)
+    case = analyze([str(tmp_path)], PACK, Options(logs=False))
     assert not {RUN_JOB, "pvesr enable 100-0"} & (guarded_commands(case) | commands_before_the_rename(case)), removed

@@ -3,17 +3,16 @@
 import pytest
 from drill_recordings import archive_of, drill_names, read_drill
 from invariants import find_contradictions
+from shared_cases import shared_case
 
 from pveforensics.case.document import make_document
-from pveforensics.pipeline import analyze
 from pveforensics.report.terminal import terminal_answer
-from pveforensics.rulepack import load_pack
 
 
 @pytest.mark.parametrize("name", drill_names())
 def test_the_first_screen_explains_the_drill(name):
     drill = read_drill(name)
-    case = analyze([str(archive_of(name))], load_pack(examples=False))
+    case = shared_case(archive_of(name))
     document = make_document(case)
     screen = " ".join(terminal_answer(document, width=100).split())
     guests_out = {row.guest for row in document.at_end.guests if row.state in ("down", "hung")}

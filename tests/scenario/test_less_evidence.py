@@ -9,6 +9,7 @@ from cluster_simulation import Simulation, write_tree
 from less_evidence import find_contradictions
 from simulations_split import HEALED, fenced_twice, forced_split
 
+from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 
@@ -53,7 +54,7 @@ def reductions(files, chance):
 def test_less_evidence_does_not_change_the_conclusion(name, tmp_path, scenario_case):
     def case_of(folder, files):
         write_tree(files, tmp_path / folder)
-        return analyze([str(tmp_path / folder)], PACK)
+        return analyze([str(tmp_path / folder)], PACK, Options(logs=False))
 
     files = CLUSTERS[name]()
     reduced_bundles = dict(reductions(files, random.Random(name)))
@@ -79,7 +80,7 @@ def begin_logs_at(simulation, second):
 
 def analyze_simulation(simulation, folder, without=()):
     write_tree(simulation.tree(without=without), folder)
-    return analyze([str(folder)], PACK)
+    return analyze([str(folder)], PACK, Options(logs=False))
 
 
 def likely_causes(case):
@@ -239,7 +240,7 @@ def test_the_survivor_is_not_blamed_if_its_only_peer_is_powered_off(tmp_path, ou
     simulation.lose((("oak",),), 600)
     simulation.quiet(620, 1500, nodes=("oak",), every=60)
     write_tree({**simulation.tree(without=("elm",)), "elm/bmc.txt": output.encode()}, tmp_path)
-    case = analyze([str(tmp_path)], PACK)
+    case = analyze([str(tmp_path)], PACK, Options(logs=False))
     assert finding_of(case, "powered-off").nodes == ("elm",)
     assert not any(finding.rule == "node-cut-off" for finding in case.findings)
     assert finding_of(case, "lost-quorum").causes[0].cause == "others_down"
@@ -276,6 +277,6 @@ def test_the_guests_of_a_lost_peer_have_their_last_backup(tmp_path, has_bmc_outp
     if has_bmc_output:
         files["elm/bmc.txt"] = b"Chassis Power is off\n"
     write_tree({**simulation.tree(without=("elm",)), **files}, tmp_path)
-    (row,) = (row for row in analyze([str(tmp_path)], PACK).impact if row.guest == "vm:410")
+    (row,) = (row for row in analyze([str(tmp_path)], PACK, Options(logs=False)).impact if row.guest == "vm:410")
     assert row.last_backup is not None
     assert (row.effect == "down") is has_bmc_output

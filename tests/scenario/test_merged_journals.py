@@ -6,6 +6,7 @@ import compose
 import pytest
 from merged_journal import FORMS, merge_journals
 
+from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND
@@ -32,7 +33,7 @@ def tell(tmp_path_factory):
         for path, data in files.items():
             (folder / path).parent.mkdir(parents=True, exist_ok=True)
             (folder / path).write_bytes(data)
-        case = analyze([str(folder)], pack)
+        case = analyze([str(folder)], pack, Options(logs=False))
         resets = {(finding.class_, *sorted(finding.nodes)) for finding in case.findings if finding.class_ in RESETS}
         boots = [(node.name, boot) for node in case.nodes for boot in node.boots]
         return resets, [(node, boot.ended_by) for node, boot in boots], [boot.end.us / SECOND for _, boot in boots]

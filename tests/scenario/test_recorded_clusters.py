@@ -1,12 +1,12 @@
 """Bundles that were recorded on a real Proxmox VE stack. `tests/fixtures/recorded/README.md` says what happened."""
 
-import functools
 from pathlib import Path
 
 import msgspec
 import pytest
 from invariants import find_contradictions
 from msgspec.structs import replace
+from shared_cases import shared_case
 
 from pveforensics.case.document import case_document
 from pveforensics.case.schema import Document
@@ -21,10 +21,9 @@ COLLECTED = [name for name in NAMES if (RECORDED / name / "cluster.tgz").exists(
 PACK = load_pack((), examples=False)
 
 
-@functools.cache
 def recorded_case(name):
     """Return the analysis of a recording, which all tests share."""
-    return analyze([str(path) for path in sorted((RECORDED / name).iterdir())], PACK)
+    return shared_case(*sorted((RECORDED / name).iterdir()))
 
 
 @pytest.mark.parametrize("name", NAMES)

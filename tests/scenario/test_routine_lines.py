@@ -71,7 +71,7 @@ class Simulation:
 
 def told(folder, pack, few):
     with mock.patch.multiple(select_lines, FEW=few, LIVED=few):
-        case = analyze([str(folder)], pack)
+        case = analyze([str(folder)], pack, Options(logs=False))
     findings = {
         (f.rule, f.title, f.summary, f.nodes, f.guests, f.start, f.end, f.criticality, f.confidence)
         for f in case.findings
@@ -366,6 +366,6 @@ def test_of_thousands_of_updates_each_guest_keeps_its_latest_without_a_gap(tmp_p
     for number in range(2000):
         simulation.say("alpha", 40 * number + 1, "qm[70]", f"<root@pam> update VM 100: -memory {number}")
     simulation.save(tmp_path)
-    events = analyze([str(tmp_path)], pack).events
+    events = analyze([str(tmp_path)], pack, Options(logs=False)).events
     options = [event.fields["options"] for event in events if event.kind == "guest.updated"]
     assert options == ["-cores 8", *(f"-memory {number}" for number in range(1501, 2000))]

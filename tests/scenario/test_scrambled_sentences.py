@@ -4,6 +4,7 @@ import compose
 import pytest
 from scrambled_pack import SCRAMBLED, decisions
 
+from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 
 
@@ -17,4 +18,4 @@ def test_no_word_of_a_sentence_survives_the_scrambling():
 @pytest.mark.parametrize("name", compose.SCENARIOS)
 def test_a_scenario_is_decided_the_same_with_scrambled_sentences(name, scenarios, scenario_case):
     bundle = [str(scenarios / name / "bundle")]
-    assert decisions(analyze(bundle, SCRAMBLED)) == decisions(scenario_case(name))
+    assert decisions(analyze(bundle, SCRAMBLED, Options(logs=False))) == decisions(scenario_case(name))

@@ -9,6 +9,7 @@ import subprocess
 import sys
 import zipfile
 
+import compose
 import msgspec
 import pytest
 from cluster_simulation import tarball
@@ -19,7 +20,6 @@ from pveforensics.case.document import load_document
 from pveforensics.cli import main
 from pveforensics.report.html import report_html
 from pveforensics.report.postmortem import postmortem_markdown
-from pveforensics.resources import demo_bundle
 from pveforensics.serve import analysis, supervisor
 from pveforensics.serve.messages import ChildOrder
 from pveforensics.serve.record import TEXT_FILES, CaseOptions
@@ -68,7 +68,8 @@ def corosync_conf(name, number):
 
 def test_a_bundle_gets_its_reports_and_a_redacted_link(start):
     client = start()
-    page = client.put("/demo.tgz?wait=0", content=demo_bundle().read_bytes()).json()["page"]
+    bundle = tarball(compose.SCENARIOS["isolated-node-fenced"]().files)
+    page = client.put("/fence.tgz?wait=0", content=bundle).json()["page"]
     while (case := client.get(f"{page}?wait=50").json())["exit"] is None:
         pass
     document = load_document(client.get(case["document"]).content, "case.json")

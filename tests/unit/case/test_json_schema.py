@@ -4,11 +4,10 @@ import json
 
 import pytest
 from jsonschema import Draft202012Validator
+from shared_cases import demo_json
 from typer.testing import CliRunner
 
-import pveforensics
 from pveforensics.cli import app
-from pveforensics.resources import demo_bundle
 
 LATER_KEYS = ("summary", "at_end", "impact", "story", "steps", "unexplained", "redaction")
 
@@ -20,7 +19,7 @@ def validator():
 
 @pytest.fixture(scope="module")
 def report():
-    return json.loads(pveforensics.analyze(demo_bundle()).to_json())
+    return json.loads(demo_json())
 
 
 def test_the_schema_is_valid_and_describes_every_object(validator):
