@@ -53,7 +53,7 @@ def _describe_loss(view: TimelineIndex, member: Member, link: int, ip: IpAddress
         actual = parse_ip(stanza.addresses[0].partition("/")[0])
         facts |= locate_option(stanza, "address")
         lines = distinct_lines(stanza.line_of("address"), *lines)
-        problem = _blame(stanza, ip, [peer for peer, _ in peers])
+        problem = _blame(view, stanza, ip, [peer for peer, _ in peers])
     if stanza is not None and problem == "not_applied":
         facts |= _master_of(network, stanza.name) or _missing_nic(view, network, stanza.name)
     is_only_link_mistyped = problem == "wrong_entry" and not has_other_link and member.addresses[link] == str(ip)
@@ -101,12 +101,22 @@ def _missing_nic(view: TimelineIndex, network: NodeNetwork, iface: str) -> dict[
     return {"lacks": "nic", "port": port.name, "successor": successor if is_safe else ""}
 
 
-def _blame(stanza: Stanza, ip: IpAddress, peers: Sequence[IpAddress]) -> str:
-    """Return which side is wrong. It is corosync.conf if the peers are in the interface's subnet, but `ip` is not."""
+def _blame(view: TimelineIndex, stanza: Stanza, ip: IpAddress, peers: Sequence[IpAddress]) -> str:
+    """Return which side is wrong. It is corosync.conf if `ip` is outside the subnet of the peers, or they refused it."""
     if stanza.has_address(ip):
         return "not_applied"
     is_listed_wrongly = any(peer in subnet and ip not in subnet for subnet in stanza.subnets for peer in peers)
-    return "wrong_entry" if is_listed_wrongly else "changed"
+    return "wrong_entry" if is_listed_wrongly or _was_refused(view, stanza, ip) else "changed"
+
+
+def _was_refused(view: TimelineIndex, stanza: Stanza, ip: IpAddress) -> bool:
+    """Return whether a corosync that is still running has refused `ip` in place of the address of an interface."""
+    for at, refusal in view.events_of_all_with("after", str(ip), "corosync_address_kept"):
+        former = parse_ip(refusal.fields["before"])
+        has_restarted = any(run.start and run.start > at for run in corosync_runs(view, refusal.node))
+        if former and stanza.has_address(former) and not has_restarted:
+            return True
+    return False
 
 
 def _working_peers(view: TimelineIndex, link: int) -> list[tuple[IpAddress, str]]:
