@@ -74,9 +74,15 @@ def _in_place_of(undo: Need, corrections: Sequence[Need]) -> Need:
 
 def _has_same_aim(undo: Need, correction: Need) -> bool:
     """Return whether both are for the same guest and resource. One finding can report several."""
-    needed = [value for name, value in correction.facts.items() if name.endswith(".fields.needs")]
+    if undo.procedure == _INTERFACE and undo.facts["name"] in _matched_fields(correction, "iface"):
+        return undo.facts["node"] == correction.facts["node"]
+    needed = _matched_fields(correction, "needs")
     is_same_guest = undo.procedure != GUEST_OPTION or undo.guests[0] in correction.guests
     return is_same_guest and (not needed or undo.facts["needs"] in needed)
+
+
+def _matched_fields(need: Need, field: str) -> list[Fact]:
+    return [value for name, value in need.facts.items() if name.endswith(f".fields.{field}")]
 
 
 def _need(procedure: str, candidate: CandidateChange, **facts: Fact) -> Need:

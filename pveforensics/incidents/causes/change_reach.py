@@ -75,9 +75,17 @@ class Footing(Struct, frozen=True):
         if change.kind != "config":
             return self.need is not None and change.kind == "package" and change.subject == name_thing(self.need.needs)
         # Without the old value, a name in the new one may have been there, and working, all along.
-        if not change.key or (self.has_wear and not change.old_source):
+        if not change.key or (self.has_wear and not change.old_source) or self._only_set_right_value(change):
             return False
         return not self.terms.isdisjoint(terms_in(change.old) ^ terms_in(change.new)) or self._has_deciding_key(change)
+
+    def _only_set_right_value(self, change: Change) -> bool:
+        """Return whether an interface got the value that something else should have, and never had the wrong one."""
+        need = self.need
+        if need is None or need.defect != DefectKind.MISMATCH or not change.subject.startswith("interface:"):
+            return False
+        before, after = terms_in(change.old), terms_in(change.new)
+        return need.expected in after - before and need.actual not in before
 
     def _has_deciding_key(self, change: Change) -> bool:
         """Return whether a change removed what is missing, or set the very option that makes it unusable."""
