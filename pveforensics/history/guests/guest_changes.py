@@ -267,7 +267,7 @@ _PROCESS_ENDED = frozenset({GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED})
 
 
 def _running_twice(view: TimelineIndex) -> Iterator[Interval]:
-    """Yield an open period for each VM in the process lists of two nodes, unless it was migrating or has ended."""
+    """Yield an open period for each guest in the process lists of two nodes, unless it was migrating or has ended."""
     for first, second in simultaneous_processes(view):
         changes = changes_by_guest(view).get(first.guest, [])
         moves = SortedTimes.build(change.at for change in changes if change.to == "move")

@@ -1,6 +1,6 @@
-"""Finds the VMs that have a process on two nodes at collection.
+"""Finds the guests that have a process on two nodes at collection.
 
-A node no longer lists a VM whose configuration was moved away, and logs nothing about it until its process ends.
+A node no longer lists a guest whose configuration was moved away, and logs nothing about it until its process ends.
 """
 
 from collections.abc import Iterator
@@ -9,15 +9,15 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Evidence
+from pveforensics.model import Event, Evidence
 from pveforensics.timebase import Instant
 
 _SAME_START_S = 60
 """A process whose age differs more than this from a logged start has only reused its PID."""
 
 
-class VmProcess(NamedTuple):
-    """A QEMU process in a process list, with the logged start that names its VM."""
+class GuestProcess(NamedTuple):
+    """The process of a guest in a process list, with its logged start."""
 
     guest: str
     node: str
@@ -26,9 +26,11 @@ class VmProcess(NamedTuple):
     evidence: tuple[Evidence, ...]
 
 
-def simultaneous_processes(view: TimelineIndex) -> Iterator[tuple[VmProcess, VmProcess]]:
-    """Yield the oldest and the newest process of each VM that was listed on one node after its start on another."""
-    processes = (process for node in sorted(view.nodes) for process in _processes_on(view, node))
+def simultaneous_processes(view: TimelineIndex) -> Iterator[tuple[GuestProcess, GuestProcess]]:
+    """Yield the oldest and the newest process of each guest that was listed on one node after its start on another."""
+    processes = (
+        process for node in sorted(view.nodes) for process in (*_vms_on(view, node), *_containers_on(view, node))
+    )
     by_start = sorted(processes, key=lambda process: process.started.us)
     for of_guest in group_by_key((process.guest, process) for process in by_start).values():
         first, second = of_guest[0], of_guest[-1]
@@ -37,7 +39,7 @@ def simultaneous_processes(view: TimelineIndex) -> Iterator[tuple[VmProcess, VmP
             yield first, second
 
 
-def _processes_on(view: TimelineIndex, node: str) -> Iterator[VmProcess]:
+def _vms_on(view: TimelineIndex, node: str) -> Iterator[GuestProcess]:
     dumps = view.snapshots_of(node, "vm_processes")
     newest = max(dumps, key=lambda dump: dump.at.us if dump.at else 0, default=None)
     if newest is None or newest.at is None:
@@ -47,4 +49,22 @@ def _processes_on(view: TimelineIndex, node: str) -> Iterator[VmProcess]:
         row = by_pid.get(start.fields.get("pid", ""))
         if row and abs(newest.at.seconds_since(at) - int(row["age_s"])) <= _SAME_START_S:
             lines = (*start.evidence[:1], *lines_of_rows(newest, row))
-            yield VmProcess(f"vm:{start.fields['vmid']}", node, at, newest.at, lines)
+            yield GuestProcess(f"vm:{start.fields['vmid']}", node, at, newest.at, lines)
+
+
+def _containers_on(view: TimelineIndex, node: str) -> Iterator[GuestProcess]:
+    """Yield the listed containers. No line has the PID of a container, so its last successful start counts."""
+    dumps = view.snapshots_of(node, "guest_processes")
+    newest = max(dumps, key=lambda dump: dump.at.us if dump.at else 0, default=None)
+    if newest is None or newest.at is None:
+        return
+    for row in (row for row in newest.rows if row.get("type") == "ct"):
+        tasks = view.events_with(node, "tid", row["vmid"], "task.end")
+        starts = [(at, task) for at, task in tasks if at <= newest.at and _has_started_container(task)]
+        for at, start in starts[-1:]:
+            lines = (*start.evidence[:1], *lines_of_rows(newest, row))
+            yield GuestProcess(f"ct:{row['vmid']}", node, at, newest.at, lines)
+
+
+def _has_started_container(task: Event) -> bool:
+    return task.fields.get("type") == "vzstart" and task.fields.get("status", "").startswith(("OK", "WARNINGS"))
