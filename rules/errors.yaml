@@ -1107,7 +1107,8 @@
 
 - id: local-cdrom
   means: unsupported
-  match: 'local cdrom image'
+  # A live migration replaces the first message with the second (qemu-server:src/PVE/QemuMigrate.pm).
+  match: "local cdrom image|:iso/[^']+': can't live migrate attached local disks"
   because: "a local ISO image was attached"
   sample: "can't migrate local disk 'local:iso/a.iso': local cdrom image"
   fix:

@@ -50,7 +50,10 @@ def find_failed_migrations(context: StateContext) -> Iterator[Need]:
         target = task.fields["target"]
         correction = correction_facts(context, guest, task.fields["reason"], target)
         causes, effects = _linked_findings(context, failure)
-        if correction or any(cause.rule == _CLOSED for cause in causes):
+        # One finding can have migrations to several nodes, of which only some were closed.
+        closed = {node for cause in causes if cause.rule == _CLOSED for node in cause.nodes}
+        was_closed = not closed.isdisjoint((target, guest.node)) if target else bool(closed)
+        if correction or was_closed:
             facts = {**_migration_facts(context, guest, target), **correction}
             reports = (effect for effect in effects if effect.rule == "migration-fails")
             yield Need("repeat-migration", sid, facts, (failure, *reports))
