@@ -2,7 +2,7 @@ id: end-maintenance
 rules: move-refused-in-maintenance
 subject: "{node}"
 stage: services
-goal: End the HA maintenance mode of {node} if the work on it is complete.
+goal: End the HA maintenance mode of {node} if the work on it is complete.[[ It began at {at}.]]
 tested: {extent: none}
 steps:
   - role: check
@@ -26,3 +26,13 @@ examples:
   - name: a request during the maintenance
     base: move-to-maintenance-node
     expect: {commands: [ha-manager crm-command node-maintenance disable beta]}
+  - name: enabled during an outage
+    base: repaired-start
+    files:
+      alpha/var/log/daemon.log: |
+        Mar 14 02:12:00 alpha pve-ha-crm[1950]: node 'alpha': state changed from 'online' => 'maintenance'
+      alpha/ha-manager-status.txt: |
+        quorum OK
+        master alpha (active, Sat Mar 14 03:00:00 2026)
+        lrm alpha (maintenance mode, watchdog standby, Sat Mar 14 03:00:00 2026)
+    expect: {commands: [node-maintenance disable alpha, ha-manager status]}

@@ -11,7 +11,7 @@ from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.actions.cluster import MAINTENANCE_MODE
 from pveforensics.history.cluster.disarmed_ha import still_disarmed
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Finding, GuestState, NodeState, Status
+from pveforensics.model import Finding, GuestState, NodeState, RepairStage, Status
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.backup_scopes import scope_of_options
@@ -53,7 +53,8 @@ def find_leftovers(context: StateContext, needs: Sequence[Need]) -> Iterator[Nee
             head = min(related, key=lambda incident: incident.rank).view.head
             facts = {**override.facts, "at": at.utc_words()}
             guests = [override.subject] if override.subject in context.configuration.guests else []
-            yield Need(override.procedure, override.subject, facts, (head, *override.findings), guests)
+            findings = (head, *override.findings)
+            yield Need(override.procedure, override.subject, facts, findings, guests, stage=RepairStage.LEFTOVERS)
 
 
 def _overrides_during_failures(context: StateContext) -> Iterator[tuple[Instant, _Override, list[AssessedIncident]]]:
@@ -133,7 +134,7 @@ def _ha_modes(context: StateContext) -> Iterator[_Override]:
     for node, action in _last_actions(context, ResourceKind.NODE, Verb.ENABLE, Verb.DISABLE):
         risks = [risk for risk in context.open_findings("node-left-in-maintenance") if node in risk.nodes]
         if risks and action.verb is Verb.ENABLE and action.part == MAINTENANCE_MODE:
-            yield _Override("leftover-maintenance", node, action.at, {"node": node}, [node], risks)
+            yield _Override("end-maintenance", node, action.at, {"node": node}, [node], risks)
 
 
 def _moved_guests(context: StateContext) -> Iterator[_Override]:
