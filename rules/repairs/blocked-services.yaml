@@ -15,6 +15,13 @@ steps:
     text: Enable {part.fields.unit}, unless it was turned off for work that is still in progress.
     on: "{node}"
     command: systemctl unmask {part.fields.unit} && systemctl enable {part.fields.unit}
+  - role: check
+    when: part.fields.new_line
+    text: Check that line {part.fields.number} of {part.fields.file} is unchanged.
+    on: "{node}"
+    command: sed -n {part.fields.number}p {part.fields.file}
+    expect: the line has `{part.fields.other}`.
+    otherwise: Skip the next step, which would overwrite another line.
   - role: change
     when: part.fields.new_line
     text: Remove {part.fields.other} from line {part.fields.number} of {part.fields.file}, which then reads `{part.fields.new_line}`.
@@ -50,6 +57,13 @@ steps:
     text: Move {part.fields.actual} to another port, or stop and disable it. `ss -tlnpe sport = {part.fields.port}` shows its PID and its unit.
     on: "{node}"
 
+  - role: check
+    when: part.fields.name=pveproxy-ssl.pem
+    text: Check that the custom certificate and its key are still unusable.
+    on: "{node}"
+    command: "openssl x509 -noout -pubkey -in /etc/pve/local/pveproxy-ssl.pem && openssl pkey -pubout -passin pass: -in /etc/pve/local/pveproxy-ssl.key"
+    expect: an error, or two different public keys.
+    otherwise: Skip the next step if the pair has been replaced since the collection.
   - role: change
     when: part.fields.name=pveproxy-ssl.pem
     text: Move the custom certificate aside. The node uses its self-signed one until you upload a valid pair.

@@ -10,6 +10,13 @@ cautions:
     when: part.fields.problem=shell
 tested: {extent: none}
 steps:
+  - role: check
+    when: part.fields.problem=sshd_config
+    text: Check that sshd still rejects line {part.fields.number} of {part.fields.file}.
+    on: "{node}"
+    command: sshd -t
+    expect: an error that names that line.
+    otherwise: Skip the next step, which would disable a valid line.
   - role: change
     when: part.fields.problem=sshd_config
     text: Correct line {part.fields.number} of {part.fields.file} from the console, or comment it out as shown here unless it restricts access.

@@ -9,6 +9,12 @@ goal: Let {node} complete its boot. Use the console.
 tested: {extent: none}
 steps:
   - role: check
+    text: Check that line {part.fields.number} of /etc/fstab is unchanged.
+    on: "{node}"
+    command: sed -n {part.fields.number}p /etc/fstab
+    expect: the line mounts {part.fields.expected}, and is not commented out.
+    otherwise: Stop, and collect again. These steps would disable another mount.
+  - role: check
     text: Check whether {part.fields.actual} exists, and what needs {part.fields.expected}.
     on: "{node}"
     command: lsblk -f
@@ -46,4 +52,4 @@ examples:
         unit=local-fs.target	active=inactive	requires=mnt-old\x2ddisk.mount
         unit=mnt-old\x2ddisk.mount	active=inactive
         # ended 2026-03-14T02:20:00+0000, ok, exit 0
-    expect: {commands: [lsblk -f, systemctl default], says: [Comment out line 2]}
+    expect: {commands: [sed -n 2p /etc/fstab, lsblk -f, systemctl default], says: [Comment out line 2]}

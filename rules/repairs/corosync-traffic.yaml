@@ -47,6 +47,13 @@ steps:
     command: ifreload -a
     acts: [reconnect nodes]
     changes: [quorum]
+  - role: check
+    when: path.fields.owner=pve-firewall|proxmox-firewall
+    text: Check that corosync is still blocked.
+    on: "{node}"
+    command: corosync-cfgtool -s
+    expect: "`disconnected` for a node that is running."
+    otherwise: Stop, and leave the firewall on.
   - role: change
     when: path.fields.owner=proxmox-firewall
     text: Stop the nftables firewall, because its rules cannot be changed without quorum. The node and its guests are unfiltered until you start it again.

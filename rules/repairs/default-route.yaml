@@ -119,6 +119,13 @@ steps:
     text: Apply the network configuration.
     on: "{node}"
     command: ifreload -a
+  - role: check
+    when: [route.fields.detached, guests]
+    text: Check that the ports of {guests} are still detached.
+    on: "{node}"
+    command: bridge link
+    expect: no port with the ID of such a guest is on {route.fields.iface} or on one of its VLAN bridges.
+    otherwise: Do not reboot a guest that is attached again.
   - role: change
     when: [route.fields.detached, guests]
     each: guest_records

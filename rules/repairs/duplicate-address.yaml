@@ -15,6 +15,12 @@ steps:
     text: Check that {use.fields.address} belongs to {use.fields.actual}.
     expect: "{use.fields.newest} is the copy, or was given the address by mistake."
     otherwise: Apply the following steps to {use.fields.actual} instead.
+  - role: check
+    text: Check that {use.fields.newest} still has that address.
+    on: "{node}"
+    command: grep -m1 ^{use.fields.key} /etc/pve/local/*/{use.fields.vmid}.conf
+    expect: the line has `{use.fields.address}`.
+    otherwise: Stop. The next step would undo the correction and disconnect the guest.
   - role: change
     when: use.fields.type=ct
     risks: lockout
@@ -35,4 +41,4 @@ steps:
 examples:
   - name: a copy runs next to its original
     base: copied-container
-    expect: {commands: ["pct set 201 --net0 name=eth0,bridge=vmbr0,ip=10.0.0.50/24,link_down=1"]}
+    expect: {commands: [grep -m1 ^net0, "pct set 201 --net0 name=eth0,bridge=vmbr0,ip=10.0.0.50/24,link_down=1"]}

@@ -55,6 +55,13 @@ steps:
   - role: change
     text: Correct the line `{cut.fields.option}` in /etc/pve/{config_dir}/{vmid}.conf. `{tool} config {vmid}` names the invalid part.
     when: cut.fields.how=invalid
+  - role: check
+    text: Check that the address is still missing.
+    when: cut.fields.how=no_lease|no_address
+    on: "{node}"
+    command: pct exec {vmid} -- ip address
+    expect: The interface has no `inet` line.
+    otherwise: Skip the next step for that container.
   - role: change
     text: Reboot {every_guest}, which sets up the network again.
     when: cut.fields.how=no_lease|no_address|invalid

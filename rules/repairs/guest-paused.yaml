@@ -38,6 +38,13 @@ steps:
     when: pause.fields.status=signaled
     on: "{node}"
     command: kill -CONT {pause.fields.pid}
+  - role: check
+    text: Check that the status of {every_guest} is unchanged.
+    when: pause.fields.status=internal-error|guest-panicked|watchdog
+    on: "{node}"
+    command: qm status {vmid}
+    expect: "`status: {pause.fields.status}`."
+    otherwise: Skip the next step for that VM.
   - role: change
     text: Stop {every_guest} with `qm stop`, and start it again. It cannot be resumed from this state, so its unwritten data is lost.
     when: pause.fields.status=internal-error|guest-panicked|watchdog

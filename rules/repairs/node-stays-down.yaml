@@ -5,6 +5,12 @@ goal: If {lost} cannot come back, continue on the rest of the cluster instead.
 tested: {extent: none}
 steps:
   - role: check
+    text: Check that {lost} {lost:has|have} not returned.
+    on: "{survivor}"
+    command: corosync-quorumtool -l
+    expect: "{lost} {lost:is|are} not listed."
+    otherwise: Stop, and collect again. These steps would stop running guests or start them a second time.
+  - role: check
     each: lost
     changes: ["not online {item}"]
     text: Confirm on site or through the BMC that {lost} {lost:is|are} powered off, and disconnect the power.
@@ -56,12 +62,13 @@ steps:
     on: "{survivor}"
     command: sed -i '/^onboot:/d' /etc/pve/nodes/{old_node}/{config_dir}/{vmid}.conf
 
+  # In pve-ha-manager 5.1.3, `rules set` fails without `--resources`, even if they do not change.
   - role: change
     each: relaxed
     when: kind=nodes
     text: Let HA use nodes outside the rule {rule}, unless a license or a device rules them out.
     on: "{survivor}"
-    command: ha-manager rules set node-affinity {rule} --strict 0
+    command: ha-manager rules set node-affinity {rule} --strict 0 --resources {resources}
   - role: change
     each: relaxed
     when: kind=group
@@ -73,7 +80,7 @@ steps:
     when: kind=apart
     text: Disable the HA rule {rule}, so that its guests may share a node.
     on: "{survivor}"
-    command: ha-manager rules set resource-affinity {rule} --disable 1
+    command: ha-manager rules set resource-affinity {rule} --disable 1 --resources {resources}
   - {include: arm-ha}
   - role: verify
     each: recovered
@@ -199,7 +206,7 @@ steps:
   - role: change
     each: restored
     unless: backed_up
-    text: Move the physical disks of {every_guest} to another node, or restore a backup under a new VMID. The bundle shows no backup.
+    text: Move the physical disks of {every_guest} to another node, or restore a backup under a new VMID. The bundle shows no backup, but it can lack those that {lost} made, so check each backup storage with `pvesm list`.
 
   - role: protect
     when: reversed
@@ -254,7 +261,7 @@ examples:
     files:
       alpha/etc/pve/ha/resources.cfg: "vm: 100\n\tstate started\n"
       alpha/etc/pve/ha/rules.cfg: "node-affinity: pinned\n\tnodes alpha\n\tresources vm:100\n\tstrict 1\n"
-    expect: {commands: [node-affinity pinned --strict 0, ha-manager status], never: [mv /etc/pve]}
+    expect: {commands: [node-affinity pinned --strict 0 --resources vm:100, ha-manager status], never: [mv /etc/pve]}
   - name: the start on the replica failed, and a rule prefers the lost node
     base: failed-on-replica
     files:

@@ -112,6 +112,13 @@ steps:
     command: hostname --ip-address
     expect: "{peer_address}."
     otherwise: Stop, and correct /etc/hosts first.
+  - role: check
+    when: problem=address
+    text: Check that {node} still announces the wrong address.
+    on: "{node}"
+    command: grep -w {node} /etc/pve/.members
+    expect: "`{announced}`."
+    otherwise: Skip the next step.
   - role: change
     when: problem=address
     text: Restart pve-cluster, which announces the address only when it starts. The guests keep running.

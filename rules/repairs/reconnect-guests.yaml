@@ -38,6 +38,13 @@ steps:
     on: "{node}"
     command: bridge -compressvlans vlan show
     expect: the uplink has the VLAN of each guest port.
+  - role: check
+    when: cut.fields.how=unplugged
+    text: Check that the ports of {guests} are still detached.
+    on: "{node}"
+    command: bridge link show
+    expect: no port with the ID of such a guest is on {cut.fields.bridge} or on one of its VLAN bridges.
+    otherwise: Leave out each guest that is attached again.
   - role: change
     when: cut.fields.guest_ports
     text: Attach the ports of the guests to the bridge. The guests keep running.

@@ -5,6 +5,7 @@ starts: node_waits
 goal: Make the guests of {renamed.fields.former} available again.
 tested: {extent: none}
 steps:
+  - {include: guard-rejoin, when: renamed.fields.clustered}
   - role: change
     when: renamed.fields.clustered
     text: Restore the name {renamed.fields.former}, because a cluster member cannot be renamed.

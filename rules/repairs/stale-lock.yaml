@@ -14,12 +14,11 @@ forbids:
 tested: {extent: none}
 steps:
   - role: check
-    text: "Check that {guest} is still locked."
+    text: "Check that the lock of {every_guest} is unchanged."
     on: "{node}"
     command: "{tool} config {vmid} | grep ^lock"
     expect: "a `lock:` line[[ with `{lock}`]]."
-    otherwise: "Stop, because this lock has been released."
-    unless: is_stale
+    otherwise: "Skip this guest. That lock has been released, and any other lock needs its own steps."
   - role: check
     text: "Confirm that {guest} was not migrated to another cluster, which leaves the old copy locked on purpose."
     expect: "no other cluster has this guest."
@@ -75,13 +74,6 @@ steps:
     expect: "the command succeeds and does not list {image}."
     otherwise: "Keep the lock. The guest can resume once its image is available."
     when: [lock=suspended, image]
-  - role: check
-    text: "Check that the interrupted task on {guest} has not been completed since."
-    on: "{node}"
-    command: "{tool} config {vmid} | grep ^lock"
-    expect: "`lock: {lock}`."
-    otherwise: "Stop, and collect again."
-    when: lock=suspending|rollback|create|clone
   - role: protect
     text: "Keep HA from starting {guest} after the unlock."
     on: "{node}"
@@ -145,7 +137,7 @@ examples:
         scsi0: nas:100/a.qcow2
       alpha/var/log/pve/tasks/active: |
         UPID:alpha:00001000:00002000:69B3CF10:vzdump:100:root@pam: 1 69B3D000 received interrupt
-    expect: {commands: [pvenode task list, qm unlock 100, qm config 100], never: [qm start, ha-manager]}
+    expect: {commands: [grep ^lock, pvenode task list, qm unlock 100, grep ^lock], never: [qm start, ha-manager]}
   - name: the lock refused a start
     base: guest-on-nas
     files:

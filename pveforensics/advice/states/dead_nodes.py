@@ -13,7 +13,7 @@ from pveforensics.model import GoodBackup, GuestState, NodeState
 from pveforensics.model.wording import sort_names
 from pveforensics.outlook.placement.checks import PlacementCheck, PlacementRow, check_guest
 from pveforensics.setup.collected.affinity import affinity_of, nodes_taken_by_others
-from pveforensics.setup.parts import Guest, is_set, node_priorities
+from pveforensics.setup.parts import AffinityRule, Guest, is_set, node_priorities
 from pveforensics.timebase import MINUTE, Instant, upper_bound_words
 
 _WAITING_FOR_NODES = ("node-down", "no-quorum")
@@ -232,12 +232,12 @@ class _Evacuation:
         bound = affinity_of(configuration, resource)
         allowed = list(node_priorities(bound, self._survivors))
         if bound is not None and not allowed:
-            yield {"rule": bound.id, "kind": "nodes" if guest.sid in configuration.rules_by_sid else "group"}
+            yield _rule_facts(bound, "nodes" if guest.sid in configuration.rules_by_sid else "group")
         if set(allowed or self._survivors).issubset(nodes_taken_by_others(configuration, resource)):
             partners = {guest.sid, *configuration.together.get(guest.sid, ())}
             for rule in configuration.separations:
                 if not partners.isdisjoint(rule.resources):
-                    yield {"rule": rule.id, "kind": "apart"}
+                    yield _rule_facts(rule, "apart")
 
     @cached_property
     def _backups(self) -> dict[str, GoodBackup]:
@@ -268,6 +268,10 @@ class _Evacuation:
             "storage": storage,
             "new_vmid": str(next(self._free_vmids)),
         }
+
+
+def _rule_facts(rule: AffinityRule, kind: str) -> RepairFacts:
+    return {"rule": rule.id, "kind": kind, "resources": ",".join(sort_names(rule.resources))}
 
 
 def _disks_by_node(guest: Guest, checks: Mapping[str, Sequence[PlacementCheck]]) -> dict[str, SurvivingDisks]:
