@@ -46,10 +46,6 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
     later = [each for each in consequences_of[root.id] if _is_known_to_follow(root, each)]
     worst = max(later, key=lambda each: (each.criticality.rank, start_us(each), each.id), default=None)
     led_to = f". Consequence: {worst.title}" if worst and worst.criticality.rank >= root.criticality.rank else ""
-    trigger = _trigger(root, [by_id[name] for name in effects.get(root.id, ())], consequences_of, by_id)
-    if not trigger and root.start is None:
-        # Only the collected state shows the root, so the first logged failure stands in for it.
-        trigger = next(filter(None, map(_event_text, sorted(group, key=time_order))), "")
     return Incident(
         title=f"{root.title}{led_to}",
         root=root.id,
@@ -57,7 +53,7 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
         links=tuple(sorted(links, key=lambda link: (places[link.effect], places[link.cause]))),
         start=start,
         end=end,
-        trigger=trigger,
+        trigger=_trigger(root, [by_id[name] for name in effects.get(root.id, ())], consequences_of, by_id),
         head=choose_head(root.id, list(places), links, {each.id: each.criticality.rank for each in group}),
     )
 
@@ -115,7 +111,14 @@ def _trigger(
         ]
         if later:
             return max(later, key=lambda each: (start_us(each), each.id)).id
-    return _own_trigger(root, consequences_of[root.id])
+    return _own_trigger(root, consequences_of[root.id]) or _first_logged_sign(root, by_id.values())
+
+
+def _first_logged_sign(root: Finding, group: Collection[Finding]) -> str:
+    """Return the first line of an incident whose root only the collected state shows, or else an empty string."""
+    if root.start is not None:
+        return ""
+    return next(filter(None, map(_event_text, sorted(group, key=time_order))), "")
 
 
 def _own_trigger(root: Finding, consequences: Sequence[Finding]) -> str:
