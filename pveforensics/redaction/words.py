@@ -73,7 +73,8 @@ def _names_in_samples() -> set[str]:
 @functools.cache
 def _vocabulary() -> frozenset[str]:
     """Return the words of the program's own texts: compounds such as `pve-cluster`, and each of their parts."""
-    compounds = set(re.findall(r"[a-z]+(?:[_.-][a-z]+)*", _own_text()))
+    distinct_words = " ".join(set(_own_text().split()))
+    compounds = set(re.findall(r"[a-z]+(?:[_.-][a-z]+)*", distinct_words))
     found = compounds.union(*(re.split(r"[_.-]", each) for each in compounds))
     return frozenset(found - _names_in_samples())
 

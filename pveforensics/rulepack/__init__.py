@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple, TypeVar
@@ -233,7 +234,7 @@ def rule_folders(extra: Sequence[str]) -> tuple[Path, ...]:
 
 def is_shipped_pack(folder: Path) -> bool:
     """Return whether a directory is the shipped pack or an edited copy, which has most of the shipped files."""
-    names = [path.relative_to(rules_folder()) for path in rules_folder().rglob("*.yaml")]
+    names = _names_of_rule_files(rules_folder())
     return sum((folder / name).is_file() for name in names) * 2 > len(names)
 
 
@@ -241,7 +242,12 @@ def count_missing_files(copy: Path) -> int:
     """Return how many files of the shipped pack a copy of it lacks, usually because it is from an earlier release."""
     if copy == rules_folder():
         return 0
-    return sum(not (copy / path.relative_to(rules_folder())).is_file() for path in rules_folder().rglob("*.yaml"))
+    return sum(not (copy / name).is_file() for name in _names_of_rule_files(rules_folder()))
+
+
+@functools.cache
+def _names_of_rule_files(folder: Path) -> tuple[Path, ...]:
+    return tuple(path.relative_to(folder) for path in folder.rglob("*.yaml"))
 
 
 def find_unused_files(added: Sequence[Path]) -> list[Path]:

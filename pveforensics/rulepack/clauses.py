@@ -6,6 +6,7 @@ import re
 from collections.abc import Mapping
 
 from msgspec import Struct, field
+from msgspec.structs import astuple
 
 from pveforensics.model import NO_FIELDS, Course, Criticality, FindingKind, GuestEffect, Headline, Remedy, RuleTraits
 from pveforensics.rulepack.renamed_keys import STEP_KEYS
@@ -465,13 +466,14 @@ class BenignRule(Struct, frozen=True):
     line: int = 0
 
 
+_NESTING = (tuple, Struct)
+
+
 def all_clauses(part: object) -> tuple[Clause, ...]:
     """Return all clauses of a rule, question, benign rule or clause, including the nested ones."""
     if isinstance(part, tuple):
-        return tuple(clause for each in part for clause in all_clauses(each))
-    inner = (
-        all_clauses(tuple(getattr(part, name) for name in part.__struct_fields__)) if isinstance(part, Struct) else ()
-    )
+        return tuple(clause for each in part if isinstance(each, _NESTING) for clause in all_clauses(each))
+    inner = all_clauses(astuple(part)) if isinstance(part, Struct) else ()
     return (part, *inner) if isinstance(part, Clause) else inner
 
 

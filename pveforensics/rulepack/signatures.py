@@ -4,11 +4,12 @@ import functools
 import re
 from collections import deque
 from collections.abc import Mapping, Sequence
+from itertools import compress, count
 from typing import NamedTuple
 
 from msgspec import Struct
 
-from pveforensics.rulepack.required_literals import occurs_in, required_literals
+from pveforensics.rulepack.required_literals import DIGIT, occurs_in, required_literals
 
 LONGEST_MESSAGE = 2048
 """Only this many characters of a message are matched, so that a malicious line cannot take quadratic time."""
@@ -169,7 +170,13 @@ class SignatureIndex:
 
     def numbers_by_text(self, text: str) -> list[int]:
         """Return the numbers of the signatures with an anchor that occurs in `text`, in pack order."""
-        return self.numbers_by_literal({number for number, anchor in enumerate(self.texts) if occurs_in(anchor, text)})
+        candidates = compress(count(), map(text.__contains__, self._fixed_parts))
+        return self.numbers_by_literal({number for number in candidates if occurs_in(self.texts[number], text)})
+
+    @functools.cached_property
+    def _fixed_parts(self) -> tuple[str, ...]:
+        """The longest part of each anchor that has no placeholder for a digit."""
+        return tuple(max(anchor.split(DIGIT), key=len) for anchor in self.texts)
 
     def numbers_by_literal(self, found: set[int]) -> list[int]:
         """Return the numbers of the signatures that have the anchors with these indexes, in pack order."""
@@ -203,16 +210,17 @@ class SignatureIndex:
 
 
 # Signatures cannot be hashed, so this is not a dictionary.
-_recent_indexes: deque[SignatureIndex] = deque(maxlen=2)
+_recent_indexes: deque[tuple[tuple[Signature, ...], SignatureIndex]] = deque(maxlen=8)
 
 
 def shared_index(signatures: tuple[Signature, ...]) -> SignatureIndex:
-    """Return an index that is kept between analyses, because building it takes as long as reading a small bundle."""
-    for index in tuple(_recent_indexes):  # Another thread may add one.
-        if index.signatures == signatures:
+    """Return one index for equal signatures, because building it takes as long as reading a small bundle."""
+    recent = tuple(_recent_indexes)  # Another thread may add one.
+    for known, index in recent:
+        if known is signatures:  # Comparing the signatures takes a quarter of a small analysis.
             return index
-    index = SignatureIndex(signatures)
-    _recent_indexes.append(index)
+    index = next((index for known, index in recent if known == signatures), None) or SignatureIndex(signatures)
+    _recent_indexes.append((signatures, index))
     return index
 
 

@@ -128,7 +128,7 @@ def kinds_of(signatures: Sequence[Signature]) -> dict[str, frozenset[str]]:
     """Return each event kind with the fields that its signatures capture."""
     kinds: dict[str, frozenset[str]] = {}
     for signature in signatures:
-        groups = frozenset(re.compile(signature.match).groupindex)
+        groups = frozenset(signature.pattern.groupindex)
         kinds[signature.kind] = kinds.get(signature.kind, frozenset()) | groups
     return kinds
 

@@ -22,6 +22,11 @@ def report():
     return json.loads(demo_json())
 
 
+def shortened(report):
+    """Return the report without the long lists that take most of the time to validate."""
+    return report | {"events": [], "checks": [], "log_excerpts": [], "sources": []}
+
+
 def test_the_schema_is_valid_and_describes_every_object(validator):
     schema = validator.schema
     Draft202012Validator.check_schema(schema)
@@ -31,17 +36,17 @@ def test_the_schema_is_valid_and_describes_every_object(validator):
 
 def test_a_report_is_valid_also_with_fewer_or_more_keys_of_other_releases(validator, report):
     validator.validate(report)
-    validator.validate({key: value for key, value in report.items() if key not in LATER_KEYS} | {"later": 1})
+    validator.validate({key: value for key, value in shortened(report).items() if key not in LATER_KEYS} | {"later": 1})
 
 
 @pytest.mark.parametrize(
     "damage", [{"confidence": "sure"}, {"confidence": 2}, {"criticality": "bad"}, {"class": "x"}, {"start": "today"}]
 )
 def test_a_wrong_value_is_rejected(validator, report, damage):
-    (error,) = validator.iter_errors(report | {"events": [], "findings": [report["findings"][0] | damage]})
+    (error,) = validator.iter_errors(shortened(report) | {"findings": [report["findings"][0] | damage]})
     assert list(error.path) == ["findings", 0, *damage]
 
 
 def test_a_missing_key_is_rejected(validator, report):
-    assert not validator.is_valid({key: value for key, value in report.items() if key != "findings"})
-    assert not validator.is_valid(report | {"findings": [{"id": "f-1"}]})
+    assert not validator.is_valid({key: value for key, value in shortened(report).items() if key != "findings"})
+    assert not validator.is_valid(shortened(report) | {"findings": [{"id": "f-1"}]})
