@@ -17,7 +17,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release
+.PHONY: dev demo serve test test-fast check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -42,6 +42,10 @@ test: system wheel
 	@status=0; $(BIN)/python -P -m pytest -n auto --dist worksteal || status=$$?; \
 	if [ -e $(EDITABLE) ]; then $(INSTALL) --no-deps --editable . && rm -f $(WHEEL); fi; \
 	exit $$status
+
+# Run the unit tests that are not marked as slow. This uses the checkout.
+test-fast: $(DEV)
+	@PYTHONPATH=$(CURDIR) $(BIN)/python -P -m pytest -q -n auto --dist worksteal -m 'not slow' tests/unit
 
 check: lint types contracts rules
 

@@ -58,6 +58,11 @@ def pytest_runtest_protocol(item):
         return (yield)
 
 
+def pytest_itemcollected(item):
+    if not item.nodeid.startswith("tests/unit/"):
+        item.add_marker(pytest.mark.slow)
+
+
 def pytest_collection_finish():
     """Exempt the modules, rule packs and test items from the search for cycles, because they last until the end."""
     gc.collect()

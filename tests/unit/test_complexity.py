@@ -5,8 +5,11 @@ Ruff's C901 is no substitute, because it ignores `and`, `or` and conditional exp
 
 import ast
 
+import pytest
 from package_sources import syntax_trees
 from radon.visitors import ComplexityVisitor
+
+pytestmark = pytest.mark.slow
 
 LIMIT = 15
 LIMIT_OF_FLAT_CASES = 25

@@ -3,11 +3,15 @@
 import functools
 import re
 
+import pytest
+
 from pveforensics.authoring.line_answers import LineExplainer
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.routine import routine_messages
+
+pytestmark = pytest.mark.slow
 
 PACK = load_pack()
 ROUTINE = routine_messages(PACK)

@@ -19,6 +19,8 @@ from pveforensics.rulepack.verdicts import load_verdicts
 from pveforensics.sources.logs.formats.line_reader import LineReader
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
+pytestmark = pytest.mark.slow
+
 EXPIRED = "Mar 14 02:14:06 alpha watchdog-mux[903]: client (PID 2094) watchdog expired - disable watchdog updates"
 TASK_END = "pvedaemon[1]: <root@pam> end task UPID:alpha:003BC91D:0A31F7C2:65E52C97:qmstart:101:root@pam: "
 KETTLE = """\

@@ -36,6 +36,7 @@ def survives(path, data):
 @pytest.mark.parametrize("kind", KINDS)
 @EASY
 @given(data=st.data())
+@pytest.mark.slow
 def test_any_cut(tmp_path, kind, data):
     whole = KINDS[kind]
     cut = data.draw(st.integers(0, len(whole) - 1))
@@ -48,6 +49,7 @@ def test_any_cut(tmp_path, kind, data):
 @pytest.mark.parametrize("kind", KINDS)
 @EASY
 @given(data=st.data())
+@pytest.mark.slow
 def test_any_flipped_bits_and_lost_bytes(tmp_path, kind, data):
     broken = bytearray(KINDS[kind])
     for at, bit in data.draw(

@@ -19,6 +19,7 @@ def unpacking():
 
 
 @given(st.lists(st.binary(max_size=9), max_size=20))
+@pytest.mark.slow
 def test_the_same_items_come_in_the_same_order(items):
     assert list(read_ahead(iter(items))) == items
     assert not unpacking()
@@ -73,6 +74,7 @@ DAMAGES = {
 
 @pytest.mark.parametrize("damage", DAMAGES)
 @pytest.mark.parametrize("total", [1 << 40, 3 << 20])
+@pytest.mark.slow
 def test_an_archive_gives_the_same_with_and_without_the_thread(tmp_path, damage, total):
     noise = b"".join(b"%d %d\n" % (number, number * 7919 % 1_000_003) for number in range(200_000))
     entries = {f"node{number}/var/log/syslog": noise[number * 1000 :] for number in range(3)}

@@ -121,6 +121,7 @@ def test_a_document_read_back_draws_the_same_bytes(name):
 
 
 @pytest.mark.parametrize("name", cases.ALL)
+@pytest.mark.slow
 def test_a_summary_that_was_made_once_gives_every_output(name):
     whole = document.case_document(cases.ALL[name]())
     summary = ReportContent(whole)
@@ -137,6 +138,7 @@ def test_a_summary_that_was_made_once_gives_every_output(name):
         *(k for k, payload in enumerate(cases.PAYLOADS) if "\ud83d" not in payload),
     ],
 )
+@pytest.mark.slow
 def test_a_document_with_types_is_the_plain_one(name):
     case = cases.ALL[name]() if name in cases.ALL else cases.hostile(cases.PAYLOADS[name])
     typed, plain = document.make_document(case), document.case_document(case)
@@ -275,6 +277,7 @@ _VALUES = st.recursive(
 
 @settings(max_examples=150)
 @given(st.sampled_from(sorted(document.case_document(cases.fenced()))), st.integers(0, 9), _VALUES, st.text(max_size=6))
+@pytest.mark.slow
 def test_a_document_with_one_damaged_value_draws_or_is_refused(part, place, value, key):
     whole = json.loads(document.document_json(document.case_document(cases.fenced())))
     target = whole[part]

@@ -143,6 +143,7 @@ def test_the_table_contains_every_letter():
 
 
 @pytest.mark.parametrize("letter", LETTERS)
+@pytest.mark.slow
 def test_a_letter_fires(letter):
     told = LETTERS[letter]
     assert not told.lists or letter in letters(told.fires)

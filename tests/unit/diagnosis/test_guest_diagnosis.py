@@ -15,6 +15,8 @@ from pveforensics.case.document import make_document
 from pveforensics.case.restore import restore_case
 from pveforensics.incidents.failures import is_failure
 
+pytestmark = pytest.mark.slow
+
 RECORDINGS = Path(__file__).parents[2] / "fixtures" / "kernel"
 SEEDS = range(int(os.environ.get("RANDOM_BREAKAGES", "4")))
 COLLECTED = "2026-12-21T19:07:34+0100"

@@ -11,6 +11,8 @@ from query_outputs import query_output
 
 from pveforensics.pipeline import analyze
 
+pytestmark = pytest.mark.slow
+
 UNITS = ("pve-cluster", "pvedaemon", "pvestatd", "pveproxy", "pve-guests", "pvescheduler")
 SCRIPT = "/usr/share/javascript/proxmox-widget-toolkit/proxmoxlib.js"
 STATIC = "iface vmbr0 inet static\n\taddress 10.0.0.11/24\n\tgateway 10.0.0.1\n\tbridge-ports nic0\n"

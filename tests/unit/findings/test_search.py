@@ -87,6 +87,7 @@ def looked_at_all(facts_of_nodes, window, passing, *, backwards, limit):
     st.booleans(),
     st.sampled_from([2, 50]),
 )
+@pytest.mark.slow
 def test_matches_are_those_of_every_match(facts_of_nodes, primaries, between, where, backwards, doubtful, limit):
     window = resolve_window(between, {"x": primaries[0]}) if primaries else EVERYTHING
     assume(window.low.us <= window.high.us)

@@ -1,5 +1,6 @@
 """The indices of the views give the same result as a scan of every event."""
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from lives import at, view_of_logs
@@ -55,6 +56,7 @@ def view_from(rows):
 
 @settings(max_examples=200)
 @given(LOGS, st.sets(st.sampled_from(KINDS), max_size=3), st.sets(st.sampled_from(PROGRAMS).map(str.lower), max_size=2))
+@pytest.mark.slow
 def test_events_by_kind_and_program(rows, kinds, programs):
     view = view_from(rows)
     every = view.events_of("alpha")
@@ -90,6 +92,7 @@ def unstopped(view, daemon):
 
 @settings(max_examples=200)
 @given(LOGS)
+@pytest.mark.slow
 def test_daemons_that_were_not_stopped(rows):
     view = view_from(rows)
     for daemon in boot_marks._DAEMONS:

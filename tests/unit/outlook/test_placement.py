@@ -7,6 +7,8 @@ from pve import EPOCH, case, corosync, job, placed, state, tree, vm
 
 from pveforensics.timebase import SECOND
 
+pytestmark = pytest.mark.slow
+
 ZFS = "local-zfs:vm-100-disk-0,size=32G"
 REPLICA = "NAME                       USED  AVAIL     REFER  MOUNTPOINT\nrpool/data/vm-100-disk-0  8.12G   120G     8.01G  -\nrpool/data/vm-9-disk-0  8.12G   120G     8.01G  -\n"
 OTHERS = (

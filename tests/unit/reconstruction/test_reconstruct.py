@@ -117,6 +117,7 @@ MOMENTS = st.one_of(st.none(), st.integers(0, 400))
     ),
     st.booleans(),
 )
+@pytest.mark.slow
 def test_any_order_of_lines_gives_intervals_that_do_not_end_before_they_start(logs, conf):
     history = reconstruct(timeline(logs, clusters=[made_cluster(3)] if conf else []), naming(logs, 3, conf))
     for span in (*history.intervals, *history.partitions, *history.beliefs):

@@ -14,6 +14,8 @@ from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_recorded_outage_fits_on_one_screen():
     document = make_document(lived_in_case("qemu-process-killed"))

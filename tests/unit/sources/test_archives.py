@@ -19,7 +19,10 @@ from pveforensics.sources import long_members, read
 from pveforensics.sources.member_reader import MemberReader
 from pveforensics.sources.read import read_sources
 
-pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="processes are forked on Linux alone")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(sys.platform != "linux", reason="processes are forked on Linux alone"),
+]
 
 SIGNATURES = [Signature("lost", "lost", "s", "node lost quorum", programs=("pmxcfs",))]
 NODES = ("alpha", "beta", "gamma")

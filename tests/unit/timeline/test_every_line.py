@@ -156,6 +156,7 @@ SMALL = {"suppress_health_check": [HealthCheck.function_scoped_fixture, HealthCh
     st.sampled_from([64, 1, 10]),
 )
 @settings(max_examples=6, **SMALL)
+@pytest.mark.slow
 def test_any_texts_give_the_rows_that_line_by_line_gives(tmp_path_factory, seed, page, block, window):
     files = {
         "alpha/var/log/syslog.1.gz": text_of(seed, end=NEWEST - 9_000),
@@ -170,6 +171,7 @@ def test_any_texts_give_the_rows_that_line_by_line_gives(tmp_path_factory, seed,
     st.integers(0, 1 << 32), st.lists(st.tuples(st.integers(0, 1 << 20), st.integers(0, 255)), min_size=1, max_size=30)
 )
 @settings(max_examples=10, **SMALL)
+@pytest.mark.slow
 def test_flipped_bytes_give_the_same(tmp_path_factory, seed, flips):
     data = bytearray(text_of(seed, count=150))
     for at, value in flips:
@@ -182,6 +184,7 @@ def test_flipped_bytes_give_the_same(tmp_path_factory, seed, flips):
 
 
 @pytest.mark.parametrize("row", [*LOOSE, "x" * (1 << 20) + "tail"])
+@pytest.mark.slow
 def test_each_odd_line_among_plain_ones_is_a_row_or_blank(tmp_path, row):
     plain = [f"{stamp('bsd', NEWEST - 4_000 + at)} alpha x[1]: y" for at in range(300)]
     for at in range(20, 280, 86):
@@ -191,6 +194,7 @@ def test_each_odd_line_among_plain_ones_is_a_row_or_blank(tmp_path, row):
 
 
 @pytest.mark.parametrize("seed", range(4))
+@pytest.mark.slow
 def test_tiny_and_long_texts_give_the_same_rows(tmp_path, seed):
     data = b"\n".join([text_of(seed), *(row.encode() for row in LOOSE), b"\xff\xe2\x82\r\r"])
     folder = bundle(tmp_path, {"alpha/var/log/syslog": data})
@@ -284,6 +288,7 @@ def ring(at, host, number, ahead=0):
 
 
 @pytest.mark.parametrize("zone", ["Europe/Berlin", "America/St_Johns", "Pacific/Apia", "UTC"])
+@pytest.mark.slow
 def test_a_block_across_a_clock_change_new_year_or_midnight_keeps_its_line_times(tmp_path, zone):
     text = []
     for begin in (
@@ -318,6 +323,7 @@ def test_lines_from_a_fast_clock_are_placed_on_the_common_clock(tmp_path):
     assert {(row[3], row[1]) for row in found} == {("alpha", "stated"), ("beta", "stated"), ("gamma", "aligned")}
 
 
+@pytest.mark.slow
 def test_blocks_of_a_clock_that_was_set_move_by_the_offset_that_held(tmp_path):
     files = {}
     for host, turned in (("alpha", 0), ("beta", 0), ("gamma", 900)):
@@ -407,6 +413,7 @@ def test_an_export_stream_and_the_journal_that_was_made_of_it_say_the_same(tmp_p
     assert plain["x.journal"] == plain["export"]
 
 
+@pytest.mark.slow
 def test_lines_with_the_same_time_come_in_order_and_not_all_at_once(tmp_path):
     """All lines of a log without timestamps have the same position in time, regardless of their number."""
     log = "".join(f"line {number} of a log that never says when\n" for number in range(5_000)).encode()
@@ -418,6 +425,7 @@ def test_lines_with_the_same_time_come_in_order_and_not_all_at_once(tmp_path):
     assert max(map(len, batches)) < 1_000
 
 
+@pytest.mark.slow
 def test_a_file_system_that_lends_no_pages_gives_the_same(tmp_path):
     folder = bundle(tmp_path, {"alpha/var/log/syslog": text_of(5, count=1_000)})
     rows = every_line(folder)

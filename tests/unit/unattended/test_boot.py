@@ -26,6 +26,8 @@ from pveforensics.unattended.boot_state import (
 from pveforensics.unattended.limited import AnalysisFailedError
 from pveforensics.unattended.previous_boot import CurrentBoot
 
+pytestmark = pytest.mark.slow
+
 PROGRAMS = {
     "journalctl": "for word; do case $word in --boot=*) boot=${word#*=};; UNIT=*) unit=.sysinit;; "
     "--identifier=*) boot=forwarder;; esac; done\n"

@@ -23,6 +23,8 @@ from pveforensics.unattended.nightly_text import news_mail
 from pveforensics.unattended.settings import UnattendedSettings
 from pveforensics.unattended.store import BOOT_DIRECTORY, ResultStore
 
+pytestmark = pytest.mark.slow
+
 FENCE = Fault("self-fence", "beta")
 HEALTHY = Visit(links=2)
 SICK = HEALTHY._replace(faults=(FENCE,), full_root=("beta",))

@@ -10,6 +10,8 @@ from pveforensics.model import Evidence
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 
+pytestmark = pytest.mark.slow
+
 BOOT = "kernel: Linux version 6.8.12-13-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC"
 CRON = "CRON[2302]: (root) CMD (true)"
 

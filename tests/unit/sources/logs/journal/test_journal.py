@@ -40,6 +40,7 @@ def told(scans):
 @needs_remote
 @pytest.mark.parametrize("compact", [False, True])
 @pytest.mark.parametrize("keyed", [False, True])
+@pytest.mark.slow
 def test_a_real_journal_says_what_the_stream_says_that_it_was_made_of(tmp_path, compact, keyed):
     entries = random_entries(3000)
     scans = [scan(data) for data in real(tmp_path, entries, compact=compact, keyed=keyed)]
@@ -57,6 +58,7 @@ def test_a_real_journal_says_what_the_stream_says_that_it_was_made_of(tmp_path, 
 
 @pytest.mark.parametrize("compact", [False, True])
 @pytest.mark.parametrize("packing", [0, 1, 2, 4])
+@pytest.mark.slow
 def test_packed_fields_are_searched(compact, packing):
     entries = random_entries(400)
     made = scan(written(entries, compact=compact, packing=packing))
@@ -181,6 +183,7 @@ def test_a_damaged_time_neither_steps_nor_stretches_coverage(word, place):
 
 @needs_remote
 @pytest.mark.parametrize("compact", [False, True])
+@pytest.mark.slow
 def test_a_damaged_journal_loses_only_the_damaged_entries(tmp_path, compact):
     entries = random_entries(8000)
     data = bytearray(real(tmp_path, entries, compact=compact)[0])
@@ -197,6 +200,7 @@ def test_a_damaged_journal_loses_only_the_damaged_entries(tmp_path, compact):
 
 @needs_remote
 @pytest.mark.parametrize("compact", [False, True])
+@pytest.mark.slow
 def test_half_a_journal_gives_all_entries_before_the_cut(tmp_path, compact):
     entries = random_entries(6000)
     data = real(tmp_path, entries, compact=compact)[0]
